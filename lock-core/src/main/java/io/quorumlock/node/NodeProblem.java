@@ -88,6 +88,9 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 		/** The database: tables are missing, and this application may not create them. */
 		TABLES,
 
+		/** The database: the tables belong to another user, who has not shared them. */
+		GRANTS,
+
 		/** The database: locks do not work on it. */
 		UNSUPPORTED,
 

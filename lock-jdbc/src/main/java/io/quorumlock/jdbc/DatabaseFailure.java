@@ -28,8 +28,8 @@ final class DatabaseFailure {
 	}
 
 	static NodeProblem problem(SQLException failure) {
-		if (failure instanceof MissingTablesException missing) {
-			return new NodeProblem(Kind.TABLES, String.valueOf(missing.getMessage()), missing.script());
+		if (failure instanceof UnusableTablesException tables) {
+			return tables.problem();
 		}
 		if (failure instanceof UnsupportedDatabaseException) {
 			return new NodeProblem(Kind.UNSUPPORTED, String.valueOf(failure.getMessage()));
@@ -68,6 +68,16 @@ final class DatabaseFailure {
 		String state = String.valueOf(failure.getSQLState());
 		return state.equals("25006") || (state.equals("HY000") && MYSQL_READ_ONLY.contains(failure.getErrorCode()))
 				|| (state.equals(NOT_ON_STANDBY) && !(failure instanceof SQLFeatureNotSupportedException));
+	}
+
+	/**
+	 * Whether the user lacks a privilege on a table, in the words of PostgreSQL, H2 or
+	 * MySQL.
+	 */
+	static boolean isForbidden(SQLException failure) {
+		String state = String.valueOf(failure.getSQLState());
+		return state.equals("42501") || state.equals("90096")
+				|| (state.equals("42000") && failure.getErrorCode() == 1142);
 	}
 
 	private static String root(Throwable failure) {

@@ -19,6 +19,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +57,7 @@ final class JdbcConnection implements AutoCloseable {
 
 	private long usedAt;
 
-	private boolean registered;
+	private boolean hasInstances;
 
 	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Ticker ticker)
 			throws SQLException {
@@ -76,19 +77,18 @@ final class JdbcConnection implements AutoCloseable {
 	 * @param dataSource where connections come from
 	 * @param number the number of the connection, one for the first that was opened
 	 * @param settings the settings of the node
-	 * @param self this instance
 	 * @param ticker the clocks
-	 * @throws MissingTablesException if the tables are missing and cannot be created
+	 * @throws UnusableTablesException if the tables are missing and cannot be created
 	 * @throws UnknownFormatException if locks are kept in a format that this version does
 	 * not know
 	 */
-	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Instances.Instance self,
-			Ticker ticker) throws SQLException {
+	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Ticker ticker)
+			throws SQLException {
 		Connection opened = Opening.open(dataSource, settings.silence());
 		try {
 			JdbcConnection result = new JdbcConnection(opened, number, settings, ticker);
 			result.requireTables(settings);
-			result.register(self, settings);
+			result.findInstances(settings);
 			result.usedAt = ticker.nanos();
 			return result;
 		}
@@ -103,6 +103,9 @@ final class JdbcConnection implements AutoCloseable {
 			lookAtTables();
 		}
 		catch (SQLException ex) {
+			if (DatabaseFailure.isForbidden(ex)) {
+				throw UnusableTablesException.forbidden(grants(settings), ex);
+			}
 			if (!Schema.isMissing(ex)) {
 				throw ex;
 			}
@@ -111,14 +114,17 @@ final class JdbcConnection implements AutoCloseable {
 		this.tables.join(this.number > 1);
 	}
 
+	private String grants(JdbcNodeSettings settings) throws SQLException {
+		return Schema.grants(this.dialect, settings.tablePrefix(), this.connection.getMetaData().getUserName());
+	}
+
 	/**
-	 * Lets later versions know that this one is there. Tables that were made for an
-	 * earlier version are as good for locks.
+	 * Tables and privileges that were made for an earlier version are as good for locks.
 	 */
-	private void register(Instances.Instance self, JdbcNodeSettings settings) throws UnknownFormatException {
+	private void findInstances(JdbcNodeSettings settings) throws SQLException {
 		try {
 			try {
-				this.instances.add(self);
+				this.instances.requireKnownFormats();
 			}
 			catch (SQLException ex) {
 				if (!Schema.isMissing(ex) || !settings.createTables()) {
@@ -126,45 +132,26 @@ final class JdbcConnection implements AutoCloseable {
 				}
 				Schema.run(this.connection, Schema.upgradeScript(this.dialect, settings.tablePrefix()));
 				this.tables.adopt();
-				this.instances.add(self);
 			}
-			this.registered = true;
+			this.instances.requireWritable();
+			this.hasInstances = true;
 		}
 		catch (UnknownFormatException ex) {
 			throw ex;
 		}
 		catch (SQLException ex) {
 			if (this.number == 1) {
-				logger.info(
-						"The tables for locks are those of an earlier version. Locks work with them; before you "
-								+ "update to a later version, run {} from the jar of lock-jdbc",
-						Schema.upgradeFile(this.dialect));
+				logger.info("The tables for locks are those of an earlier version. Locks work with them, but instances "
+						+ "do not notice if one of them uses another store: run {} from the jar of lock-jdbc, and let "
+						+ "this user read and write {}instance", Schema.upgradeFile(this.dialect),
+						settings.tablePrefix());
 			}
 		}
 	}
 
-	/**
-	 * Prolongs what {@link #register} has written.
-	 */
-	void prolong(Instances.Instance self) throws SQLException {
-		if (this.registered) {
-			this.instances.prolong(self);
-		}
-	}
-
-	/**
-	 * Closes the connection of an instance that ends.
-	 */
-	void leave(Instances.Instance self) {
-		try {
-			if (this.registered) {
-				this.instances.remove(self);
-			}
-		}
-		catch (SQLException ex) {
-			// The entry expires
-		}
-		close();
+	/** The table of instances, if it can be used. */
+	@Nullable Instances instances() {
+		return this.hasInstances ? this.instances : null;
 	}
 
 	private void lookAtTables() throws SQLException {
@@ -180,7 +167,7 @@ final class JdbcConnection implements AutoCloseable {
 	private void createTables(JdbcNodeSettings settings, SQLException missing) throws SQLException {
 		String script = Schema.script(this.dialect, settings.tablePrefix());
 		if (!settings.createTables()) {
-			throw new MissingTablesException(script, "this application may not create them", missing);
+			throw UnusableTablesException.missing(script, "this application may not create them", missing);
 		}
 		try {
 			Schema.create(this.connection, this.dialect, settings.tablePrefix());
@@ -191,7 +178,7 @@ final class JdbcConnection implements AutoCloseable {
 				lookAtTables();
 			}
 			catch (SQLException again) {
-				throw new MissingTablesException(script, "the database does not create them: "
+				throw UnusableTablesException.missing(script, "the database does not create them: "
 						+ String.valueOf(ex.getMessage()).lines().findFirst().orElse(""), ex);
 			}
 		}
@@ -219,6 +206,20 @@ final class JdbcConnection implements AutoCloseable {
 		List<Answer> answers = run(operations, 1);
 		this.usedAt = this.ticker.nanos();
 		return answers;
+	}
+
+	/** Runs other statements, again if they were the victim of a deadlock. */
+	<T> T answer(Question<T> question) throws SQLException {
+		for (int tries = 1;; tries++) {
+			try {
+				return question.ask(this);
+			}
+			catch (SQLException ex) {
+				if (tries == MOST_TRIES || !String.valueOf(ex.getSQLState()).startsWith(ROLLED_BACK)) {
+					throw ex;
+				}
+			}
+		}
 	}
 
 	private List<Answer> run(List<Operation> operations, int tries) throws SQLException {
@@ -286,6 +287,13 @@ final class JdbcConnection implements AutoCloseable {
 		catch (SQLException ex) {
 			// It was lost before
 		}
+	}
+
+	/** Statements that can be repeated. */
+	interface Question<T> {
+
+		T ask(JdbcConnection connection) throws SQLException;
+
 	}
 
 }

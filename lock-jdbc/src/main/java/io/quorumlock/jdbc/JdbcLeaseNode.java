@@ -1,6 +1,7 @@
 package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,15 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.NodeStatus;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.connection.SharedThread;
-import io.quorumlock.time.Entropy;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.NodeSetRegistry;
+import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +55,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	 */
 	static final IntervalFunction PAUSES = IntervalFunction.ofExponentialRandomBackoff(50, 2, 0.5, 5000);
 
-	/** After which an instance shows that it is still there, and cleans up. */
+	/** After which an instance cleans up. */
 	private static final long UPKEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	/** How many pages of names it looks at in a minute, if there is little to remove. */
@@ -61,7 +67,9 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final JdbcNodeSettings settings;
 
-	private final Instances.Instance self;
+	private final NodeSetGuard guard;
+
+	private final NodeSetRegistry registry;
 
 	private final Ticker ticker;
 
@@ -97,23 +105,33 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	 * @param dataSource where its connections come from; not a pool, which may be
 	 * exhausted or closed before the locks are released
 	 * @param settings the settings
-	 * @param self the instance that uses the node
+	 * @param guard shared by all nodes of the quorum
 	 * @param ticker the clocks
 	 * @param timers the engine's thread
 	 */
-	public JdbcLeaseNode(String name, DataSource dataSource, JdbcNodeSettings settings, Instances.Instance self,
+	public JdbcLeaseNode(String name, DataSource dataSource, JdbcNodeSettings settings, NodeSetGuard guard,
 			Ticker ticker, Timers timers) {
 		this.name = name;
 		this.dataSource = dataSource;
 		this.settings = settings;
-		this.self = new Instances.Instance(self.namespace(), self.id() + "/" + Entropy.system().id(), self.lifetime(),
-				self.quorum());
+		this.guard = guard;
+		this.registry = new TableNodeSetRegistry(this, guard);
 		this.ticker = ticker;
 		this.thread = new SharedThread(timers);
 		this.status = new NodeStatus(name, logger);
 		this.worker = Executors.newSingleThreadExecutor((task) -> daemon(task, "lock-database"));
 		this.reconnect = new Reconnect(timers, PAUSES, () -> work(this::connect));
 		this.notifications = new Notifications(dataSource, settings.silence(), this.thread);
+	}
+
+	/**
+	 * The settings of the guard if a database is the only node, which gets one write a
+	 * minute.
+	 */
+	public static NodeSetGuardSettings guardSettings(Member member, boolean refuses) {
+		Duration pause = Duration.ofNanos(UPKEEP_NANOS);
+		return new NodeSetGuardSettings(member.forAtLeast(pause.multipliedBy(3)), PeerNodeSet.TODAY, 1, pause,
+				(other) -> refuses, List::of);
 	}
 
 	static Thread daemon(Runnable task, String name) {
@@ -138,7 +156,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private void scheduleUpkeep() {
 		this.upkeep = this.thread.timers().schedule(UPKEEP_NANOS, () -> {
-			work(this::upkeep);
+			work(() -> purge(PAGES));
 			scheduleUpkeep();
 		});
 	}
@@ -203,34 +221,101 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 	}
 
+	/** Runs statements on the worker's thread, and completes on that of the engine. */
+	<T> CompletionStage<T> ask(JdbcConnection.Question<T> question) {
+		CompletableFuture<T> result = new CompletableFuture<>();
+		work(() -> {
+			JdbcConnection current = this.connection;
+			if (current == null) {
+				result.completeExceptionally(new SQLException("Not connected"));
+				return;
+			}
+			try {
+				result.complete(alive(current).answer(question));
+			}
+			catch (SQLException | RuntimeException ex) {
+				lost(ex);
+				result.completeExceptionally(ex);
+			}
+		});
+		return this.thread.bring(result);
+	}
+
+	/** Removes the entry of this instance. */
+	void withdraw() {
+		work(() -> {
+			JdbcConnection current = this.connection;
+			Instances instances = (current != null) ? current.instances() : null;
+			try {
+				if (instances != null) {
+					instances.remove(this.guard.member());
+				}
+			}
+			catch (SQLException ex) {
+				// The entry expires
+			}
+		});
+	}
+
+	/** Stops using the database, and tries again later. On the engine's thread. */
+	void refuse(NodeProblem problem) {
+		this.status.disconnected(problem);
+		work(() -> lost(problem));
+	}
+
+	/**
+	 * Takes the database into use, unless the guard refuses it. On the engine's thread.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void use(JdbcConnection opened) {
+		this.guard.use(Instances.NODE, this.registry).whenComplete((done, failure) -> {
+			if (failure == null) {
+				ready(opened);
+			}
+			else if (failure.getCause() instanceof UnfitServerException unfit) {
+				refuse(unfit.problem());
+			}
+			this.attempted.complete(null);
+		});
+	}
+
+	private void ready(JdbcConnection opened) {
+		this.status.connected();
+		this.reconnect.succeeded();
+		this.onConnected.run();
+		if (opened.dialect() == Dialect.POSTGRESQL) {
+			this.notifications.databaseFound();
+		}
+	}
+
 	/** On the worker's thread, like everything below. */
 	private void connect() {
 		try {
-			open();
+			JdbcConnection opened = open();
+			this.thread.run(() -> use(opened));
 		}
-		catch (SQLException ex) {
+		catch (SQLException | RuntimeException ex) {
 			lost(ex);
+			// After the status was set, for which those who wait will ask
+			this.thread.run(() -> this.attempted.complete(null));
 		}
-		catch (RuntimeException ex) {
-			lost(new SQLException(ex));
-		}
-		// After the status was set, for which those who wait will ask
-		this.thread.run(() -> this.attempted.complete(null));
 	}
 
 	private JdbcConnection open() throws SQLException {
-		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings, this.self,
-				this.ticker);
+		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings, this.ticker);
 		this.connections++;
 		this.connection = opened;
-		this.thread.run(() -> {
-			this.status.connected();
-			this.reconnect.succeeded();
-			this.onConnected.run();
-			if (opened.dialect() == Dialect.POSTGRESQL) {
-				this.notifications.databaseFound();
-			}
-		});
+		return opened;
+	}
+
+	/** Replaces a connection that was cut while it rested. */
+	private JdbcConnection alive(JdbcConnection current) throws SQLException {
+		if (current.isAlive()) {
+			return current;
+		}
+		current.close();
+		JdbcConnection opened = open();
+		this.thread.run(() -> use(opened));
 		return opened;
 	}
 
@@ -263,31 +348,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			return new BatchResult.NotSent("not connected (" + this.status.text() + ")");
 		}
 		try {
-			if (!current.isAlive()) {
-				current.close();
-				current = open();
-			}
-			return new BatchResult.Answered(current.run(operations));
+			return new BatchResult.Answered(alive(current).run(operations));
 		}
-		catch (SQLException ex) {
+		catch (SQLException | RuntimeException ex) {
 			return lost(ex);
-		}
-		catch (RuntimeException ex) {
-			return lost(new SQLException(ex));
-		}
-	}
-
-	/** What an instance does once a minute, also while it holds no lock. */
-	private void upkeep() {
-		JdbcConnection current = this.connection;
-		try {
-			if (current != null) {
-				current.prolong(this.self);
-				purge(PAGES);
-			}
-		}
-		catch (SQLException ex) {
-			// The next operation finds out whether the connection is lost
 		}
 	}
 
@@ -308,8 +372,11 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 	}
 
-	private BatchResult lost(SQLException reason) {
-		NodeProblem problem = DatabaseFailure.problem(reason);
+	private BatchResult lost(Exception reason) {
+		return lost(DatabaseFailure.problem((reason instanceof SQLException known) ? known : new SQLException(reason)));
+	}
+
+	private BatchResult lost(NodeProblem problem) {
 		JdbcConnection former = this.connection;
 		this.connection = null;
 		if (former != null) {
@@ -317,6 +384,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		this.thread.run(() -> {
 			this.status.disconnected(problem);
+			this.guard.lost(Instances.NODE, this.registry);
 			this.reconnect.later();
 		});
 		return new BatchResult.Unanswered(problem.reason());
@@ -330,14 +398,17 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.thread.run(() -> {
 			this.status.closed();
 			this.reconnect.stop();
+			this.guard.release(Instances.NODE);
 			if (this.upkeep != null) {
 				this.upkeep.cancel();
 			}
 		});
 		this.notifications.close();
+		// The worker may be gone when the guard asks for that
+		withdraw();
 		work(() -> {
 			if (this.connection != null) {
-				this.connection.leave(this.self);
+				this.connection.close();
 				this.connection = null;
 			}
 		});

@@ -7,7 +7,8 @@ import java.util.concurrent.Executors;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -54,8 +55,11 @@ public final class JdbcLocks {
 	public static QuorumLockManager connect(QuorumSettings settings, DataSource dataSource,
 			JdbcNodeSettings nodeSettings) {
 		WatchdogThread thread = new WatchdogThread();
-		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, instance(settings),
-				Ticker.system(), thread.timers());
+		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
+		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
+		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread.timers());
+		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(),
+				thread.timers());
 		ExecutorService callbacks = Executors
 			.newCachedThreadPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
 		node.start().toCompletableFuture().join();
@@ -66,17 +70,6 @@ public final class JdbcLocks {
 				thread.close();
 				callbacks.shutdown();
 			});
-	}
-
-	/**
-	 * The instance that a lock manager is, as the database knows it.
-	 * @param settings the settings of its engine
-	 * @return the instance
-	 */
-	public static Instances.Instance instance(QuorumSettings settings) {
-		Duration guard = settings.restartGuard();
-		return Instances.Instance.of(settings.namespace(), settings.instanceId(),
-				(guard.compareTo(settings.leaseTime()) > 0) ? guard : settings.leaseTime(), settings.quorum());
 	}
 
 	/**

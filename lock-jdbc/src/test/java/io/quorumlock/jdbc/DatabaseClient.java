@@ -8,11 +8,12 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.time.Ticker;
 
@@ -31,8 +32,10 @@ final class DatabaseClient implements AutoCloseable {
 
 	DatabaseClient(DataSource dataSource, JdbcNodeSettings settings) {
 		this.node = new JdbcLeaseNode("database", dataSource, settings,
-				Instances.Instance.of("shop", "client", Duration.ofSeconds(30), 1), Ticker.system(),
-				this.thread.timers());
+				new NodeSetGuard(
+						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Duration.ofSeconds(30)), true),
+						this.thread.timers()),
+				Ticker.system(), this.thread.timers());
 	}
 
 	DatabaseClient connected() {

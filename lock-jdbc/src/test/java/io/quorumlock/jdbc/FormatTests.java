@@ -107,7 +107,8 @@ class FormatTests {
 	}
 
 	private static List<String> instances(String schema) {
-		return server.query("select namespace || ' ' || format from " + schema + ".lock_instance order by 1 desc");
+		return server.query("select namespace || ' ' || split_part(format, ' ', 1) from " + schema
+				+ ".lock_instance order by 1 desc");
 	}
 
 	private static DatabaseClient client(String schema, boolean create) {

@@ -8,10 +8,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.redis.nodeset.NodeSetGuardSettings;
+import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -173,8 +175,9 @@ public final class RedisLocks {
 
 		private NodeSetGuardSettings guard(QuorumSettings settings) {
 			Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
-			return new NodeSetGuardSettings(settings.namespace(), settings.instanceId(), settings.quorum(),
-					NodeSetGuardSettings.lifetime(longest), this.onConflict, this.nodeSettings.parts());
+			return NodeSetGuardSettings.of(Member.madeByHand(settings.namespace(), settings.instanceId(), longest),
+					LeaseScript.format(this.nodeSettings.parts()), settings.quorum(),
+					this.onConflict == NodeSetConflict.REFUSE);
 		}
 
 	}

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.lettuce.core.RedisClient;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.connection.SpreadNode;
-import io.quorumlock.redis.nodeset.NodeSetGuardSettings;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Timers;
 
 /**
@@ -36,7 +36,10 @@ public final class RedisNodes implements AutoCloseable {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
-	private RedisNodes() {
+	private final NodeSetGuard guard;
+
+	private RedisNodes(NodeSetGuardSettings guard) {
+		this.guard = new NodeSetGuard(guard, timers());
 	}
 
 	/**
@@ -50,9 +53,9 @@ public final class RedisNodes implements AutoCloseable {
 	 */
 	public static RedisNodes connect(List<RedisAddress> addresses, RedisNodeSettings settings,
 			NodeSetGuardSettings guard) {
-		RedisNodes result = new RedisNodes();
+		RedisNodes result = new RedisNodes(guard);
 		try {
-			RedisServers servers = new RedisServers(guard, result.timers(), Entropy.system());
+			RedisServers servers = new RedisServers(result.guard);
 			addresses.forEach((address) -> result.add(address, settings, servers));
 			result.start(settings.handshakeTimeout());
 			return result;
@@ -96,6 +99,11 @@ public final class RedisNodes implements AutoCloseable {
 	 */
 	public List<LeaseNode> all() {
 		return List.copyOf(this.nodes);
+	}
+
+	/** The guard of these nodes, which all others of the quorum have to share. */
+	public NodeSetGuard guard() {
+		return this.guard;
 	}
 
 	/**

@@ -9,9 +9,10 @@ import java.util.concurrent.TimeUnit;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.redis.nodeset.NodeSetGuardSettings;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -223,9 +224,9 @@ class NodeSetRegistryTests {
 		}
 
 		private Instance(String id, Duration lifetime, int... servers) {
-			RedisServers shared = new RedisServers(
-					new NodeSetGuardSettings("shop", id, servers.length / 2 + 1, lifetime, NodeSetConflict.REFUSE),
-					this.loop.timers(), Entropy.system());
+			RedisServers shared = new RedisServers(new NodeSetGuard(NodeSetGuardSettings
+				.of(new Member("shop", id + "/" + Entropy.system().id(), lifetime), "1", servers.length / 2 + 1, true),
+					this.loop.timers()));
 			for (int each : servers) {
 				RedisAddress address = RedisAddress.of("node-" + each,
 						RedisURI.create(NodeSetRegistryTests.this.uris.get(each)));

@@ -72,6 +72,9 @@ public final class NodeStatus {
 
 	/** The node can be used. */
 	public void connected() {
+		if (this.text.equals(CLOSED)) {
+			return;
+		}
 		this.text = CONNECTED;
 		this.problem = null;
 		this.toldDown = false;

@@ -4,24 +4,37 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The instances that use the tables, each with its format. All versions understand this
- * table: before an instance takes locks, it looks for others that keep them in a format
- * that it does not know.
+ * The table of instances, which all versions understand. The first word of each entry is
+ * a format. What follows is the identity of the database in the row of the tables
+ * themselves, and in all others a node set, unless that is this database alone.
  */
 public final class Instances {
+
+	/** What the database is called in a node set. */
+	public static final String NODE = "datasource";
+
+	/** The identity of a database that has stored none. */
+	public static final String NO_IDENTITY = "db";
 
 	/** The format of the tables, and of what instances write into them. */
 	static final String FORMAT = "1";
 
-	/** Those of this process, such as several contexts of a test. */
-	private static final Set<String> own = ConcurrentHashMap.newKeySet();
+	private static final String TABLES = "tables";
+
+	/** Begins the entry of an instance that has its locks in another store. */
+	private static final String ELSEWHERE = FORMAT + " elsewhere";
 
 	private final Connection connection;
 
@@ -31,12 +44,7 @@ public final class Instances {
 
 	private final String now;
 
-	/**
-	 * The instances that use some tables.
-	 * @param connection a connection that commits each statement
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with, such as {@code lock_}
-	 */
+	/** The instances that use the tables with a prefix. */
 	public Instances(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
 		this.dialect = dialect;
@@ -45,46 +53,10 @@ public final class Instances {
 	}
 
 	/**
-	 * Registers an instance that begins to use the tables.
-	 * @param self the instance
-	 * @throws UnknownFormatException if locks are kept in a format that this version does
-	 * not know
-	 * @throws SQLException if a statement failed, for example as there is no such table
+	 * Fails with an {@link UnknownFormatException} if any locks are kept in a format that
+	 * this version does not know.
 	 */
-	public void add(Instance self) throws SQLException {
-		requireKnownFormats();
-		own.add(self.id());
-		prolong(self);
-		try {
-			// Another one may have come at the same moment
-			requireKnownFormats();
-		}
-		catch (UnknownFormatException ex) {
-			remove(self);
-			throw ex;
-		}
-	}
-
-	/**
-	 * Prolongs the entry of an instance, and removes those that have expired.
-	 * @param self the instance
-	 * @throws SQLException if a statement failed
-	 */
-	public void prolong(Instance self) throws SQLException {
-		String expiry = this.now + " + " + self.lifetime().toMillis();
-		if (update(
-				"update lock_instance set format = ?, expires_at = " + expiry + " where namespace = ? and instance = ?",
-				self.format(), self.namespace(), self.id()) == 0) {
-			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, ?, ?, " + expiry
-					+ ")" + this.dialect.unlessPresent(), self.format(), self.namespace(), self.id());
-		}
-		update("delete from lock_instance where expires_at < " + this.now);
-	}
-
-	/**
-	 * The first word of a format is its number, in every version.
-	 */
-	private void requireKnownFormats() throws SQLException {
+	public void requireKnownFormats() throws SQLException {
 		try (PreparedStatement statement = prepare(
 				"select namespace, instance, format from lock_instance "
 						+ "where format <> ? and format not like ? and expires_at > " + this.now,
@@ -96,39 +68,159 @@ public final class Instances {
 		}
 	}
 
-	/**
-	 * Removes an instance that ends.
-	 * @param self the instance
-	 * @throws SQLException if the statement failed
-	 */
-	public void remove(Instance self) throws SQLException {
-		own.remove(self.id());
-		update("delete from lock_instance where namespace = ? and instance = ?", self.namespace(), self.id());
+	/** Changes nothing, but fails if the user may only read. */
+	public void requireWritable() throws SQLException {
+		update("update lock_instance set expires_at = 0 where 1 = 0");
+	}
+
+	/** The identity of the database, which takes the proposed one if it has none. */
+	public String identify(String proposal) throws SQLException {
+		String identity = identity();
+		if (identity != null) {
+			return identity;
+		}
+		String text = FORMAT + " " + proposal;
+		if (update("update lock_instance set format = ? where namespace = '' and format = ?", text, FORMAT) == 0) {
+			insert(text, "", TABLES, Long.toString(Long.MAX_VALUE));
+		}
+		return Objects.requireNonNullElse(identity(), proposal);
+	}
+
+	private @Nullable String identity() throws SQLException {
+		String text = entries("").getOrDefault(TABLES, FORMAT);
+		return text.matches(FORMAT + " [0-9a-f]{1,40}") ? text.substring(FORMAT.length() + 1) : null;
+	}
+
+	/** Writes or prolongs the entry of an instance for which this database votes. */
+	public void register(Member self, PeerNodeSet nodes) throws SQLException {
+		write(self, (nodes.quorum() == 1) ? FORMAT : FORMAT + votes(nodes));
 	}
 
 	/**
-	 * Finds the instances of other processes that keep their locks only here.
-	 * @param namespace the namespace of the locks
-	 * @return their public ids, none if there are no such tables
-	 * @throws SQLException if the statement failed
+	 * The same for one that has its locks elsewhere, so that an instance which knows only
+	 * this database finds it.
 	 */
-	public List<String> alone(String namespace) throws SQLException {
-		List<String> found = new ArrayList<>();
-		try (PreparedStatement statement = prepare(
-				"select instance from lock_instance where namespace = ? and format = ? and expires_at > " + this.now
-						+ " order by instance",
-				namespace, FORMAT); ResultSet row = statement.executeQuery()) {
-			while (row.next()) {
-				found.add(row.getString("instance"));
-			}
+	public void registerElsewhere(Member self, PeerNodeSet nodes) throws SQLException {
+		if (!nodes.nodes().isEmpty()
+				&& !nodes.nodes().containsKey(Objects.requireNonNullElse(identity(), NO_IDENTITY))) {
+			write(self, ELSEWHERE + votes(nodes));
+		}
+	}
+
+	/** Without the format, which is about Redis. */
+	private static String votes(PeerNodeSet nodes) {
+		return nodes.inFormat("").text();
+	}
+
+	private void write(Member self, String text) throws SQLException {
+		String expiry = this.now + " + " + self.lifetime().toMillis();
+		if (update(
+				"update lock_instance set format = ?, expires_at = " + expiry + " where namespace = ? and instance = ?",
+				text, self.namespace(), key(self)) == 0) {
+			insert(text, self.namespace(), key(self), expiry);
+			update("delete from lock_instance where expires_at < " + this.now);
+			// A later version may have come at the same moment
+			requireKnownFormats();
+		}
+	}
+
+	/**
+	 * The column has room for 200 characters, and the end of an id is what makes it
+	 * unique.
+	 */
+	private static String key(Member member) {
+		return member.id().substring(Math.max(0, member.id().length() - 200));
+	}
+
+	private void insert(String text, String namespace, String instance, String expiry) throws SQLException {
+		try {
+			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, ?, ?, " + expiry
+					+ ")" + this.dialect.unlessPresent(), text, namespace, instance);
 		}
 		catch (SQLException ex) {
-			if (!Schema.isMissing(ex)) {
+			if (!String.valueOf(ex.getSQLState()).startsWith(SqlLeaseTables.CONSTRAINT)) {
 				throw ex;
 			}
 		}
-		found.removeAll(own);
-		return found.stream().map((id) -> id.replaceFirst("/.*", "")).toList();
+	}
+
+	/** Removes an instance that ends. */
+	public void remove(Member self) throws SQLException {
+		update("delete from lock_instance where namespace = ? and instance = ?", self.namespace(), key(self));
+	}
+
+	/**
+	 * The node sets of the other instances of a namespace, by the ids of their entries.
+	 */
+	public Map<String, PeerNodeSet> others(Member self) throws SQLException {
+		return others(self, Objects.requireNonNullElse(identity(), NO_IDENTITY));
+	}
+
+	/** The same if the identity of the database is known. */
+	public Map<String, PeerNodeSet> others(Member self, String identity) throws SQLException {
+		Map<String, PeerNodeSet> others = new TreeMap<>();
+		entries(self.namespace()).forEach((id, text) -> {
+			if (!text.startsWith(ELSEWHERE)) {
+				others.put(id, text.equals(FORMAT) ? alone(id, identity) : PeerNodeSet.read(id, text));
+			}
+			else if (self.mustShareStoreWith(id)) {
+				others.put(id, PeerNodeSet.read(id, FORMAT + text.substring(ELSEWHERE.length())).foundElsewhere());
+			}
+		});
+		others.remove(key(self));
+		return others;
+	}
+
+	private static PeerNodeSet alone(String id, String identity) {
+		return PeerNodeSet.read(id, FORMAT + " 1 " + identity + "@" + NODE);
+	}
+
+	/**
+	 * The instances that hold a lock or a role now. Those of version 0.2 cannot be found
+	 * in any other way.
+	 */
+	public List<PeerNodeSet> holders(String namespace) throws SQLException {
+		List<PeerNodeSet> holders = new ArrayList<>();
+		try (PreparedStatement statement = prepare(
+				"select distinct s.holder from lock_session s, lock_name l where "
+						+ "l.session_id = s.id and l.name like ? escape '!' and s.expires_at > " + this.now,
+				namespace.replace("_", "!_") + "/%"); ResultSet row = statement.executeQuery()) {
+			while (row.next()) {
+				holders.add(alone(row.getString(1), NO_IDENTITY));
+			}
+		}
+		return holders;
+	}
+
+	/**
+	 * Whether there is a table such as {@code instance}. To try it would leave an error
+	 * in the log of the server.
+	 */
+	public boolean hasTable(String suffix) throws SQLException {
+		String name = this.prefix + suffix;
+		int dot = name.indexOf('.');
+		String schema = (dot < 0) ? "schema()" : "'" + name.substring(0, dot) + "'";
+		boolean isPostgres = this.dialect == Dialect.POSTGRESQL;
+		try (PreparedStatement statement = this.connection.prepareStatement(isPostgres ? "select count(to_regclass(?))"
+				: "select count(*) from information_schema.tables where lower(table_name) = lower(?) and "
+						+ "lower(table_schema) = lower(" + schema + ")")) {
+			statement.setString(1, isPostgres ? name : name.substring(dot + 1));
+			try (ResultSet row = statement.executeQuery()) {
+				return row.next() && row.getInt(1) > 0;
+			}
+		}
+	}
+
+	private Map<String, String> entries(String namespace) throws SQLException {
+		Map<String, String> entries = new HashMap<>();
+		try (PreparedStatement statement = prepare(
+				"select instance, format from lock_instance where namespace = ? and expires_at > " + this.now,
+				namespace); ResultSet row = statement.executeQuery()) {
+			while (row.next()) {
+				entries.put(row.getString(1), row.getString(2));
+			}
+		}
+		return entries;
 	}
 
 	private int update(String sql, String... values) throws SQLException {
@@ -143,40 +235,6 @@ public final class Instances {
 			statement.setString(i + 1, values[i]);
 		}
 		return statement;
-	}
-
-	/**
-	 * An instance.
-	 *
-	 * @param namespace the namespace of its locks
-	 * @param id its id, different for each process
-	 * @param lifetime how long it counts after it last registered; longer than its leases
-	 * @param quorum how many nodes must grant a lock, one if there is only this database
-	 */
-	public record Instance(String namespace, String id, Duration lifetime, int quorum) {
-
-		/** More than two of the pauses after which an instance prolongs its entry. */
-		private static final Duration SHORTEST = Duration.ofMinutes(3);
-
-		/**
-		 * An instance that counts for one and a half times its longest lease, which it
-		 * may renew after it has registered for the last time.
-		 * @param namespace the namespace of its locks
-		 * @param id its id, different for each process
-		 * @param longestLease its longest lease time
-		 * @param quorum how many nodes must grant a lock
-		 * @return the instance
-		 */
-		public static Instance of(String namespace, String id, Duration longestLease, int quorum) {
-			Duration lifetime = longestLease.plus(longestLease.dividedBy(2));
-			return new Instance(namespace, id, (lifetime.compareTo(SHORTEST) > 0) ? lifetime : SHORTEST, quorum);
-		}
-
-		/** More may follow the number. */
-		private String format() {
-			return (this.quorum > 1) ? FORMAT + " quorum " + this.quorum : FORMAT;
-		}
-
 	}
 
 }

@@ -7,14 +7,19 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The scripts that create the tables. They are in the jar, for Flyway and Liquibase too.
  */
 public final class Schema {
+
+	/** The names of all tables, without their prefix. */
+	public static final List<String> TABLES = List.of("name", "session", "node", "usage", "fence", "instance");
 
 	/** What databases answer if there is no such table. */
 	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
@@ -72,6 +77,16 @@ public final class Schema {
 	 */
 	public static String fenceScript(Dialect dialect, String prefix) {
 		return read("fence", dialect, prefix);
+	}
+
+	/** The statements that let a user work with the tables. */
+	public static String grants(Dialect dialect, String prefix, String user) {
+		String grantee = (dialect == Dialect.MYSQL || dialect == Dialect.MARIADB)
+				? "`" + user.replaceFirst("@[^@]*$", "").replace("`", "``") + "`"
+				: '"' + user.replace("\"", "\"\"") + '"';
+		return TABLES.stream()
+			.map((table) -> "grant select, insert, update, delete on " + prefix + table + " to " + grantee + ";\n")
+			.collect(Collectors.joining());
 	}
 
 	private static String read(String name, Dialect dialect, String prefix) {

@@ -14,8 +14,8 @@ import io.lettuce.core.RedisCommandTimeoutException;
 import io.netty.channel.ConnectTimeoutException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.redis.server.ServerError;
-import io.quorumlock.redis.server.UnfitServerException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,12 +4,12 @@ import java.util.concurrent.CompletionStage;
 
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerInfo;
-import io.quorumlock.redis.server.UnfitServerException;
 
 /**
  * The first steps on a new connection: identifies the server, checks whether it can be a

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.redis.server.UnfitServerException;
-import io.quorumlock.time.Entropy;
-import io.quorumlock.time.Timers;
+import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +28,9 @@ public final class RedisServers {
 		this.guard = null;
 	}
 
-	/**
-	 * Compares the nodes with those of other instances.
-	 * @param settings what this instance tells the others
-	 * @param timers the engine's thread
-	 * @param entropy tells instances apart that have the same id
-	 */
-	public RedisServers(NodeSetGuardSettings settings, Timers timers, Entropy entropy) {
-		this.guard = new NodeSetGuard(settings, timers, entropy);
+	/** Compares the nodes with those of other instances. */
+	public RedisServers(NodeSetGuard guard) {
+		this.guard = guard;
 	}
 
 	/**
@@ -62,7 +57,13 @@ public final class RedisServers {
 	 * {@link UnfitServerException} if it must not
 	 */
 	public CompletionStage<Void> use(String node, String run, ServerConnection connection) {
-		return (this.guard != null) ? this.guard.use(node, run, connection) : CompletableFuture.completedFuture(null);
+		NodeSetGuard guard = this.guard;
+		if (guard == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		NodeSetRegistry registry = new ScriptNodeSetRegistry(connection, run, guard.member());
+		connection.onEnd(() -> guard.lost(node, registry));
+		return guard.use(node, registry);
 	}
 
 	/**

@@ -1,19 +1,22 @@
 package io.quorumlock.redis.nodeset;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.redis.server.UnfitServerException;
+import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetRegistry;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.redis.server.LeaseScript;
 
 /**
  * A registry of node sets that a script maintains on a Redis server.
  */
-final class ScriptNodeSetRegistry implements NodeSetRegistry {
+public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	/**
 	 * The key of the identity of the server, the same for all formats.
@@ -23,7 +26,7 @@ final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	/**
 	 * The prefix of the keys with the node sets of a namespace, the same for all formats.
 	 */
-	static final String PEERS_KEY = LeaseScript.PREFIX + "members:";
+	public static final String PEERS_KEY = LeaseScript.PREFIX + "members:";
 
 	/**
 	 * The same prefix in version 0.1, which keeps its locks in other keys.
@@ -38,12 +41,12 @@ final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private final String proposal;
 
-	private final Entry entry;
+	private final Member member;
 
-	ScriptNodeSetRegistry(ServerConnection connection, String run, Entry entry) {
+	ScriptNodeSetRegistry(ServerConnection connection, String run, Member member) {
 		this.connection = connection;
 		this.proposal = run.substring(0, IDENTITY_LENGTH);
-		this.entry = entry;
+		this.member = member;
 	}
 
 	@Override
@@ -59,9 +62,9 @@ final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	private CompletionStage<RegisteredPeers> evaluate(String identity, String text) {
 		try {
 			return this.connection
-				.evaluate(SOURCE, new String[] { IDENTITY_KEY, PEERS_KEY + this.entry.namespace() }, identity,
-						this.entry.instance(), text, Long.toString(this.entry.lifetime().toMillis()),
-						FORMER_PEERS_KEY + this.entry.namespace())
+				.evaluate(SOURCE, new String[] { IDENTITY_KEY, PEERS_KEY + this.member.namespace() }, identity,
+						this.member.id(), text, Long.toString(this.member.lifetime().toMillis()),
+						FORMER_PEERS_KEY + this.member.namespace())
 				.thenApply(ScriptNodeSetRegistry::read);
 		}
 		catch (RuntimeException ex) {
@@ -85,8 +88,8 @@ final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	@Override
 	public void withdraw() {
 		try {
-			this.connection.remove(PEERS_KEY + this.entry.namespace(), this.entry.instance());
-			this.connection.remove(FORMER_PEERS_KEY + this.entry.namespace(), this.entry.instance());
+			this.connection.remove(PEERS_KEY + this.member.namespace(), this.member.id());
+			this.connection.remove(FORMER_PEERS_KEY + this.member.namespace(), this.member.id());
 		}
 		catch (RuntimeException ex) {
 			// The entry then expires with its lifetime
@@ -96,17 +99,6 @@ final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	@Override
 	public void end(String reason) {
 		this.connection.end(reason);
-	}
-
-	/**
-	 * The entry of an instance.
-	 *
-	 * @param namespace the namespace of the locks
-	 * @param instance the id of the instance, made unique
-	 * @param lifetime how long the entry counts
-	 */
-	record Entry(String namespace, String instance, Duration lifetime) {
-
 	}
 
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps two instances from using nodes with which both could win the same lock. Internal,
- * except for {@link NodeSetConflict}: may change in any version.
+ * The node sets of instances, as Redis servers keep them. Internal, except for
+ * {@link NodeSetConflict}: may change in any version.
  */
 @NullMarked
 package io.quorumlock.redis.nodeset;

@@ -84,4 +84,9 @@ public final class LeaseScript {
 		}
 	}
 
+	/** What instances have to agree on to see each other's locks. */
+	public static String format(int parts) {
+		return (parts > 1) ? FORMAT + "x" + parts : Integer.toString(FORMAT);
+	}
+
 }

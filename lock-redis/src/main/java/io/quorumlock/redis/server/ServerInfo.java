@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.UnfitServerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,7 +9,7 @@
 -- ARGV[4]  how long its entry counts, in milliseconds
 -- ARGV[5]  the hash in which instances of version 0.1 register; left out if there are none
 --
--- Answers the identity, then for each different node set of others an instance and that set. Version 0.1 keeps its locks
+-- Answers the identity, then each instance with another node set, followed by that set. Version 0.1 keeps its locks
 -- elsewhere, so neither may use a server beside the other: it refuses one where it finds another format than its own,
 -- which is 1, and its node sets are answered here as those of a format 0.1.
 
@@ -23,7 +23,6 @@ end
 local read = redis.call('TIME')
 local now = tonumber(read[1]) * 1000 + math.floor(tonumber(read[2]) / 1000)
 local answer = { identity }
-local told = { [ARGV[3]] = true }
 
 local function meet(key, own, as)
 	local longest = 0
@@ -40,8 +39,7 @@ local function meet(key, own, as)
 			redis.call('HDEL', key, instance)
 		else
 			longest = math.max(longest, tonumber(last))
-			if text and instance ~= ARGV[2] and not told[text] then
-				told[text] = true
+			if text and instance ~= ARGV[2] and text ~= ARGV[3] then
 				answer[#answer + 1] = instance
 				answer[#answer + 1] = text
 			end

@@ -9,6 +9,7 @@ import java.util.Map;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.redis.server.BatchCodec;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -144,8 +145,8 @@ class FormatTests {
 		String script = LeaseScript.read("node-sets.lua");
 		String[] keys = { ScriptNodeSetRegistry.IDENTITY_KEY, ScriptNodeSetRegistry.PEERS_KEY + "shop" };
 		String former = ScriptNodeSetRegistry.FORMER_PEERS_KEY + "shop";
-		String one = PeerNodeSet.of("shop-1", 1, 2, Map.of("a1", "redis-1:6379", "b2", "redis-2:6379")).text();
-		String two = PeerNodeSet.of("shop-2", 1, 1, Map.of("a1", "10.0.0.1:6379")).text();
+		String one = PeerNodeSet.of("shop-1", "1", 2, Map.of("a1", "redis-1:6379", "b2", "redis-2:6379")).text();
+		String two = PeerNodeSet.of("shop-2", "1", 1, Map.of("a1", "10.0.0.1:6379")).text();
 		recorder.step("An instance looks around", script, keys, "a1", "shop-1/01", "", "3600000", former);
 		recorder.step("It says what it is", script, keys, "c3", "shop-1/01", one, "3600000", former);
 		recorder.step("Another one meets it", script, keys, "c3", "shop-2/02", two, "3600000", former);

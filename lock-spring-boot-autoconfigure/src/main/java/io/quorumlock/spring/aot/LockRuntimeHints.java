@@ -21,6 +21,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		hints.resources().registerPattern("io/quorumlock/redis/server/*.lua");
+		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
 		hints.resources().registerPattern("io/quorumlock/spring/console/*.*");
 		hints.reflection().registerType(KEY_ROOT, MemberCategory.INVOKE_PUBLIC_METHODS);
 		for (Class<?> annotation : new Class<?>[] { DistributedLock.class, LeaderOnly.class }) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
@@ -29,16 +30,21 @@ public final class LockHealthIndicator extends AbstractHealthIndicator {
 
 	private final @Nullable String failover;
 
+	private final Supplier<@Nullable String> conflict;
+
 	/**
 	 * A new indicator.
 	 * @param lockManager the lock manager
 	 * @param failover what a failover of a node may do to locks, {@code null} if nodes do
 	 * not fail over
+	 * @param conflict why a lock may be held twice now
 	 */
-	public LockHealthIndicator(LockManager lockManager, @Nullable String failover) {
+	public LockHealthIndicator(LockManager lockManager, @Nullable String failover,
+			Supplier<@Nullable String> conflict) {
 		super("Lock health check failed");
 		this.lockManager = lockManager;
 		this.failover = failover;
+		this.conflict = conflict;
 	}
 
 	@Override
@@ -52,6 +58,10 @@ public final class LockHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("nodesNeeded", health.needed())
 			.withDetail("nodesVoting", health.voting())
 			.withDetail("nodes", nodes);
+		String conflict = this.conflict.get();
+		if (conflict != null) {
+			builder.withDetail("conflict", "Locks may be held twice: " + conflict);
+		}
 		if (this.failover != null) {
 			builder.withDetail("failover", this.failover);
 		}

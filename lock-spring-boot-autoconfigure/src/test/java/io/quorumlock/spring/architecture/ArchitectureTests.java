@@ -149,10 +149,10 @@ class ArchitectureTests {
 	@Test
 	void onlyOtherDataAndTheServersAddressNeedSpringDataRedis() {
 		check(noClasses().that()
-			.haveNameNotMatching(".*\\.(RedisAuditEventRepository|FencedRedis|FactoryConnectionDetails)")
+			.haveNameNotMatching(".*\\.(RedisAuditEventRepository|FencedRedis|OtherRedis|FactoryConnectionDetails)")
 			// Name its classes in their conditions
 			.and()
-			.haveNameNotMatching(".*(RedisAudit|FencedRedis|DataRedis)Configuration")
+			.haveNameNotMatching(".*(RedisAudit|FencedRedis|DataRedis|OtherRedisAuto)Configuration")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.springframework.data.redis.."));

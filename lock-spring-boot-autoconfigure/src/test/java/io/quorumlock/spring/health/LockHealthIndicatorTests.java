@@ -30,7 +30,7 @@ class LockHealthIndicatorTests {
 	@Test
 	void upWithAQuorum() {
 		this.locks.health = new QuorumHealth(1, List.of(UP, DOWN));
-		Health health = new LockHealthIndicator(this.locks, null).health();
+		Health health = new LockHealthIndicator(this.locks, null, () -> null).health();
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).isEqualTo(Map.of("nodesNeeded", 1, "nodesVoting", 1, "nodes",
 				Map.of("a:1", Map.of("status", "UP", "voting", true, "latencyMillis", 1.234, "breaker", "CLOSED"),
@@ -40,7 +40,8 @@ class LockHealthIndicatorTests {
 	@Test
 	void outOfServiceWithoutAQuorum() {
 		this.locks.health = new QuorumHealth(2, List.of(UP, DOWN));
-		assertThat(new LockHealthIndicator(this.locks, null).health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+		assertThat(new LockHealthIndicator(this.locks, null, () -> null).health().getStatus())
+			.isEqualTo(Status.OUT_OF_SERVICE);
 	}
 
 	@Test
@@ -53,7 +54,7 @@ class LockHealthIndicatorTests {
 			}
 
 		};
-		assertThat(new LockHealthIndicator(broken, null).health().getStatus()).isEqualTo(Status.DOWN);
+		assertThat(new LockHealthIndicator(broken, null, () -> null).health().getStatus()).isEqualTo(Status.DOWN);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -125,8 +127,11 @@ class CounterApplication {
 	}
 
 	static ConfigurableApplicationContext start(String[] properties) {
-		List<Class<?>> configurations = List.of(AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
-				TaskSchedulingAutoConfiguration.class);
+		List<Class<?>> configurations = new ArrayList<>(List.of(AopAutoConfiguration.class,
+				DataSourceAutoConfiguration.class, TaskSchedulingAutoConfiguration.class));
+		if (Arrays.toString(properties).contains("spring.data.redis")) {
+			configurations.add(DataRedisAutoConfiguration.class);
+		}
 		return new SpringApplicationBuilder(CounterApplication.class)
 			.sources(Configurations.getClasses(AutoConfigurations.of(configurations.toArray(Class[]::new)),
 					AutoConfigurations.of(ofThisVersion())))

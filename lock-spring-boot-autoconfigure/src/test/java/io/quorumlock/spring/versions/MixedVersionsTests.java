@@ -1,14 +1,10 @@
 package io.quorumlock.spring.versions;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,13 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 class MixedVersionsTests {
 
-	private static final int TIMES = 20;
-
-	private static final String ADD = "add " + TIMES;
-
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
 
-	private static final Queue<String> reports = new ConcurrentLinkedQueue<>();
+	private static Ledger ledger;
 
 	private static final List<AutoCloseable> processes = new ArrayList<>();
 
@@ -51,20 +43,19 @@ class MixedVersionsTests {
 
 	private List<String> properties;
 
-	private int added;
-
 	@BeforeAll
 	static void startAll() throws Exception {
+		ledger = new Ledger(folder);
 		released = launch("0.2");
-		present = VersionJvm.present(number(), MixedVersionsTests::isReport);
+		present = ledger.present();
 		processes.add(present);
 		stores = Store.startAll(3);
 		stores.forEach((store) -> processes.add(store.servers()));
-		write(0);
+
 	}
 
 	private static VersionJvm launch(String version) throws IOException, InterruptedException {
-		VersionJvm jvm = VersionJvm.released(version, number(), MixedVersionsTests::isReport);
+		VersionJvm jvm = ledger.released(version);
 		processes.add(jvm);
 		return jvm;
 	}
@@ -76,10 +67,6 @@ class MixedVersionsTests {
 		}
 	}
 
-	private static boolean isReport(String line) {
-		return (Hold.isReport(line) || line.equals(CounterApplication.Job.RUN)) && reports.add(line);
-	}
-
 	static List<Store> stores() {
 		return stores;
 	}
@@ -89,9 +76,9 @@ class MixedVersionsTests {
 	void presentJoinsReleased(Store store) throws IOException {
 		use(store, "present_joins");
 		start(released);
-		add(released);
+		ledger.add(released);
 		start(present);
-		add(present);
+		ledger.add(present);
 		updateAndBack();
 		check();
 	}
@@ -101,9 +88,9 @@ class MixedVersionsTests {
 	void releasedJoinsPresent(Store store) throws IOException {
 		use(store, "released_joins");
 		start(present);
-		add(present);
+		ledger.add(present);
 		start(released);
-		add(released);
+		ledger.add(released);
 		updateAndBack();
 		check();
 	}
@@ -114,9 +101,9 @@ class MixedVersionsTests {
 		use(store, "released_idle");
 		start(released);
 		start(present);
-		add(present);
-		add(released);
-		add(released, present);
+		ledger.add(present);
+		ledger.add(released);
+		ledger.add(released, present);
 		check();
 	}
 
@@ -126,12 +113,12 @@ class MixedVersionsTests {
 		use(stores.get(0), "former");
 		VersionJvm former = launch("0.1");
 		start(former);
-		add(former);
+		ledger.add(former);
 		start(present);
 		assertThat(present.fail("try"))
 			.contains("not used until instance released is gone: instance released keeps the same locks in format 0.1");
 		former.run("stop");
-		add(present);
+		ledger.add(present);
 		start(former);
 		assertThat(former.fail("try"))
 			.contains("not used until instance present is gone: instance present keeps the same locks in format 2");
@@ -145,8 +132,7 @@ class MixedVersionsTests {
 		this.properties = new ArrayList<>(store.properties());
 		this.properties.addAll(List.of("--lock.namespace=" + name, "--lock.jdbc.table-prefix=" + name + "_",
 				"--lock.wait-time=20s", "--lock.retry.max-interval=20ms", "--lock.leader.retry-interval=100ms"));
-		reports.clear();
-		write(0);
+		ledger.reset();
 	}
 
 	private void start(VersionJvm version) {
@@ -154,64 +140,27 @@ class MixedVersionsTests {
 				+ ((version == present) ? "present" : "released"));
 	}
 
-	private void add(VersionJvm... versions) {
-		Arrays.stream(versions).forEach((version) -> version.begin(ADD));
-		Arrays.stream(versions).forEach(VersionJvm::awaitDone);
-		this.added += versions.length * TIMES;
-	}
-
 	private void updateAndBack() {
 		long begin = System.nanoTime();
 		do {
-			add(released, present);
+			ledger.add(released, present);
 			restart(released, present);
-			add(released, present);
+			ledger.add(released, present);
 			restart(present, released);
 		}
 		while (System.nanoTime() - begin < LENGTH.dividedBy(2 * stores.size()).toNanos());
 	}
 
 	private void restart(VersionJvm version, VersionJvm other) {
-		other.begin(ADD);
-		version.run("stop");
-		other.awaitDone();
+		ledger.addWhile(() -> version.run("stop"), other);
 		other.run("lead");
-		other.begin(ADD);
-		start(version);
-		other.awaitDone();
-		this.added += 2 * TIMES;
+		ledger.addWhile(() -> start(version), other);
 	}
 
 	private void check() throws IOException {
 		released.run("stop");
 		present.run("stop");
-		List<Hold> holds = reports.stream().filter(Hold::isReport).map(Hold::parse).toList();
-		List<Hold> locks = holds.stream().filter((hold) -> hold.name().equals(CounterApplication.LOCK)).toList();
-		List<Hold> terms = holds.stream().filter((hold) -> hold.name().equals(CounterApplication.ROLE)).toList();
-		long sum = read();
-		System.out.printf("%s: %d of %d additions, %d overlaps, %d terms%n", this.name, sum, this.added,
-				Hold.faults(locks).size(), terms.size());
-		assertThat(Hold.faults(locks)).isEmpty();
-		assertThat(sum).isEqualTo(this.added).isEqualTo(locks.size());
-		assertThat(Hold.faults(terms)).isEmpty();
-		assertThat(terms).isNotEmpty();
-		assertThat(reports).containsOnlyOnce(CounterApplication.Job.RUN);
-	}
-
-	private static Path number() {
-		return folder.resolve("number");
-	}
-
-	private static void write(long number) throws IOException {
-		try (RandomAccessFile file = new RandomAccessFile(number().toFile(), "rw")) {
-			file.writeLong(number);
-		}
-	}
-
-	private static long read() throws IOException {
-		try (RandomAccessFile file = new RandomAccessFile(number().toFile(), "r")) {
-			return file.readLong();
-		}
+		ledger.check(this.name);
 	}
 
 }

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.actuate;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.health.LockHealthIndicator;
 
@@ -26,9 +27,13 @@ public final class LockHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "lockHealthIndicator", "lockHealthContributor" })
-	LockHealthIndicator lockHealthContributor(LockManager lockManager, ObjectProvider<LockSettings> settings) {
+	LockHealthIndicator lockHealthContributor(LockManager lockManager, ObjectProvider<LockSettings> settings,
+			ObjectProvider<ConnectedNodes> nodes) {
 		LockSettings known = settings.getIfAvailable();
-		return new LockHealthIndicator(lockManager, (known != null) ? known.failover() : null);
+		return new LockHealthIndicator(lockManager, (known != null) ? known.failover() : null, () -> {
+			ConnectedNodes connected = nodes.getIfUnique();
+			return (connected != null) ? connected.conflict() : null;
+		});
 	}
 
 }

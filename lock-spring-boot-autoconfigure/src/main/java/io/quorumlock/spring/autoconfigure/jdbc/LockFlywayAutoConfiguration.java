@@ -9,6 +9,7 @@ import java.util.Locale;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -56,9 +57,7 @@ public final class LockFlywayAutoConfiguration {
 		}
 		String own = prefix.substring(prefix.indexOf('.') + 1).toLowerCase(Locale.ROOT);
 		return !tables.isEmpty() && tables.stream()
-			.allMatch(
-					(table) -> table.startsWith(own) && List.of("name", "session", "node", "usage", "instance", "fence")
-						.contains(table.substring(own.length())));
+			.allMatch((table) -> table.startsWith(own) && Schema.TABLES.contains(table.substring(own.length())));
 	}
 
 }

@@ -38,15 +38,21 @@ final class OwnConnections extends AbstractDataSource {
 
 	private final BeanWrapper pool;
 
-	/**
-	 * Connections like those of a pool.
-	 * @param dataSource the pool, or a proxy for it
-	 * @throws RuntimeException if the pool does not say what it connects to
-	 */
-	OwnConnections(DataSource dataSource) {
+	private OwnConnections(DataSource dataSource) {
 		this.dataSource = dataSource;
 		this.pool = PropertyAccessorFactory.forBeanPropertyAccess(DataSourceUnwrapper.unwrapRoot(dataSource));
-		Objects.requireNonNull(derive().getDriver());
+	}
+
+	/** Connections like those of a pool, unless it does not say what it connects to. */
+	static @Nullable OwnConnections like(DataSource pool) {
+		try {
+			OwnConnections own = new OwnConnections(pool);
+			SimpleDriverDataSource derived = own.derive();
+			return (derived.getDriver() != null && derived.getUrl() != null) ? own : null;
+		}
+		catch (RuntimeException ex) {
+			return null;
+		}
 	}
 
 	/**

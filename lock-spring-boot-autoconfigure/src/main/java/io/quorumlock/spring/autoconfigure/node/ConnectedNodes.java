@@ -7,11 +7,13 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,37 +32,36 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private final Duration maxClockSkew;
 
+	private final NodeSetGuard guard;
+
+	private final StoreWatch watch;
+
 	private final Runnable close;
 
-	/**
-	 * Connected nodes.
-	 * @param nodes the nodes, after their first attempt to connect
-	 * @param settings the settings of the engine that uses them
-	 * @param timers the engine's thread
-	 * @param maxClockSkew how far the clock of this instance may be ahead of a node's
-	 * @param close closes the nodes, and ends the thread
-	 */
+	/** Nodes that share a guard, and what closes them. */
 	public ConnectedNodes(List<? extends LeaseNode> nodes, QuorumSettings settings, Timers timers,
-			Duration maxClockSkew, Runnable close) {
+			Duration maxClockSkew, NodeSetGuard guard, StoreWatch watch, Runnable close) {
 		this.nodes = List.copyOf(nodes);
 		this.settings = settings;
 		this.timers = timers;
 		this.maxClockSkew = maxClockSkew;
+		this.guard = guard;
+		this.watch = watch;
 		this.close = close;
 	}
 
 	/**
-	 * Says where locks are stored, and checks whether enough of the nodes can be used. If
-	 * not, closes them and fails, or warns.
-	 * @param mode what to do if they cannot
-	 * @param reason why locks are stored there, and what changes it
-	 * @return these nodes
-	 * @throws RuntimeException if the application must not start without them
+	 * Says where the locks are, and checks whether they can be used there. If not, closes
+	 * the nodes and fails, or warns.
 	 */
-	public ConnectedNodes checked(StartupCheck mode, String reason) {
-		logger.info("Locks are stored in {}, as {}",
-				String.join(", ", this.nodes.stream().map(LeaseNode::name).toList()), reason);
+	public ConnectedNodes checked(StartupCheck mode, StoreChoice choice) {
+		String names = String.join(", ", this.nodes.stream().map(LeaseNode::name).toList());
+		logger.info("Locks: {}, because {}", names, choice.reason());
 		try {
+			if (choice == StoreChoice.REDIS || choice == StoreChoice.DATABASE) {
+				this.watch.requireSameStore(this.guard, (choice == StoreChoice.REDIS) ? names : DatabaseNode.NAME);
+			}
+			this.watch.start(this.guard, this.timers);
 			new QuorumCheck(mode).report(this);
 			return this;
 		}
@@ -68,6 +69,11 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 			close();
 			throw ex;
 		}
+	}
+
+	/** Why a lock may be held twice now, if it may. */
+	public @Nullable String conflict() {
+		return this.guard.conflict();
 	}
 
 	@Override
@@ -109,6 +115,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	@Override
 	public void close() {
+		this.watch.close();
 		this.close.run();
 	}
 

@@ -1,7 +1,8 @@
 package io.quorumlock.spring.autoconfigure.node;
 
+import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.node.LeaseNode;
-import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.time.Timers;
 
 /**
@@ -10,15 +11,10 @@ import io.quorumlock.time.Timers;
 public interface DatabaseNode {
 
 	/** Stands for the database in {@code lock.nodes}. */
-	String NAME = "datasource";
+	String NAME = Instances.NODE;
 
-	/**
-	 * Connects to the database. Returns once it has been tried.
-	 * @param settings the settings of the engine that uses it
-	 * @param timers the engine's thread
-	 * @return the node, connected or trying to connect
-	 */
-	Connection connect(QuorumSettings settings, Timers timers);
+	/** Connects to the database. Returns once it has been tried. */
+	Connection connect(NodeSetGuard guard, Timers timers);
 
 	/**
 	 * A connected database.

@@ -1,61 +1,54 @@
 package io.quorumlock.spring.autoconfigure.node;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.annotation.Lazy;
 
 /**
- * A store of the application that has no vote, and in which other instances may keep the
+ * A store that the application is connected to, and in which other instances may keep the
  * same locks.
  */
 public interface OtherStore {
 
-	/** What {@code lock.nodes} calls this store. */
+	/** The name of the bean that connects to it. */
 	String name();
 
 	/**
-	 * Looks for other instances.
-	 * @param namespace the namespace of the locks
-	 * @return those that keep their locks only in this store
-	 * @throws Exception if it cannot be read
+	 * Finds the instances that should use the same store as this one.
+	 * @param own the nodes of this instance, if others may be told of them
 	 */
-	List<String> instances(String namespace) throws Exception;
+	List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) throws Exception;
 
-	/**
-	 * Lets the application not start, or warns, if there are such instances.
-	 * @param properties the properties
-	 * @param namespace the namespace of the locks
-	 * @param isNamed whether the application has a name
-	 */
-	default void requireNoInstances(LockProperties properties, String namespace, boolean isNamed) {
-		Logger logger = LoggerFactory.getLogger(OtherStore.class);
-		List<String> others;
-		try {
-			others = instances(namespace);
+	/** Takes back what others were told. */
+	default void leave(Member self) throws Exception {
+	}
+
+	/** The beans of a type that the application creates anyway, by their names. */
+	static <T> Map<String, T> beans(ConfigurableListableBeanFactory factory, Class<T> type) {
+		Map<String, T> beans = new TreeMap<>();
+		for (String name : factory.getBeanNamesForType(type, false, false)) {
+			// With lazy initialization all beans are lazy, and only the annotation tells
+			if (!factory.isCurrentlyInCreation(name) && factory.findAnnotationOnBean(name, Lazy.class, false) == null) {
+				beans.put(name, factory.getBean(name, type));
+			}
 		}
-		catch (Exception ex) {
-			// Not its message, in which a driver may quote the URL
-			logger.info("Whether other instances keep their locks in '{}' is not known, as it cannot be read: {}",
-					name(), ex.getClass().getSimpleName());
-			return;
-		}
-		if (others.isEmpty()) {
-			return;
-		}
-		String reason = "other instances keep the same locks in '" + name() + "', so that two could hold one: "
-				+ String.join(", ", others);
-		if (!isNamed || (properties.nodes() != null && properties.nodeSetConflict() == NodeSetConflict.WARN)) {
-			logger.warn("Locks are in two places: {}", reason);
-			return;
-		}
-		throw new InvalidLockPropertyException("lock.nodes", (properties.nodes() != null) ? "(set)" : "", reason,
-				"Set 'lock.nodes' to '" + name()
-						+ "' to keep them there. To move them, first let all instances use both "
-						+ "stores, or stop the others; one that was killed counts for three minutes");
+		return beans;
+	}
+
+	/** Finds all stores of one kind. */
+	@FunctionalInterface
+	interface Finder {
+
+		/** The stores, of which none has been asked yet. */
+		List<OtherStore> stores();
+
 	}
 
 }

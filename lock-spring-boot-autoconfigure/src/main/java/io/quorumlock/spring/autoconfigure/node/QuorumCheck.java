@@ -51,7 +51,7 @@ final class QuorumCheck {
 		if (count - problems.size() >= quorum) {
 			return;
 		}
-		boolean lastsForEver = problems.values().stream().anyMatch((problem) -> problem.kind() == Kind.TABLES);
+		boolean lastsForEver = problems.values().stream().anyMatch((problem) -> problem.script() != null);
 		if (this.mode == StartupCheck.FAIL || lastsForEver) {
 			throw new UnusableNodesException(count, quorum, problems);
 		}

@@ -47,6 +47,8 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 			case TABLES ->
 				"Run these statements, or let the application do so with 'lock.jdbc.initialize-schema=always' "
 						+ "and a user that may create tables:%n%n%s".formatted(problem.script());
+			case GRANTS -> "Let the owner of the tables run these statements. If users rotate, name a role that all of "
+					+ "them have:%n%n%s".formatted(problem.script());
 			case UNSUPPORTED -> "Use one of these databases, or list Redis servers in 'lock.nodes'";
 			case OTHER -> "Check what runs at that address: it must be Redis 6.2 or later";
 		};

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.lettuce.core.RedisClient;
 import io.quorumlock.LockManager;
@@ -54,14 +55,12 @@ public final class RedisLockAutoConfiguration {
 
 	@Bean
 	ConnectedNodes lockRedisNodes(LockConnectionDetails details, ObjectProvider<DatabaseNode> database,
-			ObjectProvider<OtherStore> other, LockProperties properties, LockSettings settings, LockCallbacks callbacks,
-			ObjectProvider<LockCredentialsProvider> credentials) {
-		if (!details.areStartedForApplication()) {
-			other
-				.ifAvailable((store) -> store.requireNoInstances(properties, settings.namespace(), settings.isNamed()));
-		}
+			ObjectProvider<OtherStore.Finder> others, LockProperties properties, LockSettings settings,
+			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
+
 		LockCredentialsProvider provider = credentials.getIfAvailable();
-		return RedisLeaseNodes.connect(details, database.getIfAvailable(), properties, settings,
+		return RedisLeaseNodes.connect(details, database.getIfAvailable(),
+				details.areStartedForApplication() ? Stream.empty() : others.stream(), properties, settings,
 				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null);
 	}
 

@@ -208,6 +208,21 @@ class DatabaseLockTests {
 	}
 
 	@Test
+	void nextUserIsToldTheGrantsThatItLacks() {
+		server
+			.execute("create role \"v-1\" login; create role \"v-2\" login; create schema rotated; grant all on schema "
+					+ "rotated to public");
+		ApplicationContextRunner application = this.postgres.withPropertyValues("lock.jdbc.table-prefix=rotated.lock_");
+		application.withPropertyValues("spring.datasource.username=v-1")
+			.run((context) -> context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close());
+		application.withPropertyValues("spring.datasource.username=v-2").run((context) -> {
+			String action = analyze(context.getStartupFailure(), () -> context.getBean(LockManager.class)).getAction();
+			assertThat(action).contains("grant select, insert, update, delete on rotated.lock_name to \"v-2\";");
+			server.execute(action.substring(action.indexOf("grant select")));
+		}).run((context) -> context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close());
+	}
+
+	@Test
 	void databaseIsANodeAmongOthers() {
 		try (RedisQuorum redis = RedisQuorum.start(2)) {
 			this.postgres.withPropertyValues("lock.nodes=" + redis.nodes() + ",datasource").run((context) -> {

@@ -1,11 +1,23 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import javax.sql.DataSource;
+
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.node.StoreWatch;
+import io.quorumlock.spring.autoconfigure.redis.OtherRedisAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
@@ -17,19 +29,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * A new instance that would keep its locks in Redis, while others keep them in the
- * database.
+ * A new instance that would keep its locks in another store than the others. These are
+ * entries here, and processes in {@code MovingTests}.
  */
 class OtherStoreTests {
+
+	private static final String MEMBERS = "lock:{0}:members:shop";
+
+	private static final String IN_REDIS = "lock.nodes=redis://127.0.0.1:${spring.data.redis.port}";
 
 	private static PostgresServer postgres;
 
@@ -37,12 +59,13 @@ class OtherStoreTests {
 
 	private final ApplicationContextRunner database = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcLockAutoConfiguration.class,
-				OtherDatabaseAutoConfiguration.class, RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
+				OtherDatabaseAutoConfiguration.class, OtherRedisAutoConfiguration.class,
+				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop", "spring.datasource.url=" + postgres.url());
 
 	private final ApplicationContextRunner both = this.database
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
-		.withPropertyValues("spring.data.redis.port=" + redis.port());
+		.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + redis.port());
 
 	@BeforeAll
 	static void start() {
@@ -61,16 +84,129 @@ class OtherStoreTests {
 	void useTheDatabase() {
 		this.database.run(OtherStoreTests::requireLock);
 		postgres.execute("delete from lock_instance where namespace <> ''");
+		redis.execute("DEL " + MEMBERS);
+	}
+
+	@Test
+	void doesNotStartBesideOthersUnlessItsStoreIsNamed() {
+		register("shop", "1");
+		this.both.run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.hasMessageContainingAll("instance shop-7 keeps the same locks in 'datasource'",
+					"set 'lock.nodes=datasource'", "'lock.nodes=datasource," + redis.uri() + "'"));
+	}
+
+	@Test
+	void namedRedisIsUsedOnceThoseInTheDatabaseAreGone() {
+		register("shop", "1");
+		this.both.withPropertyValues(IN_REDIS)
+			.run((context) -> requireLockOnlyAfter(context,
+					() -> postgres.execute("delete from lock_instance where instance = 'shop-7'")));
+	}
+
+	@Test
+	void namedDatabaseIsUsedOnceThoseInRedisAreGone() {
+		registerInRedis("1 1 a1@cache:6379");
+		this.both.withPropertyValues("lock.nodes=datasource")
+			.run((context) -> requireLockOnlyAfter(context, () -> redis.execute("DEL " + MEMBERS)));
+	}
+
+	@Test
+	void databaseAloneIsRefusedBesideAQuorumThatCanDoWithoutIt() {
+		register("shop", "1 2 a1@a b2@b " + identity() + "@datasource");
+		this.database.withPropertyValues("lock.nodes=datasource")
+			.run((context) -> requireLockOnlyAfter(context,
+					() -> postgres.execute("delete from lock_instance where instance = 'shop-7'")));
+	}
+
+	@Test
+	void instanceThatComesLaterAndCannotKnowIsReported() {
+		try (Warnings warnings = new Warnings(NodeSetGuard.class)) {
+			this.both.withConfiguration(AutoConfigurations.of(LockHealthContributorAutoConfiguration.class))
+				.run((context) -> {
+					register("shop", "1");
+					Await.until("it is noticed", () -> !warnings.messages().isEmpty());
+					assertThat(context.getBean(HealthIndicator.class).health().getDetails().get("conflict")).asString()
+						.contains("Locks may be held twice", "shop-7");
+					requireLock(context);
+				});
+		}
+		assertThat(postgres.query("select instance from lock_instance where namespace = 'shop'"))
+			.containsExactly("shop-7");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "lock.nodes=redis://127.0.0.1:${spring.data.redis.port}" })
-	void doesNotStartBesideOthers(String nodes) {
+	@ValueSource(booleans = { true, false })
+	void markingAnotherDataSourceIsAConflictUnlessItsDatabaseIsTheSame(boolean same) {
 		register("shop", "1");
-		this.both.withPropertyValues(nodes)
-			.run((context) -> assertThat(catchThrowable(() -> context.getBean(LockManager.class))).rootCause()
-				.hasMessageContaining("other instances keep the same locks in 'datasource'")
-				.hasMessageContaining("shop-7"));
+		this.database.withUserConfiguration(TwoDataSources.class)
+			.withPropertyValues("marked=" + (same ? postgres.url() : "jdbc:h2:mem:marked"))
+			.run((context) -> {
+				if (same) {
+					requireLock(context);
+				}
+				else {
+					assertThat(context).getFailure().rootCause().hasMessageContainingAll("shop-7", "@LockDataSource");
+				}
+			});
+	}
+
+	@Test
+	void contextsOfOneProcessAreNoConflict() {
+		this.database.run((first) -> first.getBean(LockManager.class)
+			.execute(LeaseRequest.of("held"), (lease) -> this.both.run((second) -> {
+				requireLock(second);
+				this.both.withPropertyValues("lock.nodes=datasource").run(OtherStoreTests::requireLock);
+			})));
+	}
+
+	@Test
+	void lockManagerThatWasMadeOnPurposeIsNoConflict() throws InterruptedException {
+		register("shop", "1 elsewhere 1 a1@cache:6379");
+		try (QuorumLockManager second = JdbcLocks.connect("shop", postgres.dataSource());
+				Lease held = second.acquire(LeaseRequest.of("held"))) {
+			postgres.execute("delete from lock_instance where instance = 'shop-7'");
+			this.both.run(OtherStoreTests::requireLock);
+			held.ensureHeld();
+		}
+	}
+
+	@Test
+	void instanceThatIsRegisteredHereTooIsNoConflict() {
+		register("shop", "1");
+		registerInRedis("1 2 a1@cache:6379");
+		this.both.run(OtherStoreTests::requireLock);
+	}
+
+	@Test
+	void entryThatHasExpiredIsNoConflict() {
+		redis.execute("HSET " + MEMBERS + " shop-7 \"1000 1 1 a1@cache:6379\"");
+		this.both.withPropertyValues("lock.nodes=datasource").run(OtherStoreTests::requireLock);
+	}
+
+	@Test
+	void storeThatTheApplicationIsNotConnectedToIsNotAsked() {
+		registerInRedis("1 1 a1@cache:6379");
+		this.database.withPropertyValues("spring.data.redis.port=" + redis.port()).run(OtherStoreTests::requireLock);
+	}
+
+	@Test
+	void databaseWithoutLocksIsLeftAsItIs() {
+		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName())) {
+			this.both.withPropertyValues("lock.jdbc.table-prefix=none_").run(OtherStoreTests::requireLock);
+			assertThat(log.lines()).isEmpty();
+		}
+		assertThat(postgres.query("select tablename from pg_tables where tablename like 'none%'")).isEmpty();
+	}
+
+	@Test
+	void oneLineSaysWhereLocksAreAndWhy() {
+		try (RecordedLog log = new RecordedLog(ConnectedNodes.class.getName())) {
+			this.database.run(OtherStoreTests::requireLock);
+			assertThat(log.lines()).containsExactly("INFO Locks: postgresql://127.0.0.1:" + postgres.port()
+					+ "/postgres, because the application has a DataSource and no Redis. To keep them elsewhere, "
+					+ "set 'lock.nodes'");
+		}
 	}
 
 	@ParameterizedTest
@@ -80,28 +216,46 @@ class OtherStoreTests {
 		this.both.withPropertyValues(property).run(OtherStoreTests::requireLock);
 	}
 
-	@Test
-	void instancesThatUseBothStoresAreNoConflict() {
-		register("shop", "1 quorum 2");
-		this.both.run(OtherStoreTests::requireLock);
-	}
-
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.application.name=", "lock.node-set-conflict=warn" })
 	void isOnlyWarned(String property) {
 		register("shop", "1");
 		register("application", "1");
-		try (Warnings warnings = new Warnings(OtherStore.class)) {
-			this.both.withPropertyValues(property, "lock.nodes=redis://127.0.0.1:${spring.data.redis.port}")
-				.run(OtherStoreTests::requireLock);
-			assertThat(warnings.messages()).singleElement().asString().contains("Locks are in two places", "shop-7");
+		try (Warnings warnings = new Warnings(NodeSetGuard.class)) {
+			this.both.withPropertyValues(property, IN_REDIS).run(OtherStoreTests::requireLock);
+			assertThat(warnings.messages()).singleElement().asString().contains("Locks may be held twice", "shop-7");
 		}
 	}
 
 	@Test
-	void databaseThatCannotBeReadIsLeftOut() {
-		this.both.withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:1/none")
-			.run(OtherStoreTests::requireLock);
+	void storeThatCannotBeReadIsLeftOutWithOneLine() {
+		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName());
+				RedisServer closed = RedisServer.start("--requirepass", "p1anted-secret")) {
+			this.both.withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:1/none")
+				.run(OtherStoreTests::requireLock);
+			this.both.withPropertyValues("lock.nodes=datasource", "spring.data.redis.port=" + closed.port())
+				.run(OtherStoreTests::requireLock);
+			assertThat(log.lines()).satisfiesExactly((line) -> assertThat(line).contains("'dataSource' is not known"),
+					(line) -> assertThat(line).contains("'redisConnectionFactory' is not known"));
+		}
+	}
+
+	private static void requireLockOnlyAfter(AssertableApplicationContext context, Runnable othersLeave) {
+		LockManager locks = context.getBean(LockManager.class);
+		assertThatExceptionOfType(QuorumUnavailableException.class)
+			.isThrownBy(() -> locks.tryAcquire(LeaseRequest.of("report")))
+			.withMessageContaining("not used until instance shop-7 is gone");
+		othersLeave.run();
+		Await.until("it has a quorum", () -> locks.health().toCompletableFuture().join().hasQuorum());
+		requireLock(context);
+	}
+
+	private static String identity() {
+		return postgres.query("select split_part(format, ' ', 2) from lock_instance where namespace = ''").get(0);
+	}
+
+	private static void registerInRedis(String entry) {
+		redis.execute("HSET " + MEMBERS + " shop-7 \"" + (System.currentTimeMillis() + 60_000) + " " + entry + "\"");
 	}
 
 	private static void requireLock(AssertableApplicationContext context) {
@@ -112,6 +266,23 @@ class OtherStoreTests {
 	private static void register(String namespace, String format) {
 		postgres.execute("insert into lock_instance (namespace, instance, format, expires_at) values ('" + namespace
 				+ "', 'shop-7', '" + format + "', extract(epoch from now()) * 1000 + 60000)");
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class TwoDataSources {
+
+		@Bean
+		@Primary
+		DataSource orders() {
+			return new DriverManagerDataSource(postgres.url());
+		}
+
+		@Bean
+		@LockDataSource
+		DataSource locks(Environment environment) {
+			return new DriverManagerDataSource(environment.getRequiredProperty("marked"));
+		}
+
 	}
 
 }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.lettuce.core.RedisURI;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisNodes;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.redis.nodeset.NodeSetGuardSettings;
-import io.quorumlock.node.NodeProblem;
-import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
@@ -222,8 +222,8 @@ class StartupCheckTests {
 
 	private static Map<String, NodeProblem> problems(Duration ahead) {
 		RedisNodeSettings settings = RedisNodeSettings.defaults();
-		NodeSetGuardSettings guard = new NodeSetGuardSettings("clocks", "one", 1, Duration.ofMinutes(1),
-				NodeSetConflict.REFUSE);
+		NodeSetGuardSettings guard = NodeSetGuardSettings.of(Member.madeByHand("clocks", "one", Duration.ofSeconds(30)),
+				"1", 1, true);
 		try (RedisNodes nodes = RedisNodes.connect(List.of(RedisAddress.of("a", RedisURI.create(server.uri()))),
 				settings, guard)) {
 			return new NodeInspection(settings.maxClockSkew(), Duration.ofSeconds(30), nodes.timers(), new Ahead(ahead))

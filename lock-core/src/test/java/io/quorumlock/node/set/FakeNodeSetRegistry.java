@@ -1,4 +1,4 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,7 +65,7 @@ final class FakeNodeSetRegistry {
 			FakeNodeSetRegistry.this.identity = found;
 			List<PeerNodeSet> others = new ArrayList<>();
 			FakeNodeSetRegistry.this.entries.forEach((instance, text) -> {
-				if (!instance.equals(this.guard.entry().instance())) {
+				if (!instance.equals(this.guard.member().id())) {
 					others.add(PeerNodeSet.read(instance, text));
 				}
 			});
@@ -79,7 +79,7 @@ final class FakeNodeSetRegistry {
 
 		@Override
 		public CompletionStage<RegisteredPeers> register(String known, PeerNodeSet self) {
-			FakeNodeSetRegistry.this.entries.put(this.guard.entry().instance(), self.text());
+			FakeNodeSetRegistry.this.entries.put(this.guard.member().id(), self.text());
 			CompletionStage<RegisteredPeers> answer = answer(known);
 			Runnable next = FakeNodeSetRegistry.this.afterRegister;
 			FakeNodeSetRegistry.this.afterRegister = () -> {
@@ -90,7 +90,7 @@ final class FakeNodeSetRegistry {
 
 		@Override
 		public void withdraw() {
-			FakeNodeSetRegistry.this.entries.remove(this.guard.entry().instance());
+			FakeNodeSetRegistry.this.entries.remove(this.guard.member().id());
 		}
 
 		@Override

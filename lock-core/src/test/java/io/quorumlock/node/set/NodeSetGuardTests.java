@@ -1,11 +1,14 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
-import io.quorumlock.redis.LogRecorder;
 import io.quorumlock.testing.ManualTimers;
-import io.quorumlock.time.Entropy;
+import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,12 +34,15 @@ class NodeSetGuardTests {
 	private final NodeSetGuard old = member("old", 2);
 
 	private NodeSetGuard member(String id, int quorum) {
-		return member(id, quorum, NodeSetConflict.REFUSE);
+		return member(id, quorum, true);
 	}
 
-	private NodeSetGuard member(String id, int quorum, NodeSetConflict onConflict) {
-		return new NodeSetGuard(new NodeSetGuardSettings("shop", id, quorum, LIFETIME, onConflict), this.timers,
-				Entropy.system());
+	private NodeSetGuard member(String id, int quorum, boolean refuses) {
+		return new NodeSetGuard(settings(id, quorum, LIFETIME, refuses), this.timers);
+	}
+
+	private static NodeSetGuardSettings settings(String id, int quorum, Duration lifetime, boolean refuses) {
+		return NodeSetGuardSettings.of(new Member("shop", id + "/0f", lifetime), "1", quorum, refuses);
 	}
 
 	private void oldIsThere() {
@@ -129,9 +135,9 @@ class NodeSetGuardTests {
 		this.d.join("d", other);
 		this.e.join("e", other, onE);
 		lifetimePasses();
-		try (LogRecorder log = new LogRecorder()) {
+		try (RecordedLog log = new RecordedLog(NodeSetGuard.class.getName())) {
 			assertThat(this.c.join("c", other)).contains("2 of [c, d, e]");
-			assertThat(log.lines("io.quorumlock")).anyMatch((line) -> line
+			assertThat(log.lines()).anyMatch((line) -> line
 				.startsWith("WARN Locks may be held twice: this instance needs 2 of [d, e], instance old"));
 		}
 		assertThat(onE.ended).isNull();
@@ -141,12 +147,12 @@ class NodeSetGuardTests {
 	void instanceThatRunsKeepsItsNodes() {
 		oldIsThere();
 		lifetimePasses();
-		try (LogRecorder log = new LogRecorder()) {
-			NodeSetGuard careless = member("careless", 2, NodeSetConflict.WARN);
+		try (RecordedLog log = new RecordedLog(NodeSetGuard.class.getName())) {
+			NodeSetGuard careless = member("careless", 2, false);
 			assertThat(this.c.join("c", careless)).isEmpty();
 			assertThat(this.d.join("d", careless)).isEmpty();
 			lifetimePasses();
-			assertThat(log.lines("io.quorumlock")).hasSize(2)
+			assertThat(log.lines()).hasSize(2)
 				.allMatch((line) -> line.startsWith("WARN Locks may be held twice: this instance needs 2 of ["));
 		}
 		assertThat(this.c.entries).hasSize(2);
@@ -253,9 +259,7 @@ class NodeSetGuardTests {
 
 	@Test
 	void longLeasesDoNotMakeAnInstanceSayLessOften() {
-		NodeSetGuard patient = new NodeSetGuard(
-				new NodeSetGuardSettings("shop", "patient", 2, Duration.ofHours(9), NodeSetConflict.REFUSE),
-				this.timers, Entropy.system());
+		NodeSetGuard patient = new NodeSetGuard(settings("patient", 2, Duration.ofHours(9), true), this.timers);
 		FakeNodeSetRegistry.Connection call = this.b.connect(patient);
 		this.a.join("a", patient);
 		this.b.join("b", patient, call);
@@ -292,6 +296,23 @@ class NodeSetGuardTests {
 		lifetimePasses();
 		assertThat(this.d.join("d", other)).isEmpty();
 		assertThat(this.e.join("e", other)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			1 1 db@datasource         | true
+			1 2 b2@b c3@c db@database | true
+			1 2 a1@a db@datasource    | false
+			1 1 a1@another-name       | false
+			1 2 b2@b                  | false
+			""")
+	void instanceInAnotherStoreIsAConflictIfItCanWinThere(String entry, boolean isConflict) {
+		List<PeerNodeSet> seen = new ArrayList<>(List.of(PeerNodeSet.read("far/0f", entry).foundElsewhere()));
+		NodeSetGuard guard = new NodeSetGuard(settings("new", 1, LIFETIME, true).withOtherStores(() -> seen, true),
+				this.timers);
+		assertThat(this.a.join("a", guard).startsWith("not used until instance far is gone")).isEqualTo(isConflict);
+		seen.clear();
+		assertThat(this.a.join("a", guard)).isEmpty();
 	}
 
 }

@@ -1,6 +1,4 @@
-package io.quorumlock.redis.server;
-
-import io.quorumlock.node.NodeProblem;
+package io.quorumlock.node;
 
 /**
  * A server that cannot be a voting node, and what to do about it.

@@ -1,4 +1,4 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
 import java.util.HashSet;
 import java.util.Set;

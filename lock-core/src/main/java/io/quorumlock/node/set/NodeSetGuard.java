@@ -1,8 +1,6 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,10 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.redis.server.UnfitServerException;
-import io.quorumlock.time.Entropy;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,21 +25,17 @@ import org.slf4j.LoggerFactory;
  * the other instances. It compares them before it uses one more node; a node that
  * conflicts is tried again later, like one that is down. A lost node still counts for a
  * while, as leases may rest on its vote. One guard is shared by the nodes of a quorum. It
- * is used on the engine's thread only, except for its construction.
+ * is used on the engine's thread only, unless a method says otherwise.
  */
-final class NodeSetGuard {
+public final class NodeSetGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
 
-	private static final int FEWEST_TICKS = 4;
-
-	private static final Duration LONGEST_TICK = Duration.ofSeconds(15);
+	private static final int FEWEST_TICKS = 3;
 
 	private static final int MOST_WARNINGS = 100;
 
 	private final NodeSetGuardSettings settings;
-
-	private final ScriptNodeSetRegistry.Entry entry;
 
 	private final Timers timers;
 
@@ -59,36 +54,40 @@ final class NodeSetGuard {
 
 	private long ticks;
 
-	/**
-	 * A guard of an instance that uses no node yet.
-	 * @param settings what this instance registers
-	 * @param timers the engine's thread
-	 * @param entropy tells instances apart that have the same id
-	 */
-	NodeSetGuard(NodeSetGuardSettings settings, Timers timers, Entropy entropy) {
+	private volatile PeerNodeSet registered;
+
+	private volatile @Nullable PeerNodeSet obstacle;
+
+	private volatile @Nullable String conflict;
+
+	/** A guard of an instance that uses no node yet. */
+	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
 		this.timers = timers;
-		this.ticksPerLifetime = Math.max(FEWEST_TICKS, settings.lifetime().dividedBy(LONGEST_TICK));
-		this.entry = new ScriptNodeSetRegistry.Entry(settings.namespace(), settings.instanceId() + "/" + entropy.id(),
-				settings.lifetime());
+		this.ticksPerLifetime = Math.max(FEWEST_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
+		this.registered = self();
 	}
 
-	ScriptNodeSetRegistry.Entry entry() {
-		return this.entry;
+	/** This instance. From any thread. */
+	public Member member() {
+		return this.settings.member();
+	}
+
+	/** The node set that this instance has registered last. From any thread. */
+	public PeerNodeSet nodeSet() {
+		return this.registered;
 	}
 
 	/**
-	 * Takes a node into use.
-	 * @param node the name of the node
-	 * @param run the {@code run_id} of the server
-	 * @param connection the connection to the server
-	 * @return completes once the node may be used, or fails with an
-	 * {@link UnfitServerException} if it must not
+	 * The instance for which the node that was tried last was refused. From any thread.
 	 */
-	CompletionStage<Void> use(String node, String run, ServerConnection connection) {
-		NodeSetRegistry registry = new ScriptNodeSetRegistry(connection, run, this.entry);
-		connection.onEnd(() -> lost(node, registry));
-		return use(node, registry);
+	public @Nullable PeerNodeSet obstacle() {
+		return this.obstacle;
+	}
+
+	/** Why a lock may be held twice with the nodes in use. From any thread. */
+	public @Nullable String conflict() {
+		return this.conflict;
 	}
 
 	/**
@@ -98,7 +97,7 @@ final class NodeSetGuard {
 	 * @return completes once the node may be used, or fails with an
 	 * {@link UnfitServerException} if it must not
 	 */
-	CompletionStage<Void> use(String node, NodeSetRegistry registry) {
+	public CompletionStage<Void> use(String node, NodeSetRegistry registry) {
 		UsedNode former = this.nodes.get(node);
 		return registry.peers((former != null) ? former.identity : "").thenCompose((peers) -> {
 			check(node, peers);
@@ -131,19 +130,16 @@ final class NodeSetGuard {
 		this.nodes.remove(node);
 		this.nodes.forEach((name, used) -> {
 			if (used.identity.equals(peers.identity())) {
-				throw new UnfitServerException(Kind.NODE_SET,
-						"it has the identity of " + name + ", so its data may be a copy; delete the key "
-								+ ScriptNodeSetRegistry.IDENTITY_KEY + " on it");
+				throw new UnfitServerException(Kind.NODE_SET, "it has the identity of " + name
+						+ ", so its data may be a copy; delete the key lock:{0}:node on it");
 			}
 		});
 		PeerNodeSet other = conflictOf(with(node, peers.identity()));
-		if (other != null && this.settings.onConflict() == NodeSetConflict.WARN) {
-			warn(with(node, peers.identity()), other);
-			return true;
-		}
+
 		if (other != null) {
 			other = giveWay(node, peers.identity(), other);
 		}
+		this.obstacle = other;
 		if (other == null) {
 			return true;
 		}
@@ -158,11 +154,9 @@ final class NodeSetGuard {
 	 * @return the instance that still conflicts, {@code null} if there is none
 	 */
 	private @Nullable PeerNodeSet giveWay(String node, String identity, PeerNodeSet other) {
-		PeerNodeSet remaining = conflictOf(self());
+
 		if (this.ticks > this.ticksPerLifetime && this.nodes.size() >= this.settings.quorum()) {
-			if (remaining != null) {
-				warn(self(), remaining);
-			}
+			warnOfConflict();
 			return other;
 		}
 		String reason = reason(with(node, identity), other);
@@ -193,29 +187,35 @@ final class NodeSetGuard {
 			used.registry.withdraw();
 			used.registry.end(reason);
 		}
+		this.registered = self();
 	}
 
+	/** An instance for which a node set must be refused. */
 	private @Nullable PeerNodeSet conflictOf(PeerNodeSet self) {
-		return this.reports.values()
-			.stream()
-			.map(Report::others)
-			.flatMap(Collection::stream)
-			.filter((other) -> !self.excludes(other))
-			.findFirst()
-			.orElse(null);
+		return conflicts(self).filter(this.settings.refusesFor()).findFirst().orElse(null);
+	}
+
+	private Stream<PeerNodeSet> conflicts(PeerNodeSet self) {
+		List<PeerNodeSet> reported = this.reports.values().stream().flatMap((each) -> each.others().stream()).toList();
+		Set<String> here = reported.stream()
+			.filter((each) -> !each.elsewhere())
+			.map(PeerNodeSet::instance)
+			.collect(Collectors.toSet());
+		return Stream.concat(reported.stream(), this.settings.elsewhere().get().stream())
+			.filter((other) -> !(other.elsewhere() && here.contains(other.instance())) && !self.excludes(other));
 	}
 
 	private PeerNodeSet self() {
 		Map<String, String> nodes = new HashMap<>();
 		this.nodes.forEach((name, used) -> nodes.put(used.identity, name));
-		return PeerNodeSet.of(this.settings.instanceId(), this.settings.parts(), this.settings.quorum(), nodes);
+		return PeerNodeSet.of(member().instance(), this.settings.format(), this.settings.quorum(), nodes);
 	}
 
 	private PeerNodeSet with(String node, String identity) {
 		PeerNodeSet self = self();
 		Map<String, String> nodes = new HashMap<>(self.nodes());
 		nodes.put(identity, node);
-		return PeerNodeSet.of(self.instance(), this.settings.parts(), self.quorum(), nodes);
+		return PeerNodeSet.of(self.instance(), self.format(), self.quorum(), nodes);
 	}
 
 	/**
@@ -226,6 +226,7 @@ final class NodeSetGuard {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void register(@Nullable String newest) {
 		PeerNodeSet self = self();
+		this.registered = self;
 		Map.copyOf(this.nodes).forEach((node, used) -> {
 			if (used.registry != null && this.nodes.get(node) == used) {
 				used.registry.register(used.identity, self)
@@ -244,23 +245,24 @@ final class NodeSetGuard {
 		}
 		PeerNodeSet self = self();
 		PeerNodeSet other = conflictOf(self);
-		if (other == null) {
-			return;
-		}
-		if (newest != null && this.settings.onConflict() == NodeSetConflict.REFUSE) {
+		if (other != null && newest != null) {
+			this.obstacle = other;
 			drop(newest, reason(self, other));
 		}
 		else {
-			warn(self, other);
+			warnOfConflict();
 		}
 	}
 
-	private void warn(PeerNodeSet self, PeerNodeSet other) {
+	/** Says once if the nodes in use conflict with what is known of other instances. */
+	public void warnOfConflict() {
 		if (this.warned.size() >= MOST_WARNINGS) {
 			this.warned.clear();
 		}
-		String conflict = self.conflictWith(other);
-		if (this.warned.add(conflict)) {
+		PeerNodeSet self = self();
+		String conflict = conflicts(self).findFirst().map(self::conflictWith).orElse(null);
+		this.conflict = conflict;
+		if (conflict != null && this.warned.add(conflict)) {
 			logger.atWarn().addKeyValue("instance", self.instance()).log("Locks may be held twice: {}", conflict);
 		}
 	}
@@ -273,7 +275,7 @@ final class NodeSetGuard {
 	}
 
 	private void schedule() {
-		this.timer = this.timers.schedule(this.settings.lifetime().toNanos() / this.ticksPerLifetime, this::tick);
+		this.timer = this.timers.schedule(member().lifetime().toNanos() / this.ticksPerLifetime, this::tick);
 	}
 
 	private void tick() {
@@ -297,7 +299,7 @@ final class NodeSetGuard {
 	 * @param node the name of the node
 	 * @param registry the registry that was reached through it
 	 */
-	void lost(String node, NodeSetRegistry registry) {
+	public void lost(String node, NodeSetRegistry registry) {
 		UsedNode used = this.nodes.get(node);
 		if (used != null && used.registry == registry) {
 			used.registry = null;
@@ -309,7 +311,7 @@ final class NodeSetGuard {
 	 * Stops using a node, as this instance shuts down.
 	 * @param node the name of the node
 	 */
-	void release(String node) {
+	public void release(String node) {
 		this.reports.remove(node);
 		UsedNode used = this.nodes.remove(node);
 		if (used != null && used.registry != null) {

@@ -1,13 +1,12 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
-import io.quorumlock.redis.server.LeaseScript;
 
 /**
  * The nodes that an instance asks for votes, as it registers them for other instances.
@@ -16,12 +15,16 @@ import io.quorumlock.redis.server.LeaseScript;
  * @param format the format in which it keeps locks
  * @param quorum how many nodes must grant
  * @param nodes the names of the nodes by their identities
+ * @param elsewhere whether the instance was found in a store that only one of the two
+ * uses
  */
-record PeerNodeSet(String instance, String format, int quorum, SortedMap<String, String> nodes) {
+public record PeerNodeSet(String instance, String format, int quorum, SortedMap<String, String> nodes,
+		boolean elsewhere) {
+
+	/** The format whose entries this version can read. */
+	public static final String TODAY = "1";
 
 	private static final String UNKNOWN = "unknown";
-
-	private static final String TODAY = Integer.toString(LeaseScript.FORMAT);
 
 	private static final Pattern INSTANCE = Pattern.compile("([\\w.:-]{1,200})(/[0-9a-f]+)?");
 
@@ -40,35 +43,38 @@ record PeerNodeSet(String instance, String format, int quorum, SortedMap<String,
 	 * @param text its entry
 	 * @return the node set; one of an unknown format if the text cannot be read
 	 */
-	static PeerNodeSet read(String instance, String text) {
+	public static PeerNodeSet read(String instance, String text) {
 		Matcher id = INSTANCE.matcher(instance);
 		String name = id.matches() ? id.group(1) : UNKNOWN;
 		String format = FORMAT.matcher(text.split(" ", 2)[0]).matches() ? text.split(" ", 2)[0] : UNKNOWN;
 		Matcher fields = TEXT.matcher(text);
 		if (!fields.matches()) {
-			return new PeerNodeSet(name, format.equals(TODAY) ? UNKNOWN : format, 0, new TreeMap<>());
+			return new PeerNodeSet(name, format.equals(TODAY) ? UNKNOWN : format, 0, new TreeMap<>(), false);
 		}
 		SortedMap<String, String> nodes = new TreeMap<>();
 		NODE.matcher(fields.group(2)).results().forEach((node) -> nodes.put(node.group(1), node.group(2)));
-		return new PeerNodeSet(name, format, Integer.parseInt(fields.group(1)), nodes);
+		return new PeerNodeSet(name, format, Integer.parseInt(fields.group(1)), nodes, false);
 	}
 
-	/**
-	 * The node set of this instance.
-	 * @param instance its public id
-	 * @param parts in how many parts each node keeps the locks: a format of its own
-	 * @param quorum how many nodes must grant
-	 * @param nodes the names of the nodes by their identities
-	 * @return the node set, in today's format
-	 */
-	static PeerNodeSet of(String instance, int parts, int quorum, Map<String, String> nodes) {
-		return new PeerNodeSet(instance, (parts > 1) ? TODAY + "x" + parts : TODAY, quorum, new TreeMap<>(nodes));
+	/** A node set, with the names of its nodes by their identities. */
+	public static PeerNodeSet of(String instance, String format, int quorum, Map<String, String> nodes) {
+		return new PeerNodeSet(instance, format, quorum, new TreeMap<>(nodes), false);
+	}
+
+	/** The same, found in a store that only one of the two instances uses. */
+	public PeerNodeSet foundElsewhere() {
+		return new PeerNodeSet(this.instance, this.format, this.quorum, this.nodes, true);
+	}
+
+	/** The same in another format. */
+	public PeerNodeSet inFormat(String other) {
+		return new PeerNodeSet(this.instance, other, this.quorum, this.nodes, this.elsewhere);
 	}
 
 	/**
 	 * The entry on the nodes.
 	 */
-	String text() {
+	public String text() {
 		return this.nodes.entrySet()
 			.stream()
 			.map((node) -> " " + node.getKey() + "@" + ILLEGAL.matcher(node.getValue()).replaceAll("_"))
@@ -81,6 +87,11 @@ record PeerNodeSet(String instance, String format, int quorum, SortedMap<String,
 	 * @return {@code false} if both can win the same lock
 	 */
 	boolean excludes(PeerNodeSet other) {
+		if (other.elsewhere) {
+			// A common node knows more, and sooner
+			return !Collections.disjoint(this.nodes.keySet(), other.nodes.keySet())
+					|| nodeSet().overlaps(other.nodeSet());
+		}
 		if (!this.format.equals(other.format)) {
 			return this.nodes.isEmpty();
 		}
@@ -97,7 +108,7 @@ record PeerNodeSet(String instance, String format, int quorum, SortedMap<String,
 	 * @return the explanation, without secrets
 	 */
 	String conflictWith(PeerNodeSet other) {
-		if (!this.format.equals(other.format)) {
+		if (!other.elsewhere && !this.format.equals(other.format)) {
 			return "instance " + other.instance + " keeps the same locks in format " + other.format
 					+ ", this one in format " + this.format + ", and neither sees those of the other; stop all "
 					+ "instances of one version or setting before you start the other";

@@ -1,4 +1,4 @@
-package io.quorumlock.redis.nodeset;
+package io.quorumlock.node.set;
 
 import java.util.concurrent.CompletionStage;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
  * The node sets of all instances that share the locks, as kept on one server and reached
  * through one connection. Used on the engine's thread only, on which its stages complete.
  */
-interface NodeSetRegistry {
+public interface NodeSetRegistry {
 
 	/**
 	 * Reads the node sets of the other instances.

@@ -1,0 +1,7 @@
+/**
+ * Keeps instances from using nodes with which two of them could win the same lock.
+ */
+@NullMarked
+package io.quorumlock.node.set;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package io.quorumlock.jdbc;
+
+import java.io.Serial;
+import java.sql.SQLException;
+
+import io.quorumlock.node.NodeProblem;
+
+/**
+ * Thrown if somebody has to run a script before this application can use the tables.
+ */
+final class UnusableTablesException extends SQLException {
+
+	@Serial
+	private static final long serialVersionUID = 1L;
+
+	private final transient NodeProblem problem;
+
+	private UnusableTablesException(NodeProblem problem, SQLException cause) {
+		super(problem.reason(), cause.getSQLState(), cause);
+		this.problem = problem;
+	}
+
+	static UnusableTablesException missing(String script, String reason, SQLException cause) {
+		return new UnusableTablesException(
+				new NodeProblem(NodeProblem.Kind.TABLES, "the tables for locks are missing, and " + reason, script),
+				cause);
+	}
+
+	static UnusableTablesException forbidden(String grants, SQLException cause) {
+		return new UnusableTablesException(
+				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks", grants), cause);
+	}
+
+	NodeProblem problem() {
+		return this.problem;
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.quorumlock.spring.autoconfigure.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A database of the application that has no vote. No table is created there.
+ */
+final class OtherDatabase implements OtherStore {
+
+	private final String name;
+
+	private final DataSource dataSource;
+
+	private final String prefix;
+
+	private final boolean anotherVotes;
+
+	private boolean isSupported = true;
+
+	private boolean isRegistered;
+
+	OtherDatabase(String name, DataSource dataSource, String prefix, boolean anotherVotes) {
+		this.name = name;
+		this.dataSource = dataSource;
+		this.prefix = prefix;
+		this.anotherVotes = anotherVotes;
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) throws SQLException {
+		if (!this.isSupported) {
+			return List.of();
+		}
+		try (Connection connection = connect()) {
+			Instances instances = instances(connection);
+			boolean hasRegistry = instances.hasTable("instance");
+			if (hasRegistry && own != null && !this.anotherVotes) {
+				register(instances, self, own);
+			}
+			return peers(self, instances, hasRegistry ? instances.others(self) : Map.of());
+		}
+		catch (UnsupportedDatabaseException ex) {
+			this.isSupported = false;
+			return List.of();
+		}
+	}
+
+	private List<PeerNodeSet> peers(Member self, Instances instances, Map<String, PeerNodeSet> registered)
+			throws SQLException {
+		List<PeerNodeSet> peers = new ArrayList<>();
+		Set<String> known = new HashSet<>();
+		registered.forEach((id, peer) -> {
+			known.add(peer.instance());
+			if (self.mustShareStoreWith(id)) {
+				peers.add(peer);
+			}
+		});
+		// Tables of 0.2 have no identity, so they might be those that vote
+		if (!this.anotherVotes && instances.hasTable("session")) {
+			instances.holders(self.namespace())
+				.stream()
+				.filter((each) -> !known.contains(each.instance()))
+				.forEach(peers::add);
+		}
+		return peers;
+	}
+
+	private void register(Instances instances, Member self, PeerNodeSet own) {
+		try {
+			instances.registerElsewhere(self, own);
+			this.isRegistered = true;
+		}
+		catch (SQLException ex) {
+			// A replica, or a user that may only read: others are seen all the same
+		}
+	}
+
+	@Override
+	public void leave(Member self) throws SQLException {
+		if (this.isRegistered) {
+			try (Connection connection = connect()) {
+				instances(connection).remove(self);
+			}
+		}
+	}
+
+	private Instances instances(Connection connection) throws SQLException {
+		connection.setAutoCommit(true);
+		return new Instances(connection, Dialect.of(connection), this.prefix);
+	}
+
+	private Connection connect() throws SQLException {
+		return Objects.requireNonNullElse(OwnConnections.like(this.dataSource), this.dataSource).getConnection();
+	}
+
+}

@@ -1,0 +1,186 @@
+package io.quorumlock.spring.autoconfigure.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.redis.nodeset.NodeSetConflict;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Looks into the other stores of the application for instances with the same locks, and
+ * tells the guard of the nodes. Goes on after the start, as an instance that comes later
+ * may not be connected to the store of this one.
+ */
+public final class StoreWatch implements AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(StoreWatch.class);
+
+	/** For how long a store that says nothing delays the start. */
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	/**
+	 * Instances that start together have not seen each other, so the first pauses are
+	 * short.
+	 */
+	private static final IntervalFunction PAUSES = IntervalFunction.ofExponentialBackoff(500, 2, 60_000);
+
+	private final List<Watched> stores;
+
+	private final LockProperties properties;
+
+	private final boolean isNamed;
+
+	private final Member member;
+
+	/** Looks for the first time. */
+	public StoreWatch(Stream<OtherStore.Finder> finders, LockProperties properties, LockSettings settings,
+			QuorumSettings quorum) {
+		this.properties = properties;
+		this.isNamed = settings.isNamed();
+		// With an id of its own, as another store may be the same as one that votes
+		this.member = settings.member(quorum).forAtLeast(Duration.ofMinutes(3));
+		this.stores = finders.flatMap((finder) -> finder.stores().stream()).map(Watched::new).toList();
+		inAll((store) -> store.look(null), PATIENCE);
+		this.stores.stream().filter((store) -> store.seen == null).forEach((store) -> store.skip("no answer in time"));
+	}
+
+	private void inAll(Consumer<Watched> task, Duration patience) {
+		CompletableFuture<?>[] tasks = this.stores.stream()
+			.map((store) -> CompletableFuture.runAsync(() -> task.accept(store), store.thread))
+			.toArray(CompletableFuture<?>[]::new);
+		CompletableFuture.allOf(tasks).completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS).join();
+	}
+
+	/**
+	 * Lets a guard know what is seen. Applications without a name may be different ones,
+	 * and are only warned.
+	 */
+	public NodeSetGuardSettings inform(NodeSetGuardSettings guard) {
+		boolean isAccepted = this.properties.nodes() != null
+				&& this.properties.nodeSetConflict() == NodeSetConflict.WARN;
+		return guard.withOtherStores(() -> this.stores.stream()
+			.flatMap((store) -> Stream.ofNullable(store.seen))
+			.flatMap(List::stream)
+			.toList(), this.isNamed && !isAccepted);
+	}
+
+	/**
+	 * Fails if a store that nobody has named is not that of the others, so that a rollout
+	 * stops while they serve.
+	 */
+	void requireSameStore(NodeSetGuard guard, String own) {
+		PeerNodeSet other = guard.obstacle();
+		if (other == null || !this.isNamed || !(other.elsewhere() || other.quorum() > 1)) {
+			return;
+		}
+		List<String> theirs = other.nodes().values().stream().map(StoreWatch::uri).sorted().toList();
+		String stay = String.join(",", theirs);
+		String remedy = stay.equals(uri(own))
+				? "Let this instance use the same server and the same database as that one; see @LockDataSource"
+				: "To keep them there, set 'lock.nodes=" + stay + "'" + (theirs.contains(uri(own)) ? ""
+						: ". To move them, first roll out 'lock.nodes=" + stay + "," + uri(own) + "'");
+		throw new InvalidLockPropertyException("lock.nodes", "",
+				"instance " + other.instance() + " keeps the same locks in '" + stay
+						+ "' and this one would keep them in '" + uri(own) + "', so that both could hold one",
+				remedy + ". An instance that was killed counts for up to three minutes");
+	}
+
+	private static String uri(String node) {
+		return node.equals(DatabaseNode.NAME) ? node : "redis://" + node;
+	}
+
+	/** Goes on looking, now that the nodes are connected. */
+	void start(NodeSetGuard guard, Timers timers) {
+		this.stores.forEach((store) -> store.thread.execute(() -> store.watch(guard, timers, 1)));
+	}
+
+	@Override
+	public void close() {
+		inAll(Watched::leave, Duration.ofSeconds(1));
+		this.stores.forEach((store) -> store.thread.shutdownNow());
+	}
+
+	/** A store with a thread of its own, as it may hang. */
+	private final class Watched {
+
+		private final OtherStore store;
+
+		private final ScheduledThreadPoolExecutor thread;
+
+		/**
+		 * Stays while the store cannot be read, as those instances may still reach it.
+		 */
+		private volatile @Nullable List<PeerNodeSet> seen;
+
+		Watched(OtherStore store) {
+			CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-stores-");
+			threads.setDaemon(true);
+			this.store = store;
+			this.thread = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+			this.thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+		}
+
+		@SuppressWarnings("FutureReturnValueIgnored")
+		void watch(NodeSetGuard guard, Timers timers, int looks) {
+			look(StoreWatch.this.isNamed ? guard.nodeSet() : null);
+			timers.execute(guard::warnOfConflict);
+			// An instance without locks waits for the others to be gone
+			int next = (guard.obstacle() != null) ? 1 : looks + 1;
+			this.thread.schedule(() -> watch(guard, timers, next), PAUSES.apply(Math.min(next, 10)),
+					TimeUnit.MILLISECONDS);
+		}
+
+		void look(@Nullable PeerNodeSet own) {
+			try {
+				this.seen = this.store.look(StoreWatch.this.member, own)
+					.stream()
+					.map(PeerNodeSet::foundElsewhere)
+					.toList();
+			}
+			catch (Exception ex) {
+				if (this.seen == null) {
+					// Not its message, in which a driver may quote the URL
+					skip(ex.getClass().getSimpleName());
+				}
+			}
+		}
+
+		void skip(String reason) {
+			this.seen = List.of();
+			logger.info("Whether other instances keep their locks behind the bean '{}' is not known, as it cannot be "
+					+ "read: {}", this.store.name(), reason);
+		}
+
+		void leave() {
+			this.thread.shutdown();
+			try {
+				this.store.leave(StoreWatch.this.member);
+			}
+			catch (Exception ex) {
+				// The entry expires
+			}
+		}
+
+	}
+
+}

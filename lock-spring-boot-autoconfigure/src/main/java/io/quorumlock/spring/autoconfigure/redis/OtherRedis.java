@@ -1,0 +1,47 @@
+package io.quorumlock.spring.autoconfigure.redis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
+import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/**
+ * A Redis server of the application, which is only read. Its own client knows best how to
+ * get there.
+ */
+record OtherRedis(String name, RedisConnectionFactory factory) implements OtherStore {
+
+	private static final Pattern ENTRY = Pattern.compile("(\\d{1,18}) (.+)");
+
+	@Override
+	public List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) {
+		StringRedisTemplate redis = new StringRedisTemplate(this.factory);
+		Map<String, String> entries = redis.<String, String>opsForHash()
+			.entries(ScriptNodeSetRegistry.PEERS_KEY + self.namespace());
+		if (entries.isEmpty()) {
+			return List.of();
+		}
+		long now = Objects.requireNonNull(redis.execute((RedisConnection server) -> server.serverCommands().time()));
+		List<PeerNodeSet> peers = new ArrayList<>();
+		entries.forEach((id, text) -> {
+			Matcher entry = ENTRY.matcher(text);
+			if (entry.matches() && Long.parseLong(entry.group(1)) > now && self.mustShareStoreWith(id)) {
+				peers.add(PeerNodeSet.read(id, entry.group(2)));
+			}
+		});
+		return peers;
+	}
+
+}

@@ -1,0 +1,33 @@
+package io.quorumlock.spring.autoconfigure.redis;
+
+import io.quorumlock.redis.RedisNodes;
+import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.node.OtherStore;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/**
+ * Auto-configuration that finds instances with locks in a Redis server of the application
+ * while this one keeps them elsewhere.
+ */
+@AutoConfiguration
+@ConditionalOnClass({ RedisConnectionFactory.class, RedisNodes.class })
+@ConditionalOnSetting(value = "lock.enabled", missing = true)
+@Lazy
+public final class OtherRedisAutoConfiguration {
+
+	@Bean
+	OtherStore.Finder lockOtherRedisServers(ConfigurableListableBeanFactory beans) {
+		return () -> OtherStore.beans(beans, RedisConnectionFactory.class)
+			.entrySet()
+			.stream()
+			.<OtherStore>map((bean) -> new OtherRedis(bean.getKey(), bean.getValue()))
+			.toList();
+	}
+
+}
