@@ -44,6 +44,11 @@
 
 		<!-- Test -->
 		<dependency>
+			<groupId>net.javacrumbs.shedlock</groupId>
+			<artifactId>shedlock-provider-jdbc-template</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
 			<type>test-jar</type>

@@ -56,6 +56,8 @@ lock:
     max-wait-time: 10s
     names: [accounts, rates, interest]
     refuse-undeclared: true
+  shedlock:
+    also: false
   leader:
     enabled: true
     lease-time: 10s

@@ -16,6 +16,7 @@ import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import io.quorumlock.spring.schedule.ScheduledJobReader;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
 import org.jspecify.annotations.Nullable;
 
@@ -40,19 +41,17 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 
 	private final ScheduledRuns runs;
 
+	private final OnMissed onMissed;
+
 	private final Map<LockName, ScheduledJob> jobs = new ConcurrentHashMap<>();
 
-	/**
-	 * The methods of an application.
-	 * @param beanFactory the beans
-	 * @param annotations reads the annotations of ShedLock
-	 * @param runs takes the methods
-	 */
+	/** The methods of an application. */
 	public ScheduledTasks(ConfigurableListableBeanFactory beanFactory, ExtendedLockConfigurationExtractor annotations,
-			ScheduledRuns runs) {
+			ScheduledRuns runs, OnMissed onMissed) {
 		this.beanFactory = beanFactory;
 		this.annotations = annotations;
 		this.runs = runs;
+		this.onMissed = onMissed;
 	}
 
 	@Override
@@ -111,7 +110,7 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 			// These annotations decide whether the method is due
 			return;
 		}
-		ScheduledJob job = schedules.read(found.type(), method, OnMissed.RUN, (mistake) -> {
+		ScheduledJob job = schedules.read(found.type(), method, this.onMissed, (mistake) -> {
 			// Spring has accepted the schedule
 		});
 		if (job != null) {
@@ -127,6 +126,11 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 	 */
 	public QuorumLockProvider lockProvider(LockManager manager) {
 		return new QuorumLockProvider(new ScheduledLeases(manager, this.runs, this.jobs::get));
+	}
+
+	/** The same, which also takes each lock from the provider of old instances. */
+	public LockProvider lockProvider(LockManager manager, LockProvider former) {
+		return new BothLocksProvider(lockProvider(manager), former, this.jobs::get);
 	}
 
 	/**

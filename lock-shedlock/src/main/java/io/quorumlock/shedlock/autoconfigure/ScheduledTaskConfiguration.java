@@ -1,6 +1,7 @@
 package io.quorumlock.shedlock.autoconfigure;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.shedlock.ScheduledTasks;
 import io.quorumlock.spring.schedule.ScheduledRuns;
@@ -27,7 +28,7 @@ class ScheduledTaskConfiguration {
 	@Bean
 	ScheduledTasks shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 			ExtendedLockConfigurationExtractor annotations, ScheduledRuns runs) {
-		return new ScheduledTasks(beanFactory, annotations, runs);
+		return new ScheduledTasks(beanFactory, annotations, runs, OnMissed.RUN);
 	}
 
 	@Bean

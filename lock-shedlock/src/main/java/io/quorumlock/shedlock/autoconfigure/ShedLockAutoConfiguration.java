@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Import;
  */
 @AutoConfiguration(afterName = "io.quorumlock.spring.autoconfigure.LockAutoConfiguration")
 @ConditionalOnSingleCandidate(LockManager.class)
-@Import(ScheduledTaskConfiguration.class)
+@Import({ BothLocksConfiguration.class, ScheduledTaskConfiguration.class })
 public final class ShedLockAutoConfiguration {
 
 	@Bean

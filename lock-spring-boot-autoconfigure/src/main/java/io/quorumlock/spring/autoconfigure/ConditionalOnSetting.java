@@ -5,35 +5,25 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Matches if a property is true or false, read as Spring Boot binds properties:
- * {@code yes}, {@code on} and {@code 1} are true, and an empty value is a missing one.
- * {@link ConditionalOnBooleanProperty} takes all of them for {@code false}.
+ * Matches if a property has a value, read as Spring Boot binds it: {@code yes},
+ * {@code on} and {@code 1} are true, blanks around it do not count, and an empty value is
+ * a missing one. The conditions of Spring Boot compare the text.
  */
 @Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)
 @Conditional(OnSetting.class)
 public @interface ConditionalOnSetting {
 
-	/**
-	 * The name of the property.
-	 * @return a name such as {@code lock.enabled}
-	 */
+	/** The name of the property. */
 	String value();
 
-	/**
-	 * The value that matches.
-	 * @return {@code true} unless the condition is about what is switched off
-	 */
-	boolean having() default true;
+	/** The value that matches: {@code true}, or a constant of an enum. */
+	String having() default "true";
 
-	/**
-	 * What a missing property stands for.
-	 * @return the default of the property
-	 */
-	boolean missing();
+	/** Whether a missing property matches. */
+	boolean missing() default false;
 
 }

@@ -6,22 +6,28 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that says so if locks are switched
  * off.
  */
-@AutoConfiguration
-@ConditionalOnSetting(value = "lock.enabled", having = false, missing = true)
+@AutoConfiguration(after = LockAutoConfiguration.class)
+@ConditionalOnMissingBean(LockAutoConfiguration.class)
 public final class LocksDisabledAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocksDisabledAutoConfiguration.class);
 
 	@Bean
-	SmartInitializingSingleton locksDisabledNotice() {
-		return () -> logger.warn("Locks are off, as 'lock.enabled' is false: methods under a lock or a role run on "
-				+ "each instance, also at the same time");
+	SmartInitializingSingleton locksDisabledNotice(Environment environment) {
+		boolean isSwitchedOff = Boolean.FALSE
+			.equals(Binder.get(environment).bind("lock.enabled", Boolean.class).orElse(null));
+		return () -> logger.warn(
+				"Locks are off, as {}: methods under a lock or a role run on each instance, also at the same time",
+				isSwitchedOff ? "'lock.enabled' is false" : "LockAutoConfiguration is excluded");
 	}
 
 }

@@ -19,11 +19,11 @@ class OnSetting extends SpringBootCondition {
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		MergedAnnotation<ConditionalOnSetting> setting = metadata.getAnnotations().get(ConditionalOnSetting.class);
 		String name = setting.getString("value");
-		boolean value = Objects.requireNonNullElse(
-				Binder.get(context.getEnvironment()).bind(name, Boolean.class).orElse(null),
-				setting.getBoolean("missing"));
-		return new ConditionOutcome(value == setting.getBoolean("having"),
-				ConditionMessage.forCondition(ConditionalOnSetting.class).because(name + " is " + value));
+		String having = setting.getString("having");
+		Class<?> type = having.equals("true") ? Boolean.class : String.class;
+		String value = Objects.toString(Binder.get(context.getEnvironment()).bind(name, type).orElse(null), "").strip();
+		return new ConditionOutcome(value.isEmpty() ? setting.getBoolean("missing") : value.equalsIgnoreCase(having),
+				ConditionMessage.forCondition(ConditionalOnSetting.class).because(name + " is '" + value + "'"));
 	}
 
 }

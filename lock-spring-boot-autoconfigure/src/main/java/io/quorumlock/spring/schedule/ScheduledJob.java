@@ -76,4 +76,10 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 			.orElse(null);
 	}
 
+	/** How long it is from a short run that is due now to the next one. */
+	public Duration pauseAfter(Instant now) {
+		Instant due = now.plus(Schedule.TIMER_ERROR);
+		Instant next = next(new Run.Last(new Run(due, due, due, null, ""), Duration.ZERO), now);
+		return (next != null) ? Duration.between(now, next) : Run.RETENTION;
+	}
 }

@@ -76,6 +76,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param audit Where audit events are kept.
  * @param jdbc Tables of locks in the database.
  * @param leader Leader election.
+ * @param shedlock Moving from ShedLock.
  */
 @ConfigurationProperties("lock")
 public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable List<String> nodes,
@@ -89,7 +90,8 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		@DefaultValue("defer") WithinTransaction transaction, @Nullable Boolean fenceTransactions,
 		@DefaultValue("false") boolean confirmRelease, @DefaultValue("enforce") LockMode mode,
 		@DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks, @DefaultValue ClockDrift clockDrift,
-		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Jdbc jdbc, @DefaultValue Leader leader) {
+		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Jdbc jdbc, @DefaultValue Leader leader,
+		@DefaultValue Shedlock shedlock) {
 
 	/**
 	 * The order of the lock's advice if it is not set: a little outside of transactions.
@@ -103,6 +105,16 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	public String toString() {
 		return "LockProperties[namespace=" + this.namespace + ", instanceId=" + this.instanceId + ", leaseTime="
 				+ this.leaseTime + "]";
+	}
+
+	/**
+	 * Moving from ShedLock.
+	 *
+	 * @param also Whether methods with ShedLock's annotation also take their lock from
+	 * the LockProvider of the application, for instances that do not have this library
+	 * yet. Needs the module lock-shedlock.
+	 */
+	public record Shedlock(@DefaultValue("false") boolean also) {
 	}
 
 	/**

@@ -1,0 +1,103 @@
+package io.quorumlock.shedlock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+import io.quorumlock.LockName;
+import io.quorumlock.spring.schedule.ScheduledJob;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes each lock from the former provider as well, for instances that know only that
+ * one. It is always taken second, so that only one of the new instances asks for it.
+ */
+final class BothLocksProvider implements LockProvider {
+
+	/** Covers the clocks and the timers of old instances, which save no runs. */
+	private static final Duration KEPT_FOR = Duration.ofMinutes(1);
+
+	private final LockProvider leases;
+
+	private final LockProvider former;
+
+	private final Function<LockName, @Nullable ScheduledJob> jobs;
+
+	BothLocksProvider(LockProvider leases, LockProvider former, Function<LockName, @Nullable ScheduledJob> jobs) {
+		this.leases = leases;
+		this.former = former;
+		this.jobs = jobs;
+	}
+
+	@Override
+	public Optional<SimpleLock> lock(LockConfiguration configuration) {
+		return this.leases.lock(configuration).flatMap((first) -> {
+			Optional<SimpleLock> second = Optional.empty();
+			try {
+				second = this.former.lock(kept(configuration));
+				return second.map((taken) -> new Both(first, taken));
+			}
+			finally {
+				if (second.isEmpty()) {
+					// Saves the due time as run, which an old instance is doing
+					first.unlock();
+				}
+			}
+		});
+	}
+
+	private LockConfiguration kept(LockConfiguration configuration) {
+		ScheduledJob job = this.jobs.apply(QuorumLockProvider.lockName(configuration.getName()));
+		if (job == null) {
+			return configuration;
+		}
+		Instant now = ClockProvider.now();
+		// A lock that lasted until the next due time would cost that run
+		Duration margin = Collections.min(List.of(KEPT_FOR, job.pauseAfter(now).dividedBy(2)));
+		Duration least = Collections.max(List.of(configuration.getLockAtLeastFor(), margin));
+		return new LockConfiguration(now, configuration.getName(),
+				Collections.max(List.of(configuration.getLockAtMostFor(), least)), least);
+	}
+
+	private static final class Both implements SimpleLock {
+
+		private SimpleLock first;
+
+		private SimpleLock second;
+
+		Both(SimpleLock first, SimpleLock second) {
+			this.first = first;
+			this.second = second;
+		}
+
+		@Override
+		public void unlock() {
+			try {
+				this.second.unlock();
+			}
+			finally {
+				this.first.unlock();
+			}
+		}
+
+		@Override
+		public Optional<SimpleLock> extend(Duration lockAtMostFor, Duration lockAtLeastFor) {
+			return this.second.extend(lockAtMostFor, lockAtLeastFor).flatMap((extended) -> {
+				this.second = extended;
+				return this.first.extend(lockAtMostFor, lockAtLeastFor);
+			}).map((extended) -> {
+				this.first = extended;
+				return this;
+			});
+		}
+
+	}
+
+}
