@@ -275,7 +275,8 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			else if (failure.getCause() instanceof UnfitServerException unfit) {
 				refuse(unfit.problem());
 			}
-			this.attempted.complete(null);
+			// After the last look of the guard, which may still refuse
+			work(() -> this.thread.run(() -> this.attempted.complete(null)));
 		});
 	}
 

@@ -19,7 +19,6 @@ import io.quorumlock.spring.leader.PermitSources;
 import io.quorumlock.spring.leader.SkipListener;
 import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.CachedValueInterceptor;
-import io.quorumlock.spring.lock.DeclaredNames;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.LeaseTimes;
@@ -27,6 +26,7 @@ import io.quorumlock.spring.lock.LockMode;
 import io.quorumlock.spring.lock.LockSources;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationReader;
+import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.EarlyBeans;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
@@ -106,9 +106,9 @@ class AnnotatedMethodConfiguration {
 	}
 
 	@Bean
-	LockInspection lockInspection(LockProperties properties, ObjectProvider<LockSettings> settings,
-			ObjectProvider<DeclaredNames> names, ObjectProvider<QuorumLockManager> manager, LockPolicy policy,
-			Environment environment, ConfigurableListableBeanFactory beanFactory, ScheduledRuns runs) {
+	LockInspection lockInspection(ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names,
+			ObjectProvider<QuorumLockManager> manager, LockPolicy policy, Environment environment,
+			ConfigurableListableBeanFactory beanFactory, ScheduledRuns runs) {
 		return new LockInspection(reader(settings, names, environment, beanFactory),
 				new ProxyReach(ProxyMode.of(beanFactory)), new LeaseTimes() {
 
@@ -122,7 +122,7 @@ class AnnotatedMethodConfiguration {
 						manager.ifAvailable((each) -> each.engine().settings().requireLeaseTime(leaseTime));
 					}
 
-				}, policy, properties.locks().keySet(), isObserving(environment) ? null : runs);
+				}, policy, isObserving(environment) ? null : runs);
 	}
 
 	@Bean

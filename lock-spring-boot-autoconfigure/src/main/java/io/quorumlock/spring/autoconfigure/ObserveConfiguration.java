@@ -9,10 +9,10 @@ import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -22,10 +22,12 @@ import org.springframework.core.annotation.Order;
  * if the application has Micrometer.
  */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnProperty(name = "lock.mode", havingValue = "observe")
+@ConditionalOnSetting(value = "lock.mode", having = "observe")
 class ObserveConfiguration {
 
+	// It says at the start that locks are off
 	@Bean
+	@Lazy(false)
 	BlockReports lockBlockReports(ApplicationEventPublisher publisher) {
 		return new BlockReports(publisher::publishEvent, Ticker.system());
 	}

@@ -3,10 +3,13 @@ package io.quorumlock.spring.autoconfigure;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +30,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ClassUtils;
 
 /**
  * Names misspelled properties in one warning. Applications have properties of their own
@@ -44,19 +48,35 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 			"lockatmostfor", "lease-time", "lockatleastfor", "min-hold", "timeout", "wait-time", "waittimeout",
 			"wait-time", "url", "nodes", "uri", "nodes", "host", "nodes");
 
+	/**
+	 * Kubernetes sets such variables for each service, whose name may be
+	 * {@code lock-audit}.
+	 */
+	private static final Pattern OF_KUBERNETES = Pattern.compile("\\.(port|service\\.host)\\b");
+
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		ConfigurableEnvironment environment = beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
 				ConfigurableEnvironment.class);
 		Set<String> advice = new TreeSet<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-			// Variables do not tell a dash from a dot, and Kubernetes sets some itself
-			if (source instanceof IterableConfigurationPropertySource names
-					&& !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
-				names.stream()
-					.filter(LOCK::isAncestorOf)
-					.forEach((name) -> look(LockProperties.class, name, 1, advice));
+			if (source instanceof IterableConfigurationPropertySource names) {
+				boolean areVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+				names.stream().filter(LOCK::isAncestorOf).forEach((name) -> {
+					for (Class<?> root : List.of(LockProperties.class, OnlyInConditions.class)) {
+						if (areVariables) {
+							lookAtVariable(root, name, 1, advice);
+						}
+						else {
+							look(root, name, 1, advice);
+						}
+					}
+				});
 			}
+		}
+		if (environment.containsProperty("lock.shedlock.also") && !ClassUtils
+			.isPresent("io.quorumlock.shedlock.QuorumLockProvider", beanFactory.getBeanClassLoader())) {
+			advice.add("'lock.shedlock.also' needs the module lock-shedlock.");
 		}
 		if (!advice.isEmpty()) {
 			logger.warn("Properties without an effect are set. {}", String.join(" ", advice));
@@ -83,6 +103,34 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 		}
 	}
 
+	/**
+	 * A variable does not tell a dash from a dot, and counts only within a group of ours.
+	 */
+	private static void lookAtVariable(Class<?> group, ConfigurationPropertyName name, int at, Set<String> advice) {
+		StringBuilder words = new StringBuilder();
+		for (int i = at; i < name.getNumberOfElements(); i++) {
+			RecordComponent found = find(group, words.append(name.getElement(i, Form.UNIFORM)).toString());
+			if (found != null) {
+				if (found.getType().isRecord()) {
+					lookAtVariable(found.getType(), name, i + 1, advice);
+				}
+				else if (found.getGenericType() instanceof ParameterizedType map && found.getType() == Map.class) {
+					lookAtVariable((Class<?>) map.getActualTypeArguments()[1], name, i + 2, advice);
+				}
+				return;
+			}
+		}
+		if (at > 1 && !words.isEmpty() && !OF_KUBERNETES.matcher(name.toString()).find()) {
+			String close = closest(group, words.toString());
+			advice.add(variable(name.toString()) + (close.isEmpty() ? " is unknown."
+					: ": did you mean " + variable(name.chop(at) + "." + close) + "?"));
+		}
+	}
+
+	private static String variable(String property) {
+		return property.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT);
+	}
+
 	private static @Nullable RecordComponent find(Class<?> group, String uniform) {
 		return Arrays.stream(group.getRecordComponents())
 			.filter((each) -> each.getName().equalsIgnoreCase(uniform))
@@ -93,13 +141,7 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	private static void advise(Class<?> group, ConfigurationPropertyName name, int at, Set<String> advice) {
 		int last = name.getNumberOfElements() - 1;
 		String parent = name.chop(at).toString();
-		String wrong = name.getElement(at, Form.UNIFORM);
-		String close = SYNONYMS.getOrDefault(wrong,
-				Arrays.stream(group.getRecordComponents())
-					.map((each) -> DataObjectPropertyName.toDashedForm(each.getName()))
-					.filter((known) -> isClose(wrong, known.replace("-", "")))
-					.findFirst()
-					.orElse(""));
+		String close = closest(group, name.getElement(at, Form.UNIFORM));
 		if (at > 2 && last > at && find(group, name.getElement(last, Form.UNIFORM)) != null) {
 			String key = IntStream.range(at - 1, last)
 				.mapToObj((i) -> name.getElement(i, Form.ORIGINAL))
@@ -107,12 +149,20 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 			advice.add("'" + name + "': write '" + name.chop(at - 1) + "[" + key + "]."
 					+ name.getElement(last, Form.DASHED) + "', as the name has dots.");
 		}
-		else if (!close.isEmpty() && find(group, close.replace("-", "")) != null) {
+		else if (!close.isEmpty()) {
 			advice.add("'" + name + "': did you mean '" + parent + "." + close + "'?");
 		}
 		else if (at > 1) {
 			advice.add("'" + name + "' is unknown.");
 		}
+	}
+
+	private static String closest(Class<?> group, String wrong) {
+		return Arrays.stream(group.getRecordComponents())
+			.map((each) -> DataObjectPropertyName.toDashedForm(each.getName()))
+			.filter((known) -> known.equals(SYNONYMS.get(wrong)) || isClose(wrong, known.replace("-", "")))
+			.min(Comparator.comparingInt((known) -> distance(wrong, known)))
+			.orElse("");
 	}
 
 	/** Whether one begins with the other, or few letters differ. */
@@ -133,6 +183,14 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 			}
 		}
 		return costs[to.length()];
+	}
+
+	/** The properties that are bound to no bean. */
+	record OnlyInConditions(Switch problemdetails) {
+
+		record Switch(boolean enabled) {
+		}
+
 	}
 
 }

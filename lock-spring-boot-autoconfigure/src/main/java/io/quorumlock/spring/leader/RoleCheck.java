@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 import io.quorumlock.election.RoleSettings;
+import io.quorumlock.spring.method.DeclaredNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,14 +49,15 @@ public final class RoleCheck {
 	}
 
 	private void warnOfUnknown(Set<String> roles) {
-		for (String role : this.configured) {
-			if (!roles.contains(role)) {
-				logger.atWarn()
-					.addKeyValue("role", role)
-					.log("lock.leader.roles.{} is configured, but no @LeaderOnly has that role. Known roles: {}", role,
-							roles);
-			}
-		}
+		DeclaredNames names = new DeclaredNames(this.configured);
+		roles.forEach(names::add);
+		names.unused()
+			.forEach(
+					(role, fitting) -> logger.atWarn()
+						.addKeyValue("role", role)
+						.log("lock.leader.roles.{} is configured, but {}. Known roles: {}", role, fitting.isEmpty()
+								? "no @LeaderOnly has that role" : "it fits several roles, so it has no effect",
+								roles));
 	}
 
 	// The election needs some time after that, to release the leases

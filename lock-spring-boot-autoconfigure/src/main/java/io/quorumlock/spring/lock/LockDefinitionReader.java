@@ -18,6 +18,7 @@ import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.spring.lock.key.KeyExpression;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.AnnotationReader;
+import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.Fallback;
@@ -93,6 +94,10 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 						? this.schedules.read(type, method, annotation.onMissed(), mistakes) : null);
 	}
 
+	DeclaredNames names() {
+		return this.names.get();
+	}
+
 	private String name(DistributedLock annotation, Mistakes mistakes) {
 		if (annotation.name().isBlank()) {
 			mistakes.add("the lock has no name", "Give it one: @DistributedLock(\"orders\")");
@@ -132,7 +137,7 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 				duration("waitTime", annotation.waitTime(), (time) -> any.withWaitTime(time).waitTime(), mistakes),
 				duration("maxHold", annotation.maxHold(), (time) -> any.withMaxHold(time).maxHold(), mistakes),
 				duration("minHold", annotation.minHold(), (time) -> any.withMinHold(time).minHold(), mistakes), null);
-		LockTimes effective = this.overrides.get().apply(name).or(written);
+		LockTimes effective = this.overrides.get().apply(this.names.get().keyOf(name)).or(written);
 		Duration minHold = effective.minHold();
 		Duration maxHold = effective.maxHold();
 		if (minHold != null && maxHold != null && minHold.compareTo(maxHold) > 0) {

@@ -2,12 +2,11 @@ package io.quorumlock.spring.lock;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
@@ -34,11 +33,15 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	private final LockPolicy policy;
 
-	private final Set<String> configured;
+	private final LockDefinitionReader reader;
 
 	private final @Nullable ScheduledRuns runs;
 
-	private final Map<String, Map<String, LockTimes>> used = new TreeMap<>();
+	/**
+	 * Read again when asked for, as a later name may take the properties of a variable
+	 * away.
+	 */
+	private final Map<String, Map<String, Supplier<LockTimes>>> used = new TreeMap<>();
 
 	/**
 	 * A new inspection.
@@ -46,15 +49,14 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 * @param proxies how beans are proxied
 	 * @param leaseTimes the lease times that the lock manager accepts
 	 * @param policy the rules for names and times of locks
-	 * @param configured the names for which times are configured
 	 * @param runs takes the methods that are scheduled, {@code null} in observe mode
 	 */
 	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, LeaseTimes leaseTimes, LockPolicy policy,
-			Set<String> configured, @Nullable ScheduledRuns runs) {
+			@Nullable ScheduledRuns runs) {
 		super(DistributedLock.class, reader, proxies);
 		this.leaseTimes = leaseTimes;
 		this.policy = policy;
-		this.configured = Set.copyOf(configured);
+		this.reader = reader;
 		this.runs = runs;
 	}
 
@@ -62,7 +64,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	protected void check(LockDefinition definition, Class<?> type, Method method,
 			Consumer<InvalidAnnotation> mistakes) {
 		this.used.computeIfAbsent(definition.name(), (name) -> new TreeMap<>())
-			.put(InvalidAnnotation.describe(type, method), definition.times());
+			.put(InvalidAnnotation.describe(type, method), () -> this.reader.read(type, method, (reported) -> {
+			}).times());
 		Duration leaseTime = definition.times().leaseTime();
 		if (!this.leaseTimes.exist()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LockManager bean",
@@ -125,18 +128,21 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	@Override
 	protected void end() {
-		if (this.policy.declared() != null) {
-			// Configured names are declared for calls of the lock manager
-			return;
-		}
-		for (String name : this.configured) {
-			if (!this.used.containsKey(name)) {
+		this.reader.names().unused().forEach((key, fitting) -> {
+			if (!fitting.isEmpty()) {
 				logger.atWarn()
-					.addKeyValue("lock", name)
-					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}", name,
+					.addKeyValue("lock", key)
+					.log("lock.locks.{} has no effect, as it fits several locks: {}. Set it in a file, with the "
+							+ "exact name", key, fitting);
+			}
+			// With that policy, properties declare names for calls of the lock manager
+			else if (this.policy.declared() == null) {
+				logger.atWarn()
+					.addKeyValue("lock", key)
+					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}", key,
 							this.used.keySet());
 			}
-		}
+		});
 	}
 
 	/**
@@ -144,7 +150,10 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 * @return the times of each method, by name of the lock and then by method
 	 */
 	public Map<String, Map<String, LockTimes>> times() {
-		return Collections.unmodifiableMap(this.used);
+		Map<String, Map<String, LockTimes>> times = new TreeMap<>();
+		this.used.forEach((name, methods) -> methods.forEach(
+				(method, read) -> times.computeIfAbsent(name, (first) -> new TreeMap<>()).put(method, read.get())));
+		return times;
 	}
 
 	/**

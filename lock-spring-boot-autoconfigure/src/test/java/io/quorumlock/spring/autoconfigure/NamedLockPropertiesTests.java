@@ -1,14 +1,20 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.lock.LockInspection;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -54,6 +60,38 @@ class NamedLockPropertiesTests {
 				.hasMessageContaining("'lock.locks.job.retain' is '0ms'"));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "WAITTIME", "WAIT_TIME" })
+	void variableMeansTheNameThatFits(String property) {
+		try (Warnings warnings = new Warnings(LockInspection.class)) {
+			this.runner
+				.withInitializer(new Variables(Map.of("LOCK_LOCKS_NIGHTLYREPORT_" + property, "7s",
+						"LOCK_LEADER_ROLES_MAILRELAY_PRIORITY", "3")))
+				.withPropertyValues("lock.policy.names=job,nightlyReport")
+				.run((context) -> {
+					context.getBean(Jobs.class).report();
+					assertThat(context.getBean(FakeLockManager.class).requests.get(0).waitTime()).hasSeconds(7);
+					assertThat(context.getBean(LockSettings.class).role("mail-relay").priority()).isEqualTo(3);
+					assertThat(warnings.messages()).isEmpty();
+				});
+		}
+	}
+
+	@Test
+	void variableThatFitsTwoNamesMeansNeither() {
+		try (Warnings warnings = new Warnings(LockInspection.class)) {
+			this.runner.withInitializer(new Variables(Map.of("LOCK_LOCKS_NIGHTLYREPORT_WAITTIME", "7s")))
+				.withBean(Twin.class)
+				.run((context) -> {
+					context.getBean(Jobs.class).report();
+					assertThat(context.getBean(FakeLockManager.class).requests.get(0).waitTime()).isNull();
+					assertThat(warnings.messages()).singleElement()
+						.asString()
+						.contains("fits several locks: [nightly-report, nightlyReport]");
+				});
+		}
+	}
+
 	private LeaseRequest request(String... properties) {
 		ApplicationContextRunner configured = this.runner;
 		for (String property : properties) {
@@ -67,7 +105,19 @@ class NamedLockPropertiesTests {
 		return request[0];
 	}
 
+	static class Twin {
+
+		@DistributedLock("nightly-report")
+		void report() {
+		}
+
+	}
+
 	static class Jobs {
+
+		@DistributedLock("nightlyReport")
+		void report() {
+		}
 
 		@DistributedLock(name = "job", leaseTime = "10s", waitTime = "1s", maxHold = "1m", minHold = "5ms")
 		void run() {

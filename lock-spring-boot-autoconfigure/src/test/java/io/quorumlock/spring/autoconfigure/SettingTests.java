@@ -1,11 +1,15 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.Map;
+
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.transaction.TransactionFence;
-import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +51,21 @@ class SettingTests {
 				assertThat(warnings.messages()).singleElement().asString().contains("Locks are off");
 			});
 		}
+	}
+
+	@Test
+	void logSaysSoIfTheAutoConfigurationIsExcluded() {
+		try (Warnings warnings = new Warnings(LocksDisabledAutoConfiguration.class)) {
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(LocksDisabledAutoConfiguration.class))
+				.run((context) -> assertThat(warnings.messages()).singleElement().asString().contains("is excluded"));
+		}
+	}
+
+	@Test
+	void blankBehindAValueDoesNotCount() {
+		this.runner.withInitializer(new Variables(Map.of("LOCK_MODE", "Observe ", "LOCK_ENABLED", "true ")))
+			.run((context) -> assertThat(context).hasSingleBean(BlockReports.class));
 	}
 
 }

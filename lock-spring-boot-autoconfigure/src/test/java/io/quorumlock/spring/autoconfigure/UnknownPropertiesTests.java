@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,10 +55,9 @@ class UnknownPropertiesTests {
 	void variablesOfKubernetesAreNotMeant() {
 		try (Warnings warnings = new Warnings(UnknownProperties.class)) {
 			this.runner
-				.withInitializer((context) -> context.getEnvironment()
-					.getPropertySources()
-					.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment",
-							Map.of("LOCK_PORT", "tcp://10.0.0.1:80", "LOCK_NODES_PORT", "tcp://10.0.0.2:80"))))
+				.withInitializer(
+						new Variables(Map.of("LOCK_PORT", "tcp://10.0.0.1:80", "LOCK_NODES_PORT", "tcp://10.0.0.2:80",
+								"LOCK_AUDIT_SERVICE_HOST", "10.0.0.3", "LOCK_AUDIT_PORT_80_TCP", "tcp://10.0.0.3:80")))
 				.run((context) -> {
 					assertThat(context).hasNotFailed();
 					assertThat(warnings.messages()).isEmpty();
@@ -71,6 +69,18 @@ class UnknownPropertiesTests {
 	void mapOfNodesIsRefusedAsLocksWouldBeElsewhere() {
 		this.runner.withPropertyValues("lock.nodes.first=redis://a:1")
 			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("it is a map, and not a list"));
+	}
+
+	@Test
+	void variablesAreNamedOnlyWithinOurGroups() {
+		try (Warnings warnings = new Warnings(UnknownProperties.class)) {
+			this.runner
+				.withInitializer(new Variables(Map.of("LOCK_TTL", "5s", "LOCK_LEADER_LEASE_TIME", "20s",
+						"LOCK_CLOCK_DRIFT_RATIO", "0.02", "LOCK_LEADER_PRIORTY", "1", "LOCK_PROBLEMDETAILS_ON", "1")))
+				.run((context) -> assertThat(warnings.messages())
+					.containsExactly("Properties without an effect are set. LOCK_LEADER_PRIORTY: did you mean "
+							+ "LOCK_LEADER_PRIORITY? LOCK_PROBLEMDETAILS_ON is unknown."));
+		}
 	}
 
 }

@@ -7,6 +7,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.NoScheduledRuns;
+import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;

@@ -17,7 +17,6 @@ import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.NamePattern;
 import io.quorumlock.spring.fake.NoScheduledRuns;
-import io.quorumlock.spring.lock.DeclaredNames;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.LeaseTimes;
@@ -176,7 +175,7 @@ class InvalidAnnotationTests {
 				}
 			}
 
-		}, POLICY, Set.of(), NoScheduledRuns.create());
+		}, POLICY, NoScheduledRuns.create());
 	}
 
 	private static List<InvalidAnnotation> inspect(Class<?> type, boolean classProxies) {

@@ -7,6 +7,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.lock.LockInspection;
+import io.quorumlock.spring.method.DeclaredNames;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -41,12 +42,14 @@ public final class LocksEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
-			LockInspection inspection, ObjectProvider<EndpointAccessResolver> access) {
+			ObjectProvider<DeclaredNames> names, LockInspection inspection,
+			ObjectProvider<EndpointAccessResolver> access) {
 		EndpointAccessResolver resolver = access.getIfAvailable();
 		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
-		ConfiguredTimes times = new ConfiguredTimes(settings::times, properties);
+		ConfiguredTimes times = new ConfiguredTimes((name) -> settings.times(names.getObject().keyOf(name)),
+				properties);
 		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()));
 	}
 

@@ -1,11 +1,13 @@
 package io.quorumlock.spring.autoconfigure.properties;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Objects;
 
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties.Leader;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties.Role;
+import io.quorumlock.spring.method.DeclaredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +40,12 @@ public final class LeaderSettings {
 		stepDownWhenUnready();
 	}
 
-	/**
-	 * The settings of a role.
-	 * @param role the role
-	 * @return the settings
-	 */
-	public RoleSettings role(String role) {
-		return of(PREFIX + "roles." + role + ".", this.leader.roles().getOrDefault(role, Role.UNSET));
+	/** The settings of a role, among all that the application has. */
+	public RoleSettings role(String role, Collection<String> all) {
+		DeclaredNames names = new DeclaredNames(this.leader.roles().keySet());
+		all.forEach(names::add);
+		String key = names.keyOf(role);
+		return of(PREFIX + "roles." + key + ".", this.leader.roles().getOrDefault(key, Role.UNSET));
 	}
 
 	/**

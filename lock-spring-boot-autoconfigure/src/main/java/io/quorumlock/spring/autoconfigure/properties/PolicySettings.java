@@ -8,7 +8,10 @@ import java.util.function.Predicate;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.NamePattern;
+import io.quorumlock.spring.method.DeclaredNames;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.PatternMatchUtils;
 
 /**
  * Converts the properties to a policy, and refuses properties that violate it.
@@ -94,6 +97,13 @@ public final class PolicySettings {
 	}
 
 	private static void requireName(String name, LockPolicy policy) {
+		if (policy.names()
+			.stream()
+			.map((each) -> DeclaredNames.uniform(each.text()))
+			.anyMatch((text) -> PatternMatchUtils.simpleMatch(text, name))) {
+			// The name of an environment variable
+			return;
+		}
 		try {
 			policy.requireName(name);
 		}

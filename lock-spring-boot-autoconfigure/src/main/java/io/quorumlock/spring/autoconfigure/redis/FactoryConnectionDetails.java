@@ -1,68 +1,80 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
+import java.lang.reflect.Method;
+import java.util.List;
+
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The server of a connection factory that the application has defined by itself, without
  * properties. Locks would look for it on {@code localhost} otherwise.
  */
-final class FactoryConnectionDetails implements DataRedisConnectionDetails {
+record FactoryConnectionDetails(LockConnectionDetails.Node node) implements LockConnectionDetails {
 
-	private static final String DEFAULT_HOST = "localhost";
+	private static final Logger logger = LoggerFactory.getLogger(FactoryConnectionDetails.class);
 
-	private final LettuceConnectionFactory factory;
+	private static final Node DEFAULT = Node.of("localhost", Node.DEFAULT_PORT);
 
-	private FactoryConnectionDetails(LettuceConnectionFactory factory) {
-		this.factory = factory;
+	/**
+	 * The details of the properties, unless they say nothing and the factories of the
+	 * application do.
+	 */
+	static LockConnectionDetails choose(LockConnectionDetails details,
+			ObjectProvider<RedisConnectionFactory> factories) {
+		if (!isDefault(details.getNodes().get(0)) || details.areStartedForApplication()
+				|| factories.stream().findAny().isEmpty()) {
+			return details;
+		}
+		Node node = node(factories.getIfUnique());
+		if (node == null) {
+			logger
+				.warn("Locks are on {}, as it is not known which server the RedisConnectionFactory of the application "
+						+ "means. If that is wrong, set 'lock.nodes'", DEFAULT);
+		}
+		return (node == null || isDefault(node)) ? details : new FactoryConnectionDetails(node);
+	}
+
+	private static boolean isDefault(Node node) {
+		return node.name().equals(DEFAULT.name()) && node.others().isEmpty();
 	}
 
 	/**
-	 * Chooses the connection details.
-	 * @param details those of {@code spring.data.redis}
-	 * @param factory the connection factory, {@code null} if there is not exactly one
-	 * @return the details if they name a server, otherwise those of the factory
+	 * By reflection, as the factories for Lettuce and Jedis have the same methods, but no
+	 * common type.
 	 */
-	static DataRedisConnectionDetails choose(DataRedisConnectionDetails details,
-			@Nullable LettuceConnectionFactory factory) {
-		Standalone server = details.getStandalone();
-		if (factory == null || server == null || !DEFAULT_HOST.equals(server.getHost())
-				|| server.getPort() != LockConnectionDetails.Node.DEFAULT_PORT
-				|| (DEFAULT_HOST.equals(factory.getHostName()) && factory.getPort() == server.getPort())) {
-			return details;
+	private static @Nullable Node node(@Nullable RedisConnectionFactory factory) {
+		if (factory == null
+				|| !(get(factory, "getStandaloneConfiguration") instanceof RedisStandaloneConfiguration server)) {
+			return null;
 		}
-		if (factory.getSentinelConfiguration() != null || factory.isClusterAware()) {
+		if (get(factory, "getSentinelConfiguration") != null || get(factory, "getClusterConfiguration") != null) {
 			throw new InvalidLockPropertyException("lock.nodes", "",
 					"the RedisConnectionFactory of the application connects to several servers",
 					"List the Redis servers for locks, or describe those of the application in 'spring.data.redis'");
 		}
-		return new FactoryConnectionDetails(factory);
+		return new Node(server.getHostName(), server.getPort(), server.getDatabase(), server.getUsername(),
+				server.getPassword().map(String::new).orElse(null),
+				Boolean.TRUE.equals(get(factory, "isUseSsl")) ? SslBundle.systemDefault() : null);
+	}
+
+	private static @Nullable Object get(RedisConnectionFactory factory, String name) {
+		Method getter = ClassUtils.getMethodIfAvailable(factory.getClass(), name);
+		return (getter != null) ? ReflectionUtils.invokeMethod(getter, factory) : null;
 	}
 
 	@Override
-	public Standalone getStandalone() {
-		return Standalone.of(this.factory.getHostName(), this.factory.getPort(), this.factory.getDatabase());
-	}
-
-	@Override
-	public @Nullable String getUsername() {
-		RedisStandaloneConfiguration server = this.factory.getStandaloneConfiguration();
-		return (server != null) ? server.getUsername() : null;
-	}
-
-	@Override
-	public @Nullable String getPassword() {
-		return this.factory.getPassword();
-	}
-
-	@Override
-	public @Nullable SslBundle getSslBundle() {
-		return this.factory.isUseSsl() ? SslBundle.systemDefault() : null;
+	public List<Node> getNodes() {
+		return List.of(this.node);
 	}
 
 }

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for nodes that are Redis servers.
@@ -99,13 +99,13 @@ public final class RedisLockAutoConfiguration {
 		@ConditionalOnMissingBean
 		LockConnectionDetails lockConnectionDetails(LockProperties properties,
 				ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,
-				ObjectProvider<DataRedisConnectionDetails> redis, ObjectProvider<LettuceConnectionFactory> factory,
+				ObjectProvider<DataRedisConnectionDetails> redis, ObjectProvider<RedisConnectionFactory> factories,
 				Environment environment) {
 			return details(properties, services, bundles, () -> {
 				DataRedisConnectionDetails details = redis.getIfAvailable();
-				return (details != null) ? new DataRedisLockConnectionDetails(
-						FactoryConnectionDetails.choose(details, factory.getIfUnique()), environment,
-						properties.allowFailover()) : null;
+				return (details != null) ? FactoryConnectionDetails.choose(
+						new DataRedisLockConnectionDetails(details, environment, properties.allowFailover()), factories)
+						: null;
 			});
 		}
 

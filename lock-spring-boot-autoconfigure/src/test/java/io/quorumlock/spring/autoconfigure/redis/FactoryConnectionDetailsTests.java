@@ -1,5 +1,7 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
+import java.util.Set;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -9,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
@@ -26,13 +30,21 @@ class FactoryConnectionDetailsTests {
 	void locksAreOnTheServerOfTheApplicationsOwnFactory() {
 		try (RedisServer server = RedisServer.start("--requirepass", "p1anted-secret")) {
 			this.runner.withPropertyValues("lock.restart-guard=0")
-				.withBean(LettuceConnectionFactory.class, () -> factory(server.port()))
+				.withBean(RedisConnectionFactory.class, () -> factory(server.port()))
 				.run((context) -> {
 					context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close();
 					assertThat(context.getBean(LockConnectionDetails.class).getNodes()).singleElement()
 						.satisfies((node) -> assertThat(node.port()).isEqualTo(server.port()));
 				});
 		}
+	}
+
+	@Test
+	void ownFactoryForSentinelsIsNotTakenForLocalhost() {
+		this.runner
+			.withBean(RedisConnectionFactory.class,
+					() -> new LettuceConnectionFactory(new RedisSentinelConfiguration("main", Set.of("127.0.0.1:1"))))
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("connects to several servers"));
 	}
 
 	private static LettuceConnectionFactory factory(int port) {
