@@ -4,8 +4,12 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.IllegalLockKeyException;
@@ -88,8 +92,8 @@ public final class KeyExpression {
 		Object value = ObjectUtils.unwrapOptional(value(context(call)));
 		try {
 			boolean several = value instanceof Collection || ObjectUtils.isArray(value);
-			return (value != null && several) ? LockName.of(name, texts(elements(value)))
-					: LockName.of(name, text("", value));
+			List<String> texts = (value != null && several) ? texts(elements(value)) : List.of(text("", value));
+			return withCanonical(LockName.of(name, texts), value, call);
 		}
 		catch (IllegalLockKeyException ex) {
 			throw ex;
@@ -97,6 +101,24 @@ public final class KeyExpression {
 		catch (IllegalArgumentException ex) {
 			throw refused("is refused: " + ex.getMessage(), ex);
 		}
+	}
+
+	/** Keeps each text as well, as that is what instances of an earlier version lock. */
+	private LockName withCanonical(LockName lock, @Nullable Object value, MethodCall call) {
+		if (value instanceof Number || value instanceof UUID) {
+			return lock;
+		}
+		List<String> texts = lock.keys();
+		Set<String> keys = new HashSet<>(texts);
+		for (String text : texts) {
+			// The expression may have joined arguments into a text
+			keys.add(KeyText.canonical(text,
+					() -> Stream
+						.concat(Stream.ofNullable(value),
+								this.variables.values().stream().map((position) -> call.arguments()[position]))
+						.toList()));
+		}
+		return (keys.size() > texts.size() && keys.size() <= LockName.MAX_KEYS) ? LockName.of(lock.name(), keys) : lock;
 	}
 
 	private EvaluationContext context(MethodCall call) {
@@ -136,27 +158,22 @@ public final class KeyExpression {
 
 	private String text(String which, @Nullable Object value) {
 		if (value == null) {
-			throw refused(which + "is null: pass a value, or leave 'key' out to lock the name alone", null);
+			throw refused(which + "is null: pass a value that tells this call from others", null);
 		}
 		if (value instanceof Collection || value instanceof Map || value.getClass().isArray()) {
 			throw refused(which + "is of type " + ClassUtils.getShortName(value.getClass())
 					+ ", but a key must be a single value: use one of its properties, or join it into one string",
 					null);
 		}
-		if (!overridesToString(value.getClass())) {
+		if (!KeyText.overrides(value.getClass(), "toString")) {
 			throw refused(which + "is of type " + ClassUtils.getShortName(value.getClass())
 					+ ", whose toString() differs between instances: use its id", null);
 		}
 		String text = value.toString();
 		if (text == null || text.isBlank()) {
-			throw refused(which + "is blank: pass a value, or leave 'key' out to lock the name alone", null);
+			throw refused(which + "is blank: pass a value that tells this call from others", null);
 		}
 		return text;
-	}
-
-	private static boolean overridesToString(Class<?> type) {
-		Method method = ClassUtils.getMethodIfAvailable(type, "toString");
-		return method == null || method.getDeclaringClass() != Object.class;
 	}
 
 	private IllegalLockKeyException refused(String problem, @Nullable Throwable cause) {

@@ -30,25 +30,24 @@ final class KeyPath extends ReflectivePropertyAccessor {
 	}
 
 	/**
-	 * Checks that each step of a path exists.
-	 * @param path the path
-	 * @param start the declared type of its first part
-	 * @throws IllegalArgumentException if a type has no such property or method
+	 * The type at the end of a path, as far as it is known. Refuses a step that does not
+	 * exist.
 	 */
-	static void check(CompoundExpression path, ResolvableType start) {
+	static ResolvableType check(CompoundExpression path, ResolvableType start) {
 		ResolvableType type = start;
 		for (int i = 1; i < path.getChildCount(); i++) {
 			Class<?> owner = type.resolve();
 			if (owner == null || type.getType() instanceof TypeVariable) {
-				return;
+				return ResolvableType.NONE;
 			}
 			ResolvableType next = READER.next(ClassUtils.resolvePrimitiveIfNecessary(owner), path.getChild(i));
 			if (next == null) {
 				refuse(owner, path.getChild(i));
-				return;
+				return ResolvableType.NONE;
 			}
 			type = next;
 		}
+		return type;
 	}
 
 	/** The type after a step, {@code null} if there is no such step. */

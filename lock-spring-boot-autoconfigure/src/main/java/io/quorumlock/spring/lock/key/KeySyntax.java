@@ -47,7 +47,17 @@ final class KeySyntax {
 		}
 		KeySyntax syntax = new KeySyntax(variables);
 		syntax.visit(expression, true, false);
+		syntax.checkResult(expression);
 		return Map.copyOf(syntax.used);
+	}
+
+	private void checkResult(SpelNode node) {
+		if (node instanceof VariableReference) {
+			KeyText.check(this.variables.type(node.toStringAST().substring(1)));
+		}
+		else if (node instanceof CompoundExpression path && path.getChild(0) instanceof VariableReference start) {
+			KeyText.check(KeyPath.check(path, this.variables.type(start.toStringAST().substring(1))));
+		}
 	}
 
 	/**

@@ -138,7 +138,7 @@ class KeyExpressionTests {
 		return KeyExpression.parse(expression, Orders.class, METHOD, METHOD).lockName("orders", call(args));
 	}
 
-	private static MethodCall call(Object[] args) {
+	static MethodCall call(Object[] args) {
 		return new MethodCall(new SimpleInvocation(METHOD, args), new Orders(), Orders.class);
 	}
 

@@ -1,0 +1,247 @@
+package io.quorumlock.spring.lock.key;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds what makes the text of a key differ although its data is equal. Only what stands
+ * in the text counts, so a {@code toString()} may leave out anything.
+ */
+final class KeyText {
+
+	/**
+	 * An address, a time of the day or a nested collection. All other texts are taken as
+	 * they are.
+	 */
+	private static final Pattern DOUBTFUL = Pattern.compile("@[0-9a-f]{1,8}|time=|\\d:\\d\\d:\\d|(?:^|\\W)[\\[{]");
+
+	private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss 'UTC' y", Locale.US)
+		.withZone(ZoneOffset.UTC);
+
+	private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
+		.appendPattern("yyyy-MM-dd HH:mm:ss")
+		.appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true)
+		.toFormatter(Locale.US)
+		.withZone(ZoneOffset.UTC);
+
+	/** More than a key has room for. */
+	private static final int MOST_PARTS = 2000;
+
+	private KeyText() {
+	}
+
+	/**
+	 * The text as all instances write it: with dates in UTC, and with sets and maps in
+	 * order.
+	 * @param sources what the text was made of
+	 * @throws IllegalArgumentException if it contains the address of an object
+	 */
+	static String canonical(String text, Supplier<Collection<?>> sources) {
+		if (!DOUBTFUL.matcher(text).find()) {
+			return text;
+		}
+		Map<String, String> replacements = new HashMap<>();
+		for (Object part : parts(sources.get())) {
+			if (showsAddress(text, part)) {
+				throw differs(part.getClass());
+			}
+			String common = common(part);
+			if (common != null && text.contains(part.toString())) {
+				replacements.put(part.toString(), common);
+			}
+		}
+		if (replacements.isEmpty()) {
+			return text;
+		}
+		// In one pass, as the local text of one date may be the common text of another
+		return Pattern
+			.compile(replacements.keySet()
+				.stream()
+				.sorted(Comparator.reverseOrder())
+				.map(Pattern::quote)
+				.collect(Collectors.joining("|")))
+			.matcher(text)
+			.replaceAll((found) -> Matcher.quoteReplacement(replacements.get(found.group())));
+	}
+
+	private static boolean showsAddress(String text, Object part) {
+		return !isSimple(part) && text.indexOf('@') >= 0
+				&& text.contains("@" + Integer.toHexString(System.identityHashCode(part)));
+	}
+
+	private static @Nullable String common(Object part) {
+		if (part instanceof Calendar calendar && isOfJava(part)) {
+			// A copy, as to ask for the time changes its text
+			return ((Calendar) calendar.clone()).toInstant().toString();
+		}
+		if (part.getClass() == Date.class) {
+			return DATE.format(((Date) part).toInstant());
+		}
+		if (part instanceof Date time && part.getClass().getName().equals("java.sql.Timestamp")) {
+			return TIMESTAMP.format(time.toInstant());
+		}
+		if ((part instanceof Set || part instanceof Map) && isOfJava(part) && parts(List.of(part)).stream()
+			.allMatch((each) -> isOfJava(each) || isSimple(each) || each instanceof Record)) {
+			String sorted = children(part).stream()
+				.map((each) -> (each instanceof Date date) ? Objects.toString(common(date), date.toString())
+						: String.valueOf(each))
+				.sorted()
+				.collect(Collectors.joining(", "));
+			return (part instanceof Set) ? "[" + sorted + "]" : "{" + sorted + "}";
+		}
+		return null;
+	}
+
+	private static Collection<Object> parts(Collection<?> sources) {
+		Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+		Queue<Object> open = new ArrayDeque<>();
+		Consumer<Collection<?>> add = (found) -> found.stream()
+			.filter(Objects::nonNull)
+			.takeWhile((each) -> parts.size() < MOST_PARTS)
+			.filter(parts::add)
+			.forEach(open::add);
+		add.accept(sources);
+		while (!open.isEmpty()) {
+			add.accept(children(open.remove()));
+		}
+		return parts;
+	}
+
+	/** Calls no code of the application, which might load a lazy association. */
+	private static List<?> children(Object part) {
+		if (part instanceof Object[] array) {
+			return Arrays.asList(array);
+		}
+		if (isSimple(part)) {
+			return List.of();
+		}
+		if (!isOfJava(part)) {
+			List<@Nullable Object> values = new ArrayList<>();
+			ReflectionUtils.doWithFields(part.getClass(), (field) -> values.add(field.get(part)),
+					(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+			return values;
+		}
+		if (part instanceof Map.Entry<?, ?> entry) {
+			return Arrays.asList(entry.getKey(), entry.getValue());
+		}
+		if (part instanceof AtomicReference<?> reference) {
+			return Collections.singletonList(reference.get());
+		}
+		if (part instanceof Optional<?> optional) {
+			return optional.stream().toList();
+		}
+		return elements((part instanceof Map<?, ?> map) ? map.entrySet() : part);
+	}
+
+	private static List<?> elements(Object part) {
+		try {
+			return (part instanceof Collection<?> all) ? all.stream().limit(MOST_PARTS).toList() : List.of();
+		}
+		catch (RuntimeException ex) {
+			// Changed by another thread, or not loaded: so it is no part of the text
+			return List.of();
+		}
+	}
+
+	private static boolean isSimple(Object part) {
+		return part instanceof CharSequence || part instanceof Number || part instanceof Enum;
+	}
+
+	private static boolean isOfJava(Object part) {
+		return part.getClass().getName().startsWith("java.");
+	}
+
+	/** Refuses a declared type if each of its values would be refused. */
+	static void check(ResolvableType key) {
+		Class<?> type = key.toClass();
+		if (type.isArray()) {
+			check(key.getComponentType());
+		}
+		else if (hasElements(type)) {
+			check(element(key));
+		}
+		else if (isClosed(type) && !overrides(type, "toString")) {
+			throw differs(type);
+		}
+		else {
+			checkPart(key, new HashSet<>());
+		}
+	}
+
+	private static void checkPart(ResolvableType part, Set<Class<?>> seen) {
+		Class<?> type = part.toClass();
+		if (hasElements(type)) {
+			checkPart(element(part), seen);
+		}
+		else if (isClosed(type) && !overrides(type, "toString") && !overrides(type, "hashCode")) {
+			throw differs(type);
+		}
+		// The method that the compiler writes is final
+		else if (type.isRecord() && seen.add(type)
+				&& Modifier.isFinal(ClassUtils.getMethod(type, "toString").getModifiers())) {
+			for (RecordComponent component : type.getRecordComponents()) {
+				checkPart(ResolvableType.forType(component.getGenericType(), part), seen);
+			}
+		}
+	}
+
+	private static boolean hasElements(Class<?> type) {
+		return type == Optional.class || Collection.class.isAssignableFrom(type);
+	}
+
+	private static ResolvableType element(ResolvableType container) {
+		return container.toClass().getName().startsWith("java.") ? container.getGeneric() : ResolvableType.NONE;
+	}
+
+	private static boolean isClosed(Class<?> type) {
+		return !type.isPrimitive() && Modifier.isFinal(type.getModifiers());
+	}
+
+	static boolean overrides(Class<?> type, String name) {
+		Method method = ClassUtils.getMethodIfAvailable(type, name);
+		return method == null || method.getDeclaringClass() != Object.class;
+	}
+
+	private static IllegalArgumentException differs(Class<?> type) {
+		return new IllegalArgumentException("it contains a "
+				+ ClassUtils.getShortName(ClassUtils.getQualifiedName(type))
+				+ ", whose toString() differs between equal values, so that each call would take another lock. Use "
+				+ "an id, or a digest of the data");
+	}
+
+}
