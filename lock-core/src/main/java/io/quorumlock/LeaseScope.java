@@ -30,9 +30,17 @@ public final class LeaseScope implements AutoCloseable {
 
 	private final @Nullable LeaseScope outer;
 
+	private final int depth;
+
 	private LeaseScope(SharedLease shared, @Nullable LeaseScope outer) {
 		this.shared = shared;
 		this.outer = outer;
+		this.depth = (outer != null) ? outer.depth + 1 : 1;
+	}
+
+	static int depth() {
+		LeaseScope scope = CURRENT.get();
+		return (scope != null) ? scope.depth : 0;
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.SharedLease;
+import io.quorumlock.StackReserve;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.observation.CallObservation;
 import io.quorumlock.spring.observation.CallObservations;
@@ -36,6 +37,7 @@ final class BlockingCall {
 	}
 
 	@Nullable Object run() throws Throwable {
+		StackReserve.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
 		if (outer == null) {
 			outer = this.transaction.find(this.source.origin(), this.source.lock());

@@ -64,12 +64,16 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 * @param failure takes a further failure as suppressed
 	 */
 	void endAfter(Throwable failure) {
-		failed(failure);
 		try {
-			end();
+			failed(failure);
 		}
-		catch (RuntimeException ex) {
-			failure.addSuppressed(ex);
+		finally {
+			try {
+				end();
+			}
+			catch (RuntimeException ex) {
+				failure.addSuppressed(ex);
+			}
 		}
 	}
 
