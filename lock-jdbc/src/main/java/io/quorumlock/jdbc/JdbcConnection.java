@@ -184,8 +184,8 @@ final class JdbcConnection implements AutoCloseable {
 		}
 	}
 
-	Dialect dialect() {
-		return this.dialect;
+	boolean canListen() {
+		return this.tables.canListen();
 	}
 
 	/**

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.github.resilience4j.core.IntervalFunction;
-import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.BatchResult;
@@ -190,6 +189,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 		if (connected()) {
 			this.waiting.add(new Batch(List.copyOf(operations), result));
+			this.notifications.nodeUsed();
 			work(this::runWaiting);
 		}
 		else {
@@ -284,7 +284,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.status.connected();
 		this.reconnect.succeeded();
 		this.onConnected.run();
-		if (opened.dialect() == Dialect.POSTGRESQL) {
+		if (opened.canListen()) {
 			this.notifications.databaseFound();
 		}
 	}

@@ -63,13 +63,15 @@ public final class JdbcLocks {
 		ExecutorService callbacks = Executors
 			.newCachedThreadPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
 		node.start().toCompletableFuture().join();
-		return new QuorumLockManager(List.of(node), settings, Ticker.system(), thread.timers(), Entropy.system(),
-				callbacks)
-			.onClose(() -> {
-				node.close();
-				thread.close();
-				callbacks.shutdown();
-			});
+		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread.timers(),
+				Entropy.system(), callbacks);
+		// New tables are taken for new only until others are connected
+		manager.health().toCompletableFuture().join();
+		return manager.onClose(() -> {
+			node.close();
+			thread.close();
+			callbacks.shutdown();
+		});
 	}
 
 	/**

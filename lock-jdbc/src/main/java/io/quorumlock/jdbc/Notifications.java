@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
@@ -21,16 +22,13 @@ import org.postgresql.PGNotification;
 
 /**
  * Receives what PostgreSQL notifies, on a connection and a thread that exist only if
- * there is a subscription. Behind a pooler that shares connections nothing arrives, and
- * those who wait ask again from time to time.
+ * there is a subscription. Behind a pooler there is none, and those who wait ask again
+ * from time to time.
  */
 final class Notifications {
 
 	/** All who receive messages listen on this one, and then look for new channels. */
 	static final String WAKE_UP = "wake-up";
-
-	/** How long to listen before finding out whether the connection is still there. */
-	private static final int PATIENCE_MILLIS = 30_000;
 
 	private final DataSource dataSource;
 
@@ -41,6 +39,8 @@ final class Notifications {
 	private final Reconnect reconnect;
 
 	private final Map<String, Consumer<String>> channels = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean used = new AtomicBoolean();
 
 	private boolean available;
 
@@ -69,6 +69,14 @@ final class Notifications {
 	void databaseFound() {
 		this.available = true;
 		receive();
+	}
+
+	/**
+	 * Only an instance that does something has to know whether a silent connection is
+	 * still there.
+	 */
+	void nodeUsed() {
+		this.used.set(true);
 	}
 
 	private void receive() {
@@ -108,8 +116,9 @@ final class Notifications {
 	}
 
 	private void deliver(Connection opened, Map<String, String> listening) throws SQLException {
-		PGNotification[] notifications = opened.unwrap(PGConnection.class).getNotifications(PATIENCE_MILLIS);
-		if ((notifications == null || notifications.length == 0) && !opened.isValid(1)) {
+		PGNotification[] notifications = opened.unwrap(PGConnection.class)
+			.getNotifications((int) this.silence.multipliedBy(3).toMillis());
+		if ((notifications == null || notifications.length == 0) && this.used.getAndSet(false) && !opened.isValid(1)) {
 			throw new SQLException("The connection is lost");
 		}
 		if (notifications != null) {
@@ -117,7 +126,7 @@ final class Notifications {
 				String channel = listening.get(each.getName());
 				Consumer<String> messages = (channel != null) ? this.channels.get(channel) : null;
 				if (messages != null) {
-					this.thread.later(() -> messages.accept(NameColumn.readMessage(each.getParameter())));
+					this.thread.later(() -> messages.accept(NameColumn.unescape(each.getParameter())));
 				}
 			}
 		}

@@ -10,4 +10,4 @@ create table if not exists lock_instance (
 );
 
 merge into lock_instance (namespace, instance, format, expires_at) key (namespace, instance)
-values ('', 'tables', '1', 9223372036854775807);
+values (coalesce('', ' '), 'tables', '1', 9223372036854775807);

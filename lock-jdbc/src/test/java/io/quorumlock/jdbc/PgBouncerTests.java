@@ -72,6 +72,7 @@ class PgBouncerTests {
 					assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
 					next.close();
 				}
+				assertThat(server.query("select pid from pg_locks where locktype = 'advisory'")).isEmpty();
 			}
 		}
 	}

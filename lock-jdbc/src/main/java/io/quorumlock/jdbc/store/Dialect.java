@@ -155,4 +155,15 @@ public enum Dialect {
 		return ((this == MARIADB) ? MYSQL : this).name().toLowerCase(Locale.ROOT);
 	}
 
+	/**
+	 * A statement that works in all modes of H2: some have no {@code limit}, and one
+	 * takes an empty text for null.
+	 */
+	String adapt(String sql) {
+		return (this != H2) ? sql
+				: sql.replace("''", "coalesce('', ' ')")
+					.replaceAll("(name >|namespace =) \\?", "$1 coalesce(?, ' ')")
+					.replaceAll("limit (\\d+)", "fetch first $1 rows only");
+	}
+
 }

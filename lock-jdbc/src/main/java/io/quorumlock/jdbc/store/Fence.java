@@ -127,7 +127,7 @@ public final class Fence {
 	 */
 	public Outcome enter(Connection connection, State state, String name, long token, int seconds) throws SQLException {
 		Entry entry = new Entry(connection, Dialect.of(connection), state, seconds);
-		String key = NameColumn.of(name);
+		String key = NameColumn.of(name, connection);
 		String read = "select token from lock_fence where name = ?"
 				+ ((state == State.ONE_OF_SEVERAL) ? entry.dialect.shared() : entry.dialect.sharedRow());
 		for (int i = 0; i < MOST_TRIES; i++) {

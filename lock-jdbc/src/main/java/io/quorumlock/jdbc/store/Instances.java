@@ -134,8 +134,8 @@ public final class Instances {
 
 	private void insert(String text, String namespace, String instance, String expiry) throws SQLException {
 		try {
-			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, ?, ?, " + expiry
-					+ ")" + this.dialect.unlessPresent(), text, namespace, instance);
+			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, coalesce(?, ' "
+					+ "'), ?, " + expiry + ")" + this.dialect.unlessPresent(), text, namespace, instance);
 		}
 		catch (SQLException ex) {
 			if (!String.valueOf(ex.getSQLState()).startsWith(SqlLeaseTables.CONSTRAINT)) {
@@ -230,7 +230,8 @@ public final class Instances {
 	}
 
 	private PreparedStatement prepare(String sql, String... values) throws SQLException {
-		PreparedStatement statement = this.connection.prepareStatement(Schema.withPrefix(this.prefix, sql));
+		PreparedStatement statement = this.connection
+			.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(sql)));
 		for (int i = 0; i < values.length; i++) {
 			statement.setString(i + 1, values[i]);
 		}

@@ -52,10 +52,8 @@ final class ListColumns {
 		if (text != null) {
 			for (String line : text.split("\n")) {
 				String[] parts = line.split(BLANK, 5);
-				texts.put(unescape(parts[0]),
-						new NameRecord.Text(
-								new SavedText(Long.parseLong(parts[1]), Long.parseLong(parts[2]), unescape(parts[4])),
-								Long.parseLong(parts[3])));
+				texts.put(NameColumn.unescape(parts[0]), new NameRecord.Text(new SavedText(Long.parseLong(parts[1]),
+						Long.parseLong(parts[2]), NameColumn.unescape(parts[4])), Long.parseLong(parts[3])));
 			}
 		}
 		return texts;
@@ -64,10 +62,6 @@ final class ListColumns {
 	/** PostgreSQL cannot store a zero character. */
 	private static String escape(String text) {
 		return text.replace("\\", "\\\\").replace("\n", "\\n").replace(" ", "\\s").replace("\0", "\\000");
-	}
-
-	private static String unescape(String text) {
-		return text.translateEscapes();
 	}
 
 	private static @Nullable String orNull(String text) {

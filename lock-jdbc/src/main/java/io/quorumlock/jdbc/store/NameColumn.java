@@ -1,7 +1,18 @@
 package io.quorumlock.jdbc.store;
 
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /**
  * Names as a database can store them.
@@ -13,37 +24,68 @@ public final class NameColumn {
 
 	private static final int DIGEST = 40;
 
+	private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-f]{4})|.)");
+
 	private NameColumn() {
 	}
 
 	/**
-	 * The name itself, or its beginning and its digest if it is long, has a zero
-	 * character, which PostgreSQL cannot store, or ends with a blank, which MySQL
-	 * ignores.
+	 * The name itself, or its beginning and its digest if it is long, has a character
+	 * that the database cannot store, or ends with a blank, which MySQL ignores.
 	 */
-	static String of(String name) {
-		if (name.length() <= LONGEST && name.indexOf('\0') < 0 && !name.endsWith(" ")) {
+	static String of(String name, Connection connection) throws SQLException {
+		String storable = replaceForeign(name, connection, (mark) -> "?");
+		if (name.length() <= LONGEST && name.indexOf('\0') < 0 && !name.endsWith(" ") && storable.equals(name)) {
 			return name;
 		}
-		return name.substring(0, Math.min(name.length(), LONGEST - DIGEST)).replace("\0", "") + "#" + digest(name);
+		return storable.substring(0, Math.min(name.length(), LONGEST - DIGEST)).replace("\0", "") + "#" + digest(name);
+	}
+
+	/** A message as PostgreSQL can send it. It may contain a name. */
+	static String message(String text, Connection connection) throws SQLException {
+		return escapeForeign(text.replace("\\", "\\\\").replace("\0", "\\000"), connection);
 	}
 
 	/**
-	 * A message as PostgreSQL can send it. It may contain a name.
-	 * @param text the message
-	 * @return a text without zero characters
+	 * Escapes what the encoding of the database lacks, in a text whose backslashes are
+	 * escaped.
 	 */
-	static String message(String text) {
-		return text.replace("\\", "\\\\").replace("\0", "\\000");
+	static String escapeForeign(String text, Connection connection) throws SQLException {
+		return replaceForeign(text, connection, (mark) -> "\\u%04x".formatted(mark));
+	}
+
+	/** Reads a message, or a saved text. */
+	public static String unescape(String text) {
+		return ESCAPE.matcher(text)
+			.replaceAll((found) -> Matcher.quoteReplacement((found.group(1) != null)
+					? Character.toString(Integer.parseInt(found.group(1), 16)) : found.group()))
+			.translateEscapes();
+	}
+
+	private static String replaceForeign(String text, Connection connection, IntFunction<String> replacement)
+			throws SQLException {
+		CharsetEncoder encoder = text.chars().allMatch((mark) -> mark < 128) ? null : encoder(connection);
+		return (encoder == null) ? text : text.chars()
+			.mapToObj((mark) -> encoder.canEncode((char) mark) ? Character.toString(mark) : replacement.apply(mark))
+			.collect(Collectors.joining());
 	}
 
 	/**
-	 * Reads a message.
-	 * @param sent the message as it was sent
-	 * @return the message
+	 * None if all characters can be stored. Only in PostgreSQL a table cannot choose
+	 * that.
 	 */
-	public static String readMessage(String sent) {
-		return sent.translateEscapes();
+	private static @Nullable CharsetEncoder encoder(Connection connection) throws SQLException {
+		if (Dialect.of(connection) != Dialect.POSTGRESQL) {
+			return null;
+		}
+		String name = String.valueOf(connection.unwrap(PGConnection.class).getParameterStatus("server_encoding"))
+			.replace("WIN", "cp")
+			.replace("KOI8", "KOI8-")
+			.replace("ISO_8859_", "ISO-8859-")
+			.replace("LATIN7", "ISO-8859-13");
+		// For encodings with several bytes, the tables of Java and of the server differ
+		CharsetEncoder encoder = Charset.isSupported(name) ? Charset.forName(name).newEncoder() : null;
+		return (encoder != null && encoder.maxBytesPerChar() == 1) ? encoder : null;
 	}
 
 	/**

@@ -143,6 +143,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		}
 	}
 
+	/**
+	 * Behind a pooler, a subscription would stay on a connection that others use next.
+	 */
+	@Override
+	public boolean canListen() {
+		return !this.pooled;
+	}
+
 	@Override
 	void showUse() throws SQLException {
 		if (!this.pooled) {
@@ -179,8 +187,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			throws SQLException {
 		statement.setObject(parameter,
 				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
-		statement.setObject(parameter + 1,
-				messages.stream().map((each) -> NameColumn.message(each.text())).toArray(String[]::new));
+		String[] texts = new String[messages.size()];
+		for (int i = 0; i < texts.length; i++) {
+			texts[i] = NameColumn.message(messages.get(i).text(), this.connection);
+		}
+		statement.setObject(parameter + 1, texts);
 		try (ResultSet published = statement.executeQuery()) {
 			return published.next();
 		}
@@ -189,7 +200,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public void publish(List<Decision.Message> messages) throws SQLException {
 		for (Decision.Message message : messages) {
-			prepare("select pg_notify(?, ?)", NameColumn.channel(message.channel()), NameColumn.message(message.text()))
+			prepare("select pg_notify(?, ?)", NameColumn.channel(message.channel()),
+					NameColumn.message(message.text(), this.connection))
 				.execute();
 		}
 	}
@@ -197,7 +209,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public Set<String> grantFree(List<Operation.Acquire> requests, long connection) throws SQLException {
 		return run(requests,
-				(each) -> prepare(GRANT, NameColumn.of(each.name()), each.lease(), each.token() + each.block() - 1,
+				(each) -> prepare(GRANT, column(each.name()), each.lease(), each.token() + each.block() - 1,
 						NodeRules.HELD_RETENTION_MILLIS, NodeRules.HELD_RETENTION_MILLIS, each.token(),
 						each.session().reveal(), connection, this.rules.maxSkewMicros()));
 	}
@@ -206,7 +218,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	public Set<String> releaseUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
 		return run(requests,
 				(each) -> prepare(RELEASE, this.rules.fenceRetentionMillis(), this.rules.fenceRetentionMillis(),
-						NameColumn.of(each.name()), each.session().reveal(), each.lease(), connection));
+						column(each.name()), each.session().reveal(), each.lease(), connection));
 	}
 
 	private <T extends Operation> Set<String> run(List<T> requests, Request<T> statement) throws SQLException {

@@ -32,7 +32,9 @@ public class SqlLeaseTables implements LeaseTables {
 	/** The first characters of the SQL states for a row that breaks a constraint. */
 	static final String CONSTRAINT = "23";
 
-	private final Connection connection;
+	final Connection connection;
+
+	private final Dialect dialect;
 
 	private final String prefix;
 
@@ -52,6 +54,7 @@ public class SqlLeaseTables implements LeaseTables {
 	 */
 	public SqlLeaseTables(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
+		this.dialect = dialect;
 		this.prefix = prefix;
 		this.sql = new Statements(dialect, prefix);
 	}
@@ -81,6 +84,11 @@ public class SqlLeaseTables implements LeaseTables {
 	 */
 	public void join(boolean again) throws SQLException {
 		this.used = again;
+	}
+
+	/** Whether messages reach a connection like this one. */
+	public boolean canListen() {
+		return false;
 	}
 
 	@Override
@@ -121,7 +129,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	private StoredState read(String sql, @Nullable String name, @Nullable SessionId session) throws SQLException {
-		PreparedStatement statement = prepare(sql, (name != null) ? NameColumn.of(name) : null,
+		PreparedStatement statement = prepare(sql, (name != null) ? column(name) : null,
 				(session != null) ? session.reveal() : null);
 		try (ResultSet row = statement.executeQuery()) {
 			row.next();
@@ -328,7 +336,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public void add(String name) throws SQLException {
-		change(this.sql.addName, NameColumn.of(name));
+		change(this.sql.addName, column(name));
 	}
 
 	@Override
@@ -341,6 +349,7 @@ public class SqlLeaseTables implements LeaseTables {
 					next.texts().values().stream().mapToLong(NameRecord.Text::keptUntil))
 			.max()
 			.orElse(0);
+		String texts = ListColumns.texts(next.texts());
 		if (asker != null) {
 			statement += this.sql.ifAlive;
 		}
@@ -348,8 +357,9 @@ public class SqlLeaseTables implements LeaseTables {
 				(grant != null) ? grant.token() : null, (grant != null) ? grant.session().reveal() : null,
 				(grant != null) ? grant.lease() : null, (grant != null) ? grant.successor() : null, next.fence(),
 				next.keptUntil(), ListColumns.queue(next.queue()), next.queueKeptUntil(),
-				next.queue().isEmpty() ? null : next.queue().get(0).session().reveal(), ListColumns.texts(next.texts()),
-				keptUntil, NameColumn.of(name), former.version());
+				next.queue().isEmpty() ? null : next.queue().get(0).session().reveal(),
+				(texts != null) ? NameColumn.escapeForeign(texts, this.connection) : null, keptUntil, column(name),
+				former.version());
 		if (asker != null) {
 			prepared.setString(15, asker.session().reveal());
 			prepared.setLong(16, asker.connection());
@@ -422,6 +432,10 @@ public class SqlLeaseTables implements LeaseTables {
 		return new Purged((seen < Statements.PAGE) ? "" : last, unused > Statements.PAGE / 4);
 	}
 
+	final String column(String name) throws SQLException {
+		return NameColumn.of(name, this.connection);
+	}
+
 	private boolean change(String statement, @Nullable Object... values) throws SQLException {
 		try {
 			return prepare(statement, values).executeUpdate() > 0;
@@ -449,7 +463,7 @@ public class SqlLeaseTables implements LeaseTables {
 	final PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
 		PreparedStatement known = this.prepared.get(statement);
 		if (known == null) {
-			known = this.connection.prepareStatement(Schema.withPrefix(this.prefix, statement));
+			known = this.connection.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(statement)));
 			this.prepared.put(statement, known);
 		}
 		for (int i = 0; i < values.length; i++) {
