@@ -14,6 +14,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.spring.fake.FakeLease;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -40,6 +41,7 @@ import org.springframework.web.reactive.function.client.ClientRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A holder writes to another service, and to Redis.
@@ -82,9 +84,10 @@ class FencingTokenTests {
 			connections.start();
 			StringRedisTemplate redis = new StringRedisTemplate(connections);
 			FencedRedis fenced = new FencedRedis(redis);
-			under(7, () -> set(fenced, "7"));
-			under(8, () -> set(fenced, "8"));
-			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> under(7, () -> set(fenced, "7")))
+			under(7, () -> set(fenced, "price", "7"));
+			under(8, () -> set(fenced, "price", "8"));
+			assertThatExceptionOfType(LeaseLostException.class)
+				.isThrownBy(() -> under(7, () -> set(fenced, "price", "7")))
 				.withMessageContaining("a later holder has set 'price'");
 			assertThat(redis.opsForValue().get("price")).isEqualTo("8");
 			FencingTokenFilter filter = new FencingTokenFilter(fenced::raise);
@@ -97,8 +100,33 @@ class FencingTokenTests {
 		}
 	}
 
-	private static boolean set(FencedRedis fenced, String value) {
-		fenced.set("price", value);
+	@Test
+	void fencesOutlastEvictionAndWorkForAnyKeyOfACluster() throws Exception {
+		try (RedisServer server = RedisServer.startMember(true)) {
+			LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", server.port());
+			connections.start();
+			StringRedisTemplate redis = new StringRedisTemplate(connections);
+			FencedRedis fenced = new FencedRedis(redis);
+			Await.until("the cluster is up", () -> catchThrowable(() -> server.execute("EXISTS a")) == null);
+			for (String key : List.of("price", "a}b", "a{b", "{}a", "{a}b")) {
+				under(8, () -> set(fenced, key, "8"));
+				server.execute("CONFIG SET maxmemory-policy volatile-lru");
+				server.execute("CONFIG SET maxmemory 1");
+				server.execute("CONFIG SET maxmemory 0");
+				assertThatExceptionOfType(LeaseLostException.class)
+					.isThrownBy(() -> under(7, () -> set(fenced, key, "7")));
+			}
+			// A week later, in which one of the two has had another holder
+			redis.opsForZSet().add("lock:fences", "8 {price}:fence", 1);
+			redis.opsForZSet().add("lock:fences", "7 {a}b:fence", 1);
+			fenced.raise("new", new FencingToken(9));
+			assertThat(redis.keys("*:fence")).containsExactlyInAnyOrder("{a}b:fence", "{new}:fence");
+			connections.destroy();
+		}
+	}
+
+	private static boolean set(FencedRedis fenced, String key, String value) {
+		fenced.set(key, value);
 		return true;
 	}
 
