@@ -14,6 +14,8 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotationConfigurationException;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
  * Inspects the annotated methods of all beans when the application starts, including
@@ -30,6 +32,8 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 	private final EarlyBeans earlyBeans;
 
 	private final Consumer<String> found;
+
+	private final Set<Class<?>> annotated = new LinkedHashSet<>();
 
 	/**
 	 * A new scanner.
@@ -61,6 +65,12 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 		}
 		this.inspections.forEach(MethodInspection::end);
 		this.earlyBeans.end();
+		if (!this.annotated.isEmpty()) {
+			// To read class files need not delay the start
+			SimpleAsyncTaskExecutor thread = new SimpleAsyncTaskExecutor("lock-inspection-");
+			thread.setDaemon(true);
+			thread.execute(() -> this.annotated.forEach((type) -> SelfCalls.find(type).forEach(logger::warn)));
+		}
 	}
 
 	// Like Spring's own search for event listeners: a scoped proxy represents its target
@@ -82,6 +92,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 				for (Method method : AnnotatedMethods.of(type, inspection.annotationType())) {
 					inspect(inspection, bean, type, method, mistakes);
 					this.found.accept(bean);
+					this.annotated.add(type);
 				}
 			}
 			catch (TypeNotPresentException | LinkageError ex) {
@@ -93,7 +104,16 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 	private <D> void inspect(MethodInspection<D> inspection, String bean, Class<?> type, Method method,
 			Set<InvalidAnnotation> mistakes) {
 		Set<InvalidAnnotation> own = new LinkedHashSet<>();
-		D definition = inspection.inspect(type, method, own::add);
+		D definition;
+		try {
+			definition = inspection.inspect(type, method, own::add);
+		}
+		catch (AnnotationConfigurationException ex) {
+			mistakes.add(InvalidAnnotation.of(type, method,
+					"two attributes that mean the same have different values: " + ex.getMessage(),
+					"Set only one of them; what differs from call to call belongs into 'key'"));
+			return;
+		}
 		if (own.isEmpty()) {
 			this.earlyBeans.check(this.beanFactory, bean, type, method, inspection.annotationType(), own::add);
 		}

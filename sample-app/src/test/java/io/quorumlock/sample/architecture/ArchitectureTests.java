@@ -1,10 +1,14 @@
 package io.quorumlock.sample.architecture;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
+import io.quorumlock.test.SelfInvocations;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Who may know whom: the order service, which users copy, knows nothing of the show
@@ -47,6 +51,12 @@ class ArchitectureTests {
 			.mayOnlyBeAccessedByLayers("instance", "control", "launcher")
 			.ensureAllClassesAreContainedInArchitecture()
 			.check(CLASSES);
+	}
+
+	@Test
+	void noLockedMethodIsCalledOnThis() {
+		assertThatNoException().isThrownBy(
+				() -> SelfInvocations.assertNone(CLASSES.stream().map(JavaClass::reflect).toArray(Class<?>[]::new)));
 	}
 
 }
