@@ -42,7 +42,6 @@ import io.quorumlock.time.Ticker;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -114,7 +113,7 @@ class AnnotatedMethodConfiguration {
 
 					@Override
 					public boolean exist() {
-						return hasBean(beanFactory, LockManager.class);
+						return OnStoreNeeded.hasBean(beanFactory, LockManager.class);
 					}
 
 					@Override
@@ -129,7 +128,7 @@ class AnnotatedMethodConfiguration {
 	LeaderInspection lockLeaderInspection(Environment environment, ConfigurableListableBeanFactory beanFactory,
 			ScheduledRuns runs) {
 		return new LeaderInspection(leaderReader(environment, beanFactory), new ProxyReach(ProxyMode.of(beanFactory)),
-				() -> hasBean(beanFactory, LeaderElection.class), runs);
+				() -> OnStoreNeeded.hasBean(beanFactory, LeaderElection.class), runs);
 	}
 
 	@Bean
@@ -197,10 +196,6 @@ class AnnotatedMethodConfiguration {
 	// The advisor is created too early for the properties
 	private static boolean isObserving(Environment environment) {
 		return Binder.get(environment).bind("lock.mode", LockMode.class).orElse(null) == LockMode.OBSERVE;
-	}
-
-	private static boolean hasBean(ConfigurableListableBeanFactory beanFactory, Class<?> type) {
-		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beanFactory, type, true, false).length > 0;
 	}
 
 }

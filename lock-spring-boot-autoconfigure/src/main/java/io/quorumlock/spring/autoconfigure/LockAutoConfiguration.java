@@ -1,8 +1,8 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
-
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -18,10 +18,11 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
-@Import({ LockEventConfiguration.class, LockManagerConfiguration.class, LeaderElectionConfiguration.class,
-		AnnotatedMethodConfiguration.class, TransactionConfiguration.class, LockPolicyConfiguration.class,
-		ObserveConfiguration.class, AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class,
-		FormerProperties.class, UnknownProperties.class, LockExceptionHandler.class })
+@Import({ LockEventConfiguration.class, LockManagerConfiguration.class, ReplacedLockManager.class,
+		LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class, TransactionConfiguration.class,
+		LockPolicyConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
+		DurationUnitCheck.class, EmptyValues.class, FormerProperties.class, UnknownProperties.class,
+		LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 
 	@Bean

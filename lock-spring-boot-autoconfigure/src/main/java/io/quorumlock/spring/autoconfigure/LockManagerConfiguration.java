@@ -1,5 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.stream.Stream;
+
 import io.quorumlock.LockManager;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.LockPolicy;
@@ -9,11 +11,13 @@ import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /**
@@ -21,7 +25,7 @@ import org.springframework.core.env.Environment;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSingleCandidate(LeaseNodes.class)
-@ConditionalOnMissingBean(LockManager.class)
+@Conditional(OnStoreNeeded.class)
 class LockManagerConfiguration {
 
 	@Bean
@@ -30,9 +34,23 @@ class LockManagerConfiguration {
 				: LockCallbacks.onPlatformThreads();
 	}
 
+	/**
+	 * Beside a lock manager of the application, this one is for roles. It is the same if
+	 * that has an engine.
+	 */
 	@Bean
-	QuorumLockManager quorumLockManager(LeaseNodes nodes, LockCallbacks callbacks, LockPolicy policy,
-			LockProperties properties, ObjectProvider<LockListener> listeners) {
+	@Fallback
+	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, LockCallbacks callbacks, LockPolicy policy,
+			LockProperties properties, ObjectProvider<LockListener> listeners, ConfigurableListableBeanFactory beans) {
+		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
+			if (!beans.isCurrentlyInCreation(name) && beans.getBean(name) instanceof QuorumLockManager own) {
+				return own;
+			}
+		}
+		LeaseNodes nodes = store.getObject();
+		// So that the nodes are closed last
+		Stream.of(beans.getBeanNamesForType(LeaseNodes.class, false, false))
+			.forEach((name) -> beans.registerDependentBean(name, ReplacedLockManager.NAME));
 		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), Ticker.system(),
 				nodes.timers(), Entropy.system(), callbacks.executor(), policy);
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);

@@ -65,7 +65,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		}
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",
-					"Add spring-boot-starter-data-redis, define a LeaderElection bean, or set lock.enabled=false "
+					"Add lock-spring-boot-starter, define a LeaderElection bean, or set lock.enabled=false "
 							+ "to run the method on every instance"));
 		}
 	}

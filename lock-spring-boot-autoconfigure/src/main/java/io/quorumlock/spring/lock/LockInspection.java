@@ -69,7 +69,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		Duration leaseTime = definition.times().leaseTime();
 		if (!this.leaseTimes.exist()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LockManager bean",
-					"Add spring-boot-starter-data-redis, define a LockManager bean, or set lock.enabled=false to run "
+					"Add lock-spring-boot-starter, define a LockManager bean, or set lock.enabled=false to run "
 							+ "without locks"));
 		}
 		else if (leaseTime != null) {

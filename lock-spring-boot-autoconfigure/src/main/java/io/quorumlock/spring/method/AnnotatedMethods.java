@@ -17,7 +17,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Finds the methods of a class that have an annotation.
  */
-final class AnnotatedMethods {
+public final class AnnotatedMethods {
 
 	private AnnotatedMethods() {
 	}
@@ -34,7 +34,8 @@ final class AnnotatedMethods {
 		return Set.of(ClassUtils.getUserClass(beanType));
 	}
 
-	static Set<Method> of(Class<?> type, Class<? extends Annotation> annotationType) {
+	/** The methods of a class that an annotation applies to. */
+	public static Set<Method> of(Class<?> type, Class<? extends Annotation> annotationType) {
 		Set<Method> methods = new LinkedHashSet<>();
 		if (isCandidate(type, annotationType)) {
 			ReflectionUtils.doWithMethods(type, (method) -> {

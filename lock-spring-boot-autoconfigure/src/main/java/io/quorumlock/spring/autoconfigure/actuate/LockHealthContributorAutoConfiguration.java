@@ -5,8 +5,10 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.health.LockHealthIndicator;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,12 +30,16 @@ public final class LockHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "lockHealthIndicator", "lockHealthContributor" })
 	LockHealthIndicator lockHealthContributor(LockManager lockManager, ObjectProvider<LockSettings> settings,
-			ObjectProvider<ConnectedNodes> nodes) {
+			ConfigurableListableBeanFactory beans) {
 		LockSettings known = settings.getIfAvailable();
-		return new LockHealthIndicator(lockManager, (known != null) ? known.failover() : null, () -> {
-			ConnectedNodes connected = nodes.getIfUnique();
-			return (connected != null) ? connected.conflict() : null;
-		});
+		return new LockHealthIndicator(lockManager, (known != null) ? known.failover() : null, () -> conflict(beans));
+	}
+
+	/** Does not connect to nodes that nobody has needed. */
+	private static @Nullable String conflict(ConfigurableListableBeanFactory beans) {
+		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
+		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes) ? nodes.conflict()
+				: null;
 	}
 
 }

@@ -1,10 +1,13 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import io.quorumlock.LockManager;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Conditional;
 
 /**
@@ -24,6 +27,7 @@ class OnTransactionsFenced extends AnyNestedCondition {
 
 	@ConditionalOnSetting(value = "lock.fence-transactions", missing = true)
 	@ConditionalOnBean(DatabaseNode.class)
+	@ConditionalOnMissingBean(value = LockManager.class, ignored = QuorumLockManager.class)
 	@Conditional(OnDatabaseVotesAlone.class)
 	static class InTheDatabaseOfTheLocks {
 

@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.lettuce.core.RedisClient;
-import io.quorumlock.LockManager;
 import io.quorumlock.redis.RedisNodes;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockCallbacks;
+import io.quorumlock.spring.autoconfigure.OnStoreNeeded;
 import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
@@ -28,6 +28,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -41,7 +42,8 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 		afterName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
 @ConditionalOnClass({ RedisClient.class, RedisNodes.class })
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
-@ConditionalOnMissingBean({ LockManager.class, LeaseNodes.class })
+@ConditionalOnMissingBean(LeaseNodes.class)
+@Conditional(OnStoreNeeded.class)
 @EnableConfigurationProperties(LockProperties.class)
 @Lazy
 public final class RedisLockAutoConfiguration {

@@ -1,0 +1,77 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
+
+import io.quorumlock.LockManager;
+import io.quorumlock.jdbc.WatchdogThread;
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.connection.SharedThread;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.ClockDrift;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+
+/**
+ * Lets a test replace the lock manager, as {@code @MockitoBean} does after all conditions
+ * have counted on its engine. Roles, meters and endpoints get an engine without a store
+ * then.
+ */
+class ReplacedLockManager implements BeanFactoryPostProcessor {
+
+	static final String NAME = "quorumLockManager";
+
+	private static final Logger logger = LoggerFactory.getLogger(ReplacedLockManager.class);
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		if (beans.containsBeanDefinition(NAME) && beans.getSingleton(NAME) instanceof LockManager replacement
+				&& !(replacement instanceof QuorumLockManager) && beans instanceof BeanDefinitionRegistry registry) {
+			logger.info("Locks: no store, because the LockManager was replaced. To test with locks and leaders, use "
+					+ "@AutoConfigureTestLocks");
+			beans.getBeanDefinition(NAME).setFallback(false);
+			RootBeanDefinition engine = new RootBeanDefinition(QuorumLockManager.class,
+					() -> withoutStore(beans.getBean(LockSettings.class)));
+			engine.setFallback(true);
+			registry.registerBeanDefinition("lockManagerWithoutStore", engine);
+		}
+	}
+
+	private static QuorumLockManager withoutStore(LockSettings settings) {
+		WatchdogThread thread = new WatchdogThread();
+		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
+				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
+				Duration.ZERO);
+		return new QuorumLockManager(List.of(new NoNode("none", new SharedThread(thread.timers()))), any,
+				Ticker.system(), thread.timers(), Entropy.system(), ForkJoinPool.commonPool())
+			.onClose(thread::close);
+	}
+
+	private record NoNode(String name, SharedThread thread) implements LeaseNode {
+
+		@Override
+		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
+			this.thread.later(() -> result.accept(new BatchResult.NotSent("the LockManager was replaced")));
+		}
+
+		@Override
+		public void subscribe(String channel, Consumer<String> messages) {
+		}
+
+	}
+
+}
