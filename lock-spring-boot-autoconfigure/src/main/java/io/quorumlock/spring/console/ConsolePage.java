@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +47,10 @@ final class ConsolePage {
 	/** All instances that are mentioned, which gives each its colour. */
 	private final List<String> instances;
 
-	ConsolePage(Overview overview, String files) {
+	private final Predicate<LockName> isOfJob;
+
+	ConsolePage(Overview overview, String files, Predicate<LockName> isOfJob) {
+		this.isOfJob = isOfJob;
 		this.overview = overview;
 		this.files = files;
 		Stream<String> holders = overview.locks()
@@ -99,7 +103,11 @@ final class ConsolePage {
 		int held = granted().size();
 		int roles = this.overview.roles().size();
 		int losses = this.overview.losses().size();
-		long waiting = this.overview.locks().locks().stream().filter((lock) -> !lock.waiting().isEmpty()).count();
+		long waiting = this.overview.locks()
+			.locks()
+			.stream()
+			.filter((lock) -> !lock.waiting().isEmpty() && !this.isOfJob.test(lock.lock()))
+			.count();
 		List<String> leaderless = this.overview.roles()
 			.stream()
 			.filter((role) -> role.leader() == null)
@@ -230,7 +238,8 @@ final class ConsolePage {
 				? " <small>on " + lock.nodes() + " of " + needed + " nodes that it needs</small>" : "";
 		String waiting = lock.waiting()
 			.stream()
-			.map((each) -> badge(each.instance()) + " for " + since(each.askedAt()))
+			.map((each) -> badge(each.instance())
+					+ (this.isOfJob.test(lock.lock()) ? " stands by" : " for " + since(each.askedAt())))
 			.collect(Collectors.joining(", "));
 		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.escape(name) + global + missing,
 				badge(lock.holder()), since(lock.askedAt()) + " ago", waiting, release(lock, name));

@@ -106,7 +106,7 @@ public class LockConsoleEndpoint {
 		this.engine.probe(health::complete);
 		Overview overview = overview(await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false)),
 				await(health, new QuorumHealth(this.engine.settings().quorum(), List.of())));
-		return new ConsolePage(overview, this.links.files()).html();
+		return new ConsolePage(overview, this.links.files(), this.history::isOfJob).html();
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {

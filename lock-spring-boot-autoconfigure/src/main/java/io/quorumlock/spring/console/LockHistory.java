@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.spring.schedule.ScheduledRuns;
 
 import org.springframework.context.event.EventListener;
 
@@ -42,6 +44,12 @@ public final class LockHistory {
 
 	private final Map<Note.Kind, Map<String, Note>> notes = new ConcurrentHashMap<>();
 
+	/**
+	 * The locks of scheduled methods, and whether the last request was one in the
+	 * background.
+	 */
+	private final Map<String, Boolean> jobs = new ConcurrentHashMap<>();
+
 	private volatile Instant askedAt = Instant.MIN;
 
 	private volatile Instant toldAt = Instant.MIN;
@@ -58,7 +66,10 @@ public final class LockHistory {
 	}
 
 	private void onEvent(LockEvent event) {
-		if (event instanceof LeaseEvent.Acquired acquired) {
+		if (event instanceof LeaseEvent.Requested requested) {
+			requested(requested.lock());
+		}
+		else if (event instanceof LeaseEvent.Acquired acquired) {
 			note(Note.Kind.WAITED, acquired.lock(), acquired.waited(), "");
 		}
 		else if (event instanceof LeaseEvent.Refused refused) {
@@ -73,8 +84,33 @@ public final class LockHistory {
 		}
 	}
 
+	/**
+	 * On the thread of the caller. What a job locks while it runs is no lock of the job.
+	 */
+	private void requested(LockName lock) {
+		if (Thread.currentThread().getName().startsWith(ScheduledRuns.THREADS) && LeaseScope.all().isEmpty()) {
+			this.jobs.put(lock.name(), true);
+		}
+		else if (this.jobs.containsKey(lock.name())) {
+			this.jobs.put(lock.name(), false);
+		}
+	}
+
+	/**
+	 * Whether those who wait for a lock only stand by, in case its holder does not finish
+	 * a scheduled method.
+	 */
+	private boolean isStoodByFor(LockName lock) {
+		return this.jobs.getOrDefault(lock.name(), false);
+	}
+
+	/** Whether a scheduled method has a lock. */
+	boolean isOfJob(LockName lock) {
+		return this.jobs.containsKey(lock.name());
+	}
+
 	private void note(Note.Kind kind, LockName lock, Duration duration, String detail) {
-		if (duration.compareTo(SHORTEST) >= 0) {
+		if (duration.compareTo(SHORTEST) >= 0 && !(kind == Note.Kind.WAITED && isStoodByFor(lock))) {
 			Instant begin = now().minus(duration);
 			Note.subjects(lock).forEach((subject) -> add(new Note(kind, self(), begin, duration, subject, detail)));
 		}

@@ -1,18 +1,25 @@
 package io.quorumlock.spring.leader;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.ContextPausedEvent;
-import org.springframework.context.event.ContextRestartedEvent;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -20,8 +27,8 @@ import org.springframework.context.event.EventListener;
  * down. Stops after the web server has drained, as requests may still need the leader,
  * and before the executors and the connections to the nodes are gone.
  */
-public final class RoleCampaigns
-		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAware,
+		ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
 	/**
 	 * The phase to stop in: below the web server's, which drains at {@code DEFAULT_PHASE
@@ -42,6 +49,8 @@ public final class RoleCampaigns
 
 	private boolean quiesced;
 
+	private @Nullable ApplicationContext context;
+
 	/**
 	 * New campaigns.
 	 * @param election runs the campaigns
@@ -52,6 +61,11 @@ public final class RoleCampaigns
 		this.election = election;
 		this.roles = roles;
 		this.check = check;
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = context;
 	}
 
 	@Override
@@ -74,21 +88,31 @@ public final class RoleCampaigns
 	}
 
 	/**
-	 * Gives the roles up while the application is paused, as a test context is while
-	 * tests run on others: it does no work then.
+	 * Gives the roles up while the application is stopped or paused, as a test context is
+	 * while tests run on others: it does no work then.
 	 */
 	@EventListener
-	void onPaused(ContextPausedEvent event) {
-		command(new LeadershipCommand.Pause(PauseReason.SUSPENDED));
+	void onStopped(ContextStoppedEvent event) {
+		command(event, new LeadershipCommand.Pause(PauseReason.SUSPENDED));
 	}
 
 	@EventListener
-	void onRestarted(ContextRestartedEvent event) {
-		command(new LeadershipCommand.Resume(PauseReason.SUSPENDED));
+	void onStarted(ContextStartedEvent event) {
+		command(event, new LeadershipCommand.Resume(PauseReason.SUSPENDED));
 	}
 
-	private void command(LeadershipCommand command) {
-		this.election.roles().forEach((role) -> this.election.leadership(role).command(command));
+	/**
+	 * A stopped election cannot campaign again, so it is stopped only with the end of the
+	 * application.
+	 */
+	private boolean mayStartAgain() {
+		return this.context instanceof ConfigurableApplicationContext application && !application.isClosed();
+	}
+
+	private void command(ApplicationContextEvent event, LeadershipCommand command) {
+		if (event.getApplicationContext().equals(this.context)) {
+			this.election.roles().forEach((role) -> this.election.leadership(role).command(command));
+		}
 	}
 
 	/**
@@ -103,38 +127,36 @@ public final class RoleCampaigns
 	 * Lets no more work of a leader begin.
 	 */
 	synchronized void quiesce() {
-		this.quiesced = true;
-		this.election.quiesce();
+		if (!mayStartAgain()) {
+			this.quiesced = true;
+			this.election.quiesce();
+		}
 	}
 
 	@Override
 	public void stop(Runnable callback) {
-		markStopped();
-		this.election.stop().whenComplete((done, failure) -> callback.run());
+		end().whenComplete((done, failure) -> callback.run());
 	}
 
 	@Override
 	public void stop() {
-		markStopped();
-		this.election.stop().toCompletableFuture().join();
+		end().toCompletableFuture().join();
 	}
 
-	private synchronized void markStopped() {
-		this.running = false;
-		this.quiesced = true;
+	private CompletionStage<Void> end() {
+		if (mayStartAgain()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		synchronized (this) {
+			this.running = false;
+			this.quiesced = true;
+		}
+		return this.election.stop();
 	}
 
 	@Override
 	public synchronized boolean isRunning() {
 		return this.running;
-	}
-
-	/**
-	 * A pause must not stop the campaigns, as a stopped election cannot campaign again.
-	 */
-	@Override
-	public boolean isPauseable() {
-		return false;
 	}
 
 	@Override

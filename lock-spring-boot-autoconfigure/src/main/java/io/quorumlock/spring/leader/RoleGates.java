@@ -42,11 +42,6 @@ public final class RoleGates implements SmartLifecycle {
 	}
 
 	@Override
-	public boolean isPauseable() {
-		return false;
-	}
-
-	@Override
 	public int getPhase() {
 		return PHASE;
 	}

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -15,13 +16,14 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -52,7 +54,12 @@ public final class ScheduledJobReader {
 	 * @return {@code true} if the method is scheduled and asynchronous
 	 */
 	public static boolean isAsync(Class<?> type, Method method) {
-		return isPresent(method, Scheduled.class) && (isPresent(method, Async.class) || isPresent(type, Async.class));
+		return !annotations(method).isEmpty() && (isPresent(method, Async.class) || isPresent(type, Async.class));
+	}
+
+	/** Spring does not look at the methods that this one overrides or implements. */
+	private static Set<Scheduled> annotations(Method method) {
+		return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
 	}
 
 	private static boolean isPresent(AnnotatedElement element, Class<? extends Annotation> annotation) {
@@ -73,9 +80,7 @@ public final class ScheduledJobReader {
 			return null;
 		}
 		try {
-			List<Schedule> schedules = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-				.stream(Scheduled.class)
-				.map(MergedAnnotation::synthesize)
+			List<Schedule> schedules = annotations(method).stream()
 				.flatMap((annotation) -> Stream.ofNullable(schedule(annotation)))
 				.toList();
 			return schedules.isEmpty() ? null : new ScheduledJob(name(type, method), schedules, onMissed);

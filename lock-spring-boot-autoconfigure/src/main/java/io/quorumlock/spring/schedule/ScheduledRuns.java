@@ -2,7 +2,9 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -23,6 +25,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
@@ -32,7 +35,10 @@ import org.springframework.scheduling.config.TaskManagementConfigUtils;
  * that this instance could not run when it was due is called again in the background,
  * until some instance has run it. Thread-safe.
  */
-public final class ScheduledRuns implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
+public final class ScheduledRuns implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
+
+	/** What the names of the threads begin with that call methods in the background. */
+	public static final String THREADS = "lock-job-";
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
@@ -52,6 +58,11 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
 
+	/** The calls that wait for the application to start again. */
+	private final Map<JobState, Trigger> postponed = new HashMap<>();
+
+	private boolean stopped;
+
 	/**
 	 * New runs.
 	 * @param beans the beans
@@ -66,7 +77,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		this.instance = instance;
 		this.ticker = ticker;
 		this.ending = ending;
-		this.threads.setThreadNamePrefix("lock-job-");
+		this.threads.setThreadNamePrefix(THREADS);
 		this.threads.setDaemon(true);
 		this.threads.setVirtualThreads(virtualThreads);
 	}
@@ -199,7 +210,11 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void callAt(JobState job, Trigger trigger, Instant at) {
 		try {
-			this.threads.schedule(() -> trigger.call(() -> run(job)), at);
+			this.threads.schedule(() -> {
+				if (!postpones(job, trigger)) {
+					trigger.call(() -> run(job));
+				}
+			}, at);
 		}
 		catch (TaskRejectedException ex) {
 			logger.debug("{} is not called again, as the application ends", job.method());
@@ -239,6 +254,35 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	Executor threads() {
 		return this.threads;
+	}
+
+	/**
+	 * Keeps a call back while the application is stopped or paused, as Spring's scheduler
+	 * does with its own.
+	 */
+	synchronized boolean postpones(JobState job, Trigger trigger) {
+		if (this.stopped && trigger != Trigger.SCHEDULER) {
+			this.postponed.merge(job, trigger, (first, next) -> (next == Trigger.OPERATOR) ? next : first);
+			return true;
+		}
+		return false;
+	}
+
+	@Override
+	public synchronized void start() {
+		this.stopped = false;
+		this.postponed.forEach(this::call);
+		this.postponed.clear();
+	}
+
+	@Override
+	public synchronized void stop() {
+		this.stopped = true;
+	}
+
+	@Override
+	public synchronized boolean isRunning() {
+		return !this.stopped;
 	}
 
 	@Override

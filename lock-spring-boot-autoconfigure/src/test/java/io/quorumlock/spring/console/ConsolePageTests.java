@@ -94,6 +94,13 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void instanceThatStandsByForAJobIsNoBlockedCaller() {
+		this.locks.add(new HeldLock(LockName.of("nightly"), "a", new FencingToken(1), Duration.ofSeconds(20), 3,
+				List.of(new HeldLock.Waiting("b", new FencingToken(2)))));
+		assertThat(html()).contains("b</span> stands by", "nobody waits");
+	}
+
+	@Test
 	void whatComesFromOutsideIsEscaped() {
 		this.losses.add(new Note(Note.Kind.LOST, "<i>", NOW, Duration.ZERO, "orders/<b>", "\"&'"));
 		assertThat(html()).contains("&lt;i&gt;", "orders/&lt;b&gt;", "&quot;&amp;&#39;").doesNotContain("<i>", "/<b>");
@@ -122,8 +129,10 @@ class ConsolePageTests {
 				List.of(new NodeHealth("one", true, true, Duration.ofMillis(1), "CLOSED", ""),
 						new NodeHealth("two", true, false, Duration.ofMillis(1), "CLOSED", ""),
 						new NodeHealth("three", false, false, null, "OPEN", "connection refused")));
-		return new ConsolePage(new Overview("a", "shop", NOW, health, new HeldLocks(this.locks, this.complete),
-				this.roles, this.waits, this.holds, this.losses, this.terms, null, null), "console")
+		return new ConsolePage(
+				new Overview("a", "shop", NOW, health, new HeldLocks(this.locks, this.complete), this.roles, this.waits,
+						this.holds, this.losses, this.terms, null, null),
+				"console", (lock) -> lock.name().equals("nightly"))
 			.html();
 	}
 

@@ -1,6 +1,8 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +14,7 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.ForwardingLease;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.scheduling.support.CronExpression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,6 +61,21 @@ class ScheduledCallTests {
 				.asString()
 				.startsWith("Scheduled method Jobs.run does not run on this instance, as its last run was saved by a "
 						+ "newer version (format 2). Update this instance.");
+		}
+	}
+
+	@Test
+	void runThatIsMadeUpForSaysWhenItWasDue() {
+		ScheduledJob yearly = new ScheduledJob("Jobs.yearly",
+				List.of(new Schedule.Cron(CronExpression.parse("@yearly"), ZoneId.systemDefault())), OnMissed.RUN);
+		this.runs.add(yearly, null, this.runs.state(this.job).method());
+		Instant last = Instant.parse("2020-06-01T00:00:00Z");
+		try (RecordedLog log = new RecordedLog(ScheduledCall.class.getName())) {
+			ScheduledCall.of(this.runs, yearly, Trigger.START)
+				.acquire(() -> new SavedLease(new Run(last, last, last, last, "a").text()));
+			assertThat(log.lines()).singleElement()
+				.asString()
+				.contains("Jobs.yearly was due at 2021-01-01T00:00", "runs now", "onMissed = SKIP");
 		}
 	}
 

@@ -8,6 +8,8 @@ import reactor.core.publisher.Flux;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.CoroutinesUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
@@ -27,8 +29,10 @@ public record BeanMethod(String bean, Method method) {
 	 */
 	public void call(BeanFactory beans) throws Throwable {
 		Object target = beans.getBean(this.bean);
-		await(AopUtils.invokeJoinpointUsingReflection(target,
-				AopUtils.selectInvocableMethod(this.method, target.getClass()), new Object[0]));
+		Method invocable = AopUtils.selectInvocableMethod(this.method, target.getClass());
+		await(KotlinDetector.isSuspendingFunction(invocable)
+				? CoroutinesUtils.invokeSuspendingFunction(invocable, target, new Object[1])
+				: AopUtils.invokeJoinpointUsingReflection(target, invocable, new Object[0]));
 	}
 
 	private static void await(@Nullable Object result) {

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.method.call;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,9 +10,12 @@ import java.util.function.Consumer;
 
 import io.quorumlock.spring.method.InvalidAnnotation;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -41,8 +45,8 @@ public final class Fallback {
 			return null;
 		}
 		List<Variant> found = Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(type))
-			.filter((candidate) -> candidate.getName().equals(name) && !candidate.equals(method))
-			.filter((candidate) -> method.getReturnType().isAssignableFrom(candidate.getReturnType()))
+			.filter((candidate) -> isNamed(candidate, name) && !candidate.equals(method))
+			.filter((candidate) -> canReturn(method, candidate))
 			.flatMap((candidate) -> Variant.of(candidate, method, refusal).stream())
 			.sorted(Comparator.comparingInt(Variant::specialty).reversed())
 			.toList();
@@ -54,6 +58,30 @@ public final class Fallback {
 			return null;
 		}
 		return new Fallback(found);
+	}
+
+	/** Kotlin adds to the name of a function that is internal or has a value class. */
+	private static boolean isNamed(Method candidate, String name) {
+		return candidate.getName().equals(name) || (KotlinDetector.isKotlinType(candidate.getDeclaringClass())
+				&& !Modifier.isStatic(candidate.getModifiers())
+				&& candidate.getName().split("[-$]", 2)[0].equals(name));
+	}
+
+	private static boolean canReturn(Method method, Method candidate) {
+		if (KotlinDetector.isSuspendingFunction(candidate)) {
+			return KotlinDetector.isSuspendingFunction(method);
+		}
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return ClassUtils.isAssignable(new MethodParameter(method, -1).getParameterType(),
+					candidate.getReturnType());
+		}
+		return method.getReturnType().isAssignableFrom(candidate.getReturnType());
+	}
+
+	/** Without the last one of a suspending function, which is where it continues. */
+	private static List<Class<?>> parameters(Method method) {
+		return List.of(method.getParameterTypes())
+			.subList(0, method.getParameterCount() - (KotlinDetector.isSuspendingFunction(method) ? 1 : 0));
 	}
 
 	boolean takes(RuntimeException refusal) {
@@ -75,16 +103,15 @@ public final class Fallback {
 	private record Variant(Method method, @Nullable Class<?> exception, int position) {
 
 		static List<Variant> of(Method candidate, Method method, Class<? extends RuntimeException> refusal) {
-			List<Class<?>> expected = List.of(method.getParameterTypes());
-			List<Class<?>> actual = new ArrayList<>(List.of(candidate.getParameterTypes()));
+			List<Class<?>> expected = parameters(method);
+			List<Class<?>> actual = new ArrayList<>(parameters(candidate));
 			if (actual.equals(expected)) {
 				return List.of(new Variant(candidate, null, 0));
 			}
 			if (actual.size() != expected.size() + 1) {
 				return List.of();
 			}
-			// The last argument of a suspending function is where it continues
-			int position = expected.size() - (KotlinDetector.isSuspendingFunction(method) ? 1 : 0);
+			int position = expected.size();
 			Class<?> exception = actual.remove(position);
 			return (actual.equals(expected) && isRefusal(exception, refusal))
 					? List.of(new Variant(candidate, exception, position)) : List.of();
@@ -114,7 +141,9 @@ public final class Fallback {
 			}
 			ReflectionUtils.makeAccessible(this.method);
 			// Unwraps exceptions, and turns a suspending function into a publisher
-			return AopUtils.invokeJoinpointUsingReflection(call.target(), this.method, arguments.toArray());
+			Object result = AopUtils.invokeJoinpointUsingReflection(call.target(), this.method,
+					arguments.subList(0, this.method.getParameterCount()).toArray());
+			return (arguments.size() > this.method.getParameterCount()) ? Mono.justOrEmpty(result) : result;
 		}
 
 	}
