@@ -36,6 +36,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 		Objects.requireNonNull(lock, "'lock' must not be null");
 		requirePositive("leaseTime", leaseTime);
 		requirePositive("maxHold", maxHold);
+		// No shortest hold, as other libraries write it
+		minHold = Duration.ZERO.equals(minHold) ? null : minHold;
 		requirePositive("minHold", minHold);
 		requirePositive("retain", retain);
 		if (minHold != null && maxHold != null && minHold.compareTo(maxHold) > 0) {

@@ -1,10 +1,15 @@
 package io.quorumlock.redis;
 
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
+import io.lettuce.core.StaticCredentialsProvider;
 
 /**
  * The address of a Redis server that votes, and how to log in there.
@@ -40,6 +45,15 @@ public record RedisAddress(String name, List<RedisURI> uris, SslOptions sslOptio
 	 */
 	public static RedisAddress of(String uri) {
 		RedisURI parsed = RedisURI.create(uri);
+		String credentials = URI.create(uri).getRawUserInfo();
+		if (credentials != null && credentials.matches("(?i)[^:]*%3A.*")) {
+			// Lettuce decodes before it looks for the colon
+			List<String> parts = Stream.of(credentials.split(":", 2))
+				.map((part) -> URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8))
+				.toList();
+			parsed.setCredentialsProvider(new StaticCredentialsProvider((parts.size() > 1) ? parts.get(0) : null,
+					parts.get(parts.size() - 1).toCharArray()));
+		}
 		String name = (parsed.getHost() != null) ? parsed.getHost() + ":" + parsed.getPort()
 				: Objects.toString(parsed.getSocket(), parsed.getSentinelMasterId());
 		return of(name, parsed);

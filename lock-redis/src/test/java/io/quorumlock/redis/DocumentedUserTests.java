@@ -16,10 +16,10 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisBinary;
@@ -95,6 +95,16 @@ class DocumentedUserTests {
 			fixture.node.start();
 			Await.until("it is refused", () -> fixture.node.problem().isPresent());
 			assertThat(fixture.node.problem()).map(NodeProblem::kind).contains(Kind.PERMISSION);
+		}
+	}
+
+	@Test
+	void leavesNothingInTheLogOfRefusals() {
+		RedisBinary binary = RedisBinary.installed("valkey-server").orElseGet(RedisBinary::preferred);
+		try (RedisServer server = this.rule.start(binary);
+				NodeFixture fixture = new NodeFixture(this.rule.uri(server), RedisNodeSettings.defaults())) {
+			fixture.connected();
+			assertThat(server.execute("ACL LOG")).isEqualTo("*0");
 		}
 	}
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 
 import javax.net.ssl.SSLException;
@@ -45,9 +47,10 @@ final class ConnectionFailure {
 			return NodeProblem
 				.silent("no answer in time to a TLS handshake: the server may not support TLS on this port");
 		}
-		if (!encrypted && problem.reason().equals(LOST)) {
+		if (!encrypted && Set.of(LOST, "connection broken").contains(problem.reason())) {
 			return new NodeProblem(Kind.TLS,
-					"the server ended the connection at once: it may accept only TLS on this port");
+					"the server ended the connection at once: it may accept only TLS on this port, or be in "
+							+ "protected mode");
 		}
 		return problem;
 	}
@@ -74,8 +77,15 @@ final class ConnectionFailure {
 		if (cause instanceof UnconfirmedException) {
 			return new NodeProblem(Kind.REFUSED, String.valueOf(cause.getMessage()));
 		}
-		if (cause instanceof RedisCommandExecutionException) {
-			return ServerError.read(String.valueOf(cause.getMessage()));
+		String message = String.valueOf(cause.getMessage());
+		if (message.toLowerCase(Locale.ROOT).contains("epoll")
+				&& (cause instanceof IllegalStateException || cause instanceof LinkageError)) {
+			return new NodeProblem(Kind.REFUSED,
+					"the native transport of Netty is missing: add netty-transport-native-epoll, or connect to a "
+							+ "host and a port");
+		}
+		if (cause instanceof RedisCommandExecutionException || message.startsWith("DENIED")) {
+			return ServerError.read(message);
 		}
 		if (cause instanceof CredentialException) {
 			// The credentials provider knows that this message is shown

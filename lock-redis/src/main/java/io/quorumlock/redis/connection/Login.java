@@ -122,6 +122,9 @@ final class Login {
 		StaticCredentialsProvider known = (credentials != null) ? new StaticCredentialsProvider(credentials)
 				: new StaticCredentialsProvider(null, null);
 		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(this.patience);
+		// Or the client would send CLIENT SETINFO, and each refusal of it is logged by
+		// the server
+		builder.withLibraryName("").withLibraryVersion("");
 		if (!uri.getSentinels().isEmpty()) {
 			builder.withSentinelMasterId(uri.getSentinelMasterId());
 			uri.getSentinels().forEach((sentinel) -> builder.withSentinel(patient(sentinel)));

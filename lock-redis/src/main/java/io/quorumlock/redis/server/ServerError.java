@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeProblem.Kind;
 
 /**
  * Explains errors of a server in a few words. Its own message is not shown, as it may
@@ -47,6 +47,10 @@ public final class ServerError {
 			return new NodeProblem(Kind.REFUSED,
 					"refused: the server runs no scripts, which locks need; start Garnet with --lua");
 		}
+		if (message.contains("DB index is out of range") || message.contains("SELECT is not allowed")) {
+			return new NodeProblem(Kind.REFUSED,
+					"refused: the server has no database with this number; use 0, or raise 'databases' on the server");
+		}
 		if (message.contains("max number of clients")) {
 			return new NodeProblem(Kind.REFUSED, "refused: the server has reached its maxclients limit");
 		}
@@ -75,6 +79,9 @@ public final class ServerError {
 				new NodeProblem(Kind.REFUSED, "refused: OOM, the server's memory is full; raise its maxmemory");
 			case "MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN" -> new NodeProblem(Kind.CLUSTER,
 					"refused: " + code + ", the Redis Cluster is moving the locks to another server, or is down");
+			case "DENIED" -> new NodeProblem(Kind.REFUSED,
+					"refused: DENIED, the server is in protected mode and serves only its own machine; give it a "
+							+ "password");
 			case "READONLY" -> new NodeProblem(Kind.REPLICA, REPLICA);
 			default -> new NodeProblem(Kind.OTHER, "refused: " + code);
 		};

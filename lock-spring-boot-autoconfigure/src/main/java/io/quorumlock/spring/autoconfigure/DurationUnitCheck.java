@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Objects;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -16,10 +17,12 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.env.Environment;
 
 /**
- * Refuses durations without a unit in {@link LockProperties}.
+ * Refuses durations without a unit in {@link LockProperties}, and says how to write those
+ * that cannot be read.
  */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 class DurationUnitCheck implements ConfigurationPropertiesBindHandlerAdvisor {
@@ -53,11 +56,28 @@ class DurationUnitCheck implements ConfigurationPropertiesBindHandlerAdvisor {
 				return super.onSuccess(name, target, context, result);
 			}
 
+			@Override
+			public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+					Exception error) throws Exception {
+				ConfigurationProperty property = context.getConfigurationProperty();
+				if (this.ours && property != null && target.getType().resolve() == Duration.class
+						&& error instanceof ConversionFailedException) {
+					String text = text(property.getValue());
+					throw new InvalidLockPropertyException(name.toString(), text, "that is not a duration",
+							Objects.requireNonNullElse(LockTimes.remedy(text), "Write one such as '30s' or '500ms'"));
+				}
+				return super.onFailure(name, target, context, error);
+			}
+
 		};
 	}
 
+	private String text(@Nullable Object value) {
+		return this.environment.resolvePlaceholders(String.valueOf(value));
+	}
+
 	private void check(ConfigurationPropertyName name, @Nullable Object value) {
-		String text = this.environment.resolvePlaceholders(String.valueOf(value)).trim();
+		String text = text(value).trim();
 		if (LockTimes.lacksUnit(text)) {
 			throw new InvalidLockPropertyException(name.toString(), text, "it has no unit",
 					"Write '" + text + "s' or '" + text + "ms'");

@@ -2,6 +2,7 @@ package io.quorumlock.spring.lock;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -125,7 +126,7 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 		}
 		catch (IllegalArgumentException ex) {
 			mistakes.add("key = \"" + annotation.key() + "\" cannot be used: " + ex.getMessage(),
-					"To lock the name alone, leave 'key' out");
+					"Correct the key, so that calls for the same data have the same text, such as \"#order.id\"");
 			return null;
 		}
 	}
@@ -160,8 +161,8 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 			return check.apply(DurationStyle.detectAndParse(resolved));
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
-			mistakes.add(attribute + " = \"" + text + "\" cannot be used: " + ex.getMessage(),
-					"Write a duration such as \"30s\" or \"500ms\"");
+			mistakes.add(attribute + " = \"" + text + "\" cannot be used: " + ex.getMessage(), Objects
+				.requireNonNullElse(LockTimes.remedy(text), "Write a duration such as \"30s\" or \"500ms\""));
 			return null;
 		}
 	}

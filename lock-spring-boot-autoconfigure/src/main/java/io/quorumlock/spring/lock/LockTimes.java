@@ -1,8 +1,13 @@
 package io.quorumlock.spring.lock;
 
 import java.time.Duration;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.convert.DurationStyle;
 
 /**
  * The times of a lock. A time that is {@code null} is taken from elsewhere.
@@ -18,6 +23,10 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 
 	/** No times. */
 	public static final LockTimes UNSET = new LockTimes(null, null, null, null, null);
+
+	private static final Pattern PART = Pattern
+		.compile("\\s*(\\d+(?:\\.\\d+)?)\\s*(ms|millis(?:econds)?|s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|"
+				+ "h(?:ours?)?|d(?:ays?)?)\\s*");
 
 	/**
 	 * Whether a duration is a bare number, which would be read as milliseconds although
@@ -43,4 +52,23 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 		return (first != null) ? first : second;
 	}
 
+	/**
+	 * What to write for a duration such as {@code 30 s}, {@code 0.5m} or {@code 1m30s},
+	 * if it is clear what it means.
+	 */
+	public static @Nullable String remedy(String text) {
+		Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
+		double millis = 0;
+		while (part.lookingAt()) {
+			String unit = part.group(2).matches("ms|milli.*") ? "ms" : part.group(2).substring(0, 1);
+			millis += Double.parseDouble(part.group(1)) * DurationStyle.SIMPLE.parse("1" + unit).toMillis();
+			part.region(part.end(), part.regionEnd());
+		}
+		if (millis < 1 || part.regionStart() < part.regionEnd() || text.matches("\\d+(ms|[smhd])")) {
+			return null;
+		}
+		long whole = Math.round(millis);
+		return "Write '" + ((whole % 1000 == 0) ? whole / 1000 + "s" : whole + "ms")
+				+ "': a whole number and one unit, without a blank";
+	}
 }

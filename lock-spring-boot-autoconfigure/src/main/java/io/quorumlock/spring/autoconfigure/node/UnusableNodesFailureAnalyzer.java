@@ -30,12 +30,15 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 			case SILENT -> "Check the server, host, port and firewalls; write 'redis://' for a server without TLS, and "
 					+ "'rediss://' for one with it";
 			case CREDENTIALS ->
-				"Set user and password in the URI of the node, or 'lock.username' and 'lock.password', or "
-						+ "check the LockCredentialsProvider; for a database, see 'spring.datasource'";
+				"Correct user and password where the node is set: under 'spring.data.redis' or 'spring.datasource'; "
+						+ "only for 'lock.nodes' in its URI, in 'lock.username' and 'lock.password', or in the "
+						+ "LockCredentialsProvider";
 			case PERMISSION -> "Give the user the permissions on the page 'Security' of the reference";
-			case TLS -> "Add the server's certificate authority to the trust store of 'lock.ssl.bundle', or of the "
-					+ "'ssl-bundle' in the URI, and check that the certificate names the host; write "
-					+ "'redis://' for a server without TLS, and 'rediss://' for one with it";
+			case TLS ->
+				"For TLS, write 'rediss://' or set 'spring.data.redis.ssl.enabled'; write 'redis://' for a server "
+						+ "without TLS. Its certificate must name the host, and be trusted by "
+						+ "'spring.data.redis.ssl.bundle', or for 'lock.nodes' by 'lock.ssl.bundle' or the "
+						+ "'ssl-bundle' in the URI";
 			case REPLICA -> "Use an independent server, not a replica";
 			case REFUSED -> "Fix the problem that the reason names, in the server's configuration or on its disk";
 			case CLUSTER -> "Use an independent server, not a member of a Redis Cluster";

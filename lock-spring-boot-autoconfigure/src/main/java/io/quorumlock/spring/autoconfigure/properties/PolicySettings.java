@@ -89,8 +89,8 @@ public final class PolicySettings {
 			}
 			catch (IllegalArgumentException ex) {
 				throw new InvalidLockPropertyException(PREFIX + "names[" + patterns.size() + "]", text,
-						"no lock name can match it",
-						"Write a name such as 'orders', or 'report-*' for all names with that prefix");
+						"no lock name can match it", text.isBlank() ? "Remove the comma that has no name behind it"
+								: "Write a name such as 'orders', or 'report-*' for all names with that prefix");
 			}
 		}
 		return patterns;

@@ -2,6 +2,8 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +39,8 @@ final class NodeUri {
 
 	private static final Pattern BUNDLE = Pattern.compile("ssl-bundle=([^?#&;=%@]+)");
 
+	private static final Pattern SURELY_A_HOST = Pattern.compile("localhost|(redis|valkey)(-?\\d)?|\\d+(\\.\\d+){3}");
+
 	private static final int LARGEST_PORT = 65535;
 
 	private static final String MASK = "******";
@@ -66,8 +70,8 @@ final class NodeUri {
 		Matcher scheme = SCHEME.matcher(text.strip());
 		String start = scheme.lookingAt() ? scheme.group() : "";
 		String remainder = text.strip().substring(start.length());
-		if (remainder.isEmpty()) {
-			return start;
+		if (remainder.isEmpty() || SURELY_A_HOST.matcher(remainder).matches()) {
+			return start + remainder;
 		}
 		Matcher rest = READABLE.matcher(remainder);
 		if (!rest.matches() || !isShown(start, rest.group("port"))) {
@@ -82,6 +86,15 @@ final class NodeUri {
 	}
 
 	private Node parse() {
+		if (this.text.isEmpty()) {
+			throw refused("the list has an empty entry", "Remove the comma, or give its placeholder a value");
+		}
+		if (this.text.matches("[\\w.-]+(:\\d+)?")) {
+			throw refused("the scheme must be 'redis' or 'rediss'", mask(this.text).equals(MASK)
+					? "Write 'redis://' before a host, or 'datasource' for the database. The value is hidden, as it "
+							+ "might be the rest of a password: write a comma there as %2C"
+					: "Write 'redis://" + this.text + "'");
+		}
 		URI uri = uri();
 		if (!"redis".equals(uri.getScheme()) && !"rediss".equals(uri.getScheme())) {
 			throw refused("the scheme must be 'redis' or 'rediss'", EXAMPLE);
@@ -96,7 +109,7 @@ final class NodeUri {
 		if (port == 0 || port > LARGEST_PORT) {
 			throw refused("the port must be between 1 and 65535", EXAMPLE);
 		}
-		String[] credentials = credentials(uri.getUserInfo());
+		String[] credentials = credentials(uri.getRawUserInfo());
 		return new Node(uri.getHost(), port, database(uri.getPath()), credentials[0], credentials[1], sslBundle(uri));
 	}
 
@@ -142,8 +155,12 @@ final class NodeUri {
 			return new @Nullable String[] { this.defaults.username(), this.defaults.password() };
 		}
 		int colon = userInfo.indexOf(':');
-		String user = (colon > 0) ? userInfo.substring(0, colon) : null;
-		return new @Nullable String[] { user, userInfo.substring(colon + 1) };
+		String user = (colon > 0) ? decode(userInfo.substring(0, colon)) : null;
+		return new @Nullable String[] { user, decode(userInfo.substring(colon + 1)) };
+	}
+
+	private static String decode(String part) {
+		return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
 	}
 
 	private InvalidLockPropertyException refused(String reason, String remedy) {

@@ -1,5 +1,11 @@
 package io.quorumlock.spring.autoconfigure.node;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +16,9 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisAddress;
+import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.RedisNodes;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -25,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -145,6 +154,51 @@ class StartupCheckTests {
 			refuses("WRONGPASS", "'lock.username' and 'lock.password'",
 					"redis://:p1anted-secret@127.0.0.1:" + locked.port());
 			refuses("NOAUTH", "'lock.username' and 'lock.password'", locked.uri());
+		}
+	}
+
+	@Test
+	void encodedColonBelongsToThePassword() {
+		try (RedisServer locked = RedisServer.start("--requirepass", "p1anted:a+b")) {
+			String uri = "redis://p1anted%3Aa+b@127.0.0.1:" + locked.port();
+			fails().withPropertyValues(nodes(uri)).run((context) -> assertThat(context).hasNotFailed());
+			assertThat(problem(uri)).doesNotContain("WRONGPASS");
+		}
+	}
+
+	@Test
+	void databaseThatIsNotThere() {
+		refuses("no database with this number; use 0", "Fix the problem", server.uri() + "/99");
+	}
+
+	@Test
+	void socketWithoutANativeTransport(@TempDir Path folder) {
+		assertThat(problem("redis-socket://" + folder.resolve("redis.sock")))
+			.contains("add netty-transport-native-epoll");
+	}
+
+	/** A real server says this only to other machines. */
+	@Test
+	void protectedMode() throws IOException {
+		try (ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+			new Thread(() -> {
+				while (!socket.isClosed()) {
+					try (Socket client = socket.accept()) {
+						client.getOutputStream()
+							.write("-DENIED Redis is running in protected mode\r\n".getBytes(StandardCharsets.UTF_8));
+					}
+					catch (IOException ex) {
+						// The test has ended
+					}
+				}
+			}).start();
+			refuses("protected mode", "", "redis://127.0.0.1:" + socket.getLocalPort());
+		}
+	}
+
+	private static String problem(String uri) {
+		try (QuorumLockManager locks = RedisLocks.connect(uri)) {
+			return locks.health().toCompletableFuture().join().nodes().get(0).detail();
 		}
 	}
 

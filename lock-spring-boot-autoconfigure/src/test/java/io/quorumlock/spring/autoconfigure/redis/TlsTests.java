@@ -51,7 +51,11 @@ class TlsTests {
 				trust("wrong", wrong));
 
 	static boolean serverKnowsTls() {
-		return RedisBinary.preferred().knowsTls();
+		return binary().knowsTls();
+	}
+
+	private static RedisBinary binary() {
+		return RedisBinary.installed().or(() -> RedisBinary.installed("valkey-server")).orElseGet(RedisBinary::bundled);
 	}
 
 	@BeforeAll
@@ -159,8 +163,10 @@ class TlsTests {
 
 	@Test
 	void plainConnectionsAreNotAccepted() {
-		this.runner.withPropertyValues(node("redis", ""))
-			.run((context) -> assertThat(health(context).voting()).isFalse());
+		this.runner.withPropertyValues(node("redis", "")).run((context) -> {
+			assertThat(health(context).voting()).isFalse();
+			assertThat(health(context).detail()).contains("it may accept only TLS");
+		});
 	}
 
 	private static void locks(ApplicationContext context) throws InterruptedException {
@@ -181,7 +187,7 @@ class TlsTests {
 		List<String> all = new ArrayList<>(List.of("--tls-port", Integer.toString(port), "--tls-cert-file",
 				certificate.certificate().toString(), "--tls-key-file", certificate.key().toString()));
 		all.addAll(List.of(options));
-		return RedisServer.start(all.toArray(String[]::new));
+		return RedisServer.start(binary(), all.toArray(String[]::new));
 	}
 
 	private static String node(String scheme, String parameters) {
