@@ -54,6 +54,8 @@ public final class NodeSetGuard {
 
 	private long ticks;
 
+	private @Nullable String waitedFor;
+
 	private volatile PeerNodeSet registered;
 
 	private volatile @Nullable PeerNodeSet obstacle;
@@ -143,6 +145,7 @@ public final class NodeSetGuard {
 		if (other == null) {
 			return true;
 		}
+		this.waitedFor = other.instance();
 		// The reports of other nodes may be old
 		register(null);
 		throw new UnfitServerException(Kind.NODE_SET, reason(with(node, peers.identity()), other));
@@ -254,8 +257,19 @@ public final class NodeSetGuard {
 		}
 	}
 
-	/** Says once if the nodes in use conflict with what is known of other instances. */
-	public void warnOfConflict() {
+	/**
+	 * Looks at the instances in other stores again. Steps back for one that it had waited
+	 * for, which was there first.
+	 */
+	public void compare() {
+		PeerNodeSet self = self();
+		conflicts(self).filter((other) -> other.elsewhere() && other.instance().equals(this.waitedFor))
+			.findFirst()
+			.ifPresent((other) -> List.copyOf(this.nodes.keySet()).forEach((node) -> drop(node, reason(self, other))));
+		warnOfConflict();
+	}
+
+	private void warnOfConflict() {
 		if (this.warned.size() >= MOST_WARNINGS) {
 			this.warned.clear();
 		}

@@ -315,4 +315,19 @@ class NodeSetGuardTests {
 		assertThat(this.a.join("a", guard)).isEmpty();
 	}
 
+	@Test
+	void stepsBackIfTheInstanceThatItWaitedForWasNotGone() {
+		PeerNodeSet far = PeerNodeSet.read("far/0f", "1 1 db@datasource").foundElsewhere();
+		List<PeerNodeSet> seen = new ArrayList<>(List.of(far));
+		NodeSetGuard guard = new NodeSetGuard(settings("new", 1, LIFETIME, true).withOtherStores(() -> seen, true),
+				this.timers);
+		assertThat(this.a.join("a", guard)).isNotEmpty();
+		seen.clear();
+		FakeNodeSetRegistry.Connection onA = this.a.connect(guard);
+		assertThat(this.a.join("a", guard, onA)).isEmpty();
+		seen.add(far);
+		guard.compare();
+		assertThat(onA.ended).startsWith("not used until instance far is gone");
+	}
+
 }

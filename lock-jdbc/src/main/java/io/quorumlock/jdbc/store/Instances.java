@@ -86,6 +86,11 @@ public final class Instances {
 		return Objects.requireNonNullElse(identity(), proposal);
 	}
 
+	/** The identity of the database, without giving it one. */
+	public String storedIdentity() throws SQLException {
+		return Objects.requireNonNullElse(identity(), NO_IDENTITY);
+	}
+
 	private @Nullable String identity() throws SQLException {
 		String text = entries("").getOrDefault(TABLES, FORMAT);
 		return text.matches(FORMAT + " [0-9a-f]{1,40}") ? text.substring(FORMAT.length() + 1) : null;
@@ -101,8 +106,7 @@ public final class Instances {
 	 * this database finds it.
 	 */
 	public void registerElsewhere(Member self, PeerNodeSet nodes) throws SQLException {
-		if (!nodes.nodes().isEmpty()
-				&& !nodes.nodes().containsKey(Objects.requireNonNullElse(identity(), NO_IDENTITY))) {
+		if (!nodes.nodes().isEmpty() && !nodes.nodes().containsKey(storedIdentity())) {
 			write(self, ELSEWHERE + votes(nodes));
 		}
 	}
@@ -152,11 +156,6 @@ public final class Instances {
 	/**
 	 * The node sets of the other instances of a namespace, by the ids of their entries.
 	 */
-	public Map<String, PeerNodeSet> others(Member self) throws SQLException {
-		return others(self, Objects.requireNonNullElse(identity(), NO_IDENTITY));
-	}
-
-	/** The same if the identity of the database is known. */
 	public Map<String, PeerNodeSet> others(Member self, String identity) throws SQLException {
 		Map<String, PeerNodeSet> others = new TreeMap<>();
 		entries(self.namespace()).forEach((id, text) -> {

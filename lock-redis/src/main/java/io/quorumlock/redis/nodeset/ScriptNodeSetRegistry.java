@@ -21,7 +21,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	/**
 	 * The key of the identity of the server, the same for all formats.
 	 */
-	static final String IDENTITY_KEY = LeaseScript.PREFIX + "node";
+	public static final String IDENTITY_KEY = LeaseScript.PREFIX + "node";
 
 	/**
 	 * The prefix of the keys with the node sets of a namespace, the same for all formats.

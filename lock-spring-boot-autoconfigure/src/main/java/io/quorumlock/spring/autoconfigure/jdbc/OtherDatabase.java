@@ -16,6 +16,7 @@ import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +50,9 @@ final class OtherDatabase implements OtherStore {
 	}
 
 	@Override
-	public List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) throws SQLException {
+	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws SQLException {
 		if (!this.isSupported) {
-			return List.of();
+			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
 		}
 		try (Connection connection = connect()) {
 			Instances instances = instances(connection);
@@ -59,11 +60,13 @@ final class OtherDatabase implements OtherStore {
 			if (hasRegistry && own != null && !this.anotherVotes) {
 				register(instances, self, own);
 			}
-			return peers(self, instances, hasRegistry ? instances.others(self) : Map.of());
+			String identity = hasRegistry ? instances.storedIdentity() : Instances.NO_IDENTITY;
+			return new RegisteredPeers(identity,
+					peers(self, instances, hasRegistry ? instances.others(self, identity) : Map.of()));
 		}
 		catch (UnsupportedDatabaseException ex) {
 			this.isSupported = false;
-			return List.of();
+			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
 		}
 	}
 

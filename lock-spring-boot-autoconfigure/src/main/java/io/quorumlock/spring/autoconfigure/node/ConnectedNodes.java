@@ -56,7 +56,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	 */
 	public ConnectedNodes checked(StartupCheck mode, StoreChoice choice) {
 		String names = String.join(", ", this.nodes.stream().map(LeaseNode::name).toList());
-		logger.info("Locks: {}, because {}", names, choice.reason());
+		logger.info("Locks: {}, because {}. Namespace: {}", names, choice.reason(), this.settings.namespace());
 		try {
 			if (choice == StoreChoice.REDIS || choice == StoreChoice.DATABASE) {
 				this.watch.requireSameStore(this.guard, (choice == StoreChoice.REDIS) ? names : DatabaseNode.NAME);

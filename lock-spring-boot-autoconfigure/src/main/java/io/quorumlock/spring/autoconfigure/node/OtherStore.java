@@ -6,6 +6,7 @@ import java.util.TreeMap;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -24,7 +25,7 @@ public interface OtherStore {
 	 * Finds the instances that should use the same store as this one.
 	 * @param own the nodes of this instance, if others may be told of them
 	 */
-	List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) throws Exception;
+	RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws Exception;
 
 	/** Takes back what others were told. */
 	default void leave(Member self) throws Exception {

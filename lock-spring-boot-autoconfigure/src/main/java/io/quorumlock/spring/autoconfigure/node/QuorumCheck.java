@@ -40,7 +40,9 @@ final class QuorumCheck {
 		int count = nodes.nodes().size();
 		int quorum = nodes.settings().quorum();
 		if (count % 2 == 0) {
-			logger.warn("{} nodes tolerate no more failures than {}. Use an odd number", count, count - 1);
+			logger.warn(
+					"{} nodes tolerate no more failures than {}. Use an odd number, except while you move the locks",
+					count, count - 1);
 		}
 		Map<String, NodeProblem> problems = nodes.problems();
 		if (this.mode == StartupCheck.FAIL) {

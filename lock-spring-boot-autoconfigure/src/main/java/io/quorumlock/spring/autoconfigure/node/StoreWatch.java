@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,11 +15,13 @@ import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +46,12 @@ public final class StoreWatch implements AutoCloseable {
 	 * short.
 	 */
 	private static final IntervalFunction PAUSES = IntervalFunction.ofExponentialBackoff(500, 2, 60_000);
+
+	/**
+	 * Within this time, each instance registers again in a store that was emptied or
+	 * down.
+	 */
+	private static final Duration RETURN = Duration.ofSeconds(75);
 
 	private final List<Watched> stores;
 
@@ -102,7 +111,9 @@ public final class StoreWatch implements AutoCloseable {
 		throw new InvalidLockPropertyException("lock.nodes", "",
 				"instance " + other.instance() + " keeps the same locks in '" + stay
 						+ "' and this one would keep them in '" + uri(own) + "', so that both could hold one",
-				remedy + ". An instance that was killed counts for up to three minutes");
+				remedy + ". Add to each URI the password that it needs; the page 'Change' of the reference has all "
+						+ "steps. If that instance is the wrong one, stop it; once killed, it counts for up to "
+						+ "three minutes");
 	}
 
 	private static String uri(String node) {
@@ -132,6 +143,15 @@ public final class StoreWatch implements AutoCloseable {
 		 */
 		private volatile @Nullable List<PeerNodeSet> seen;
 
+		private String identity = "";
+
+		/**
+		 * Who was there when the store was emptied or went down, and may not have left.
+		 */
+		private List<PeerNodeSet> missing = List.of();
+
+		private long missingSince;
+
 		Watched(OtherStore store) {
 			CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-stores-");
 			threads.setDaemon(true);
@@ -143,7 +163,7 @@ public final class StoreWatch implements AutoCloseable {
 		@SuppressWarnings("FutureReturnValueIgnored")
 		void watch(NodeSetGuard guard, Timers timers, int looks) {
 			look(StoreWatch.this.isNamed ? guard.nodeSet() : null);
-			timers.execute(guard::warnOfConflict);
+			timers.execute(guard::compare);
 			// An instance without locks waits for the others to be gone
 			int next = (guard.obstacle() != null) ? 1 : looks + 1;
 			this.thread.schedule(() -> watch(guard, timers, next), PAUSES.apply(Math.min(next, 10)),
@@ -152,17 +172,28 @@ public final class StoreWatch implements AutoCloseable {
 
 		void look(@Nullable PeerNodeSet own) {
 			try {
-				this.seen = this.store.look(StoreWatch.this.member, own)
-					.stream()
-					.map(PeerNodeSet::foundElsewhere)
-					.toList();
+				RegisteredPeers found = this.store.look(StoreWatch.this.member, own);
+				if (!found.identity().equals(this.identity)) {
+					this.identity = found.identity();
+					doubt();
+				}
+				List<PeerNodeSet> present = found.others().stream().map(PeerNodeSet::foundElsewhere).toList();
+				boolean mayReturn = Ticker.system().nanos() - this.missingSince < RETURN.toNanos();
+				this.missing = this.missing.stream().filter((peer) -> mayReturn && !present.contains(peer)).toList();
+				this.seen = Stream.concat(present.stream(), this.missing.stream()).toList();
 			}
 			catch (Exception ex) {
+				doubt();
 				if (this.seen == null) {
 					// Not its message, in which a driver may quote the URL
 					skip(ex.getClass().getSimpleName());
 				}
 			}
+		}
+
+		private void doubt() {
+			this.missing = Objects.requireNonNullElse(this.seen, List.of());
+			this.missingSince = Ticker.system().nanos();
 		}
 
 		void skip(String reason) {

@@ -28,8 +28,11 @@ class InvalidLockPropertyFailureAnalyzer extends AbstractFailureAnalyzer<Invalid
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidLockPropertyException cause) {
-		String description = "The property '" + cause.getProperty() + "' has the value '" + cause.getValue() + "', but "
-				+ cause.getReason() + "." + origin(cause.getProperty());
+		String origin = origin(cause.getProperty());
+		String value = (cause.getValue().isEmpty() && origin.isEmpty()) ? "no value"
+				: "the value '" + cause.getValue() + "'";
+		String description = "The property '" + cause.getProperty() + "' has " + value + ", but " + cause.getReason()
+				+ "." + origin;
 		return new FailureAnalysis(description, cause.getRemedy() + ".", cause);
 	}
 

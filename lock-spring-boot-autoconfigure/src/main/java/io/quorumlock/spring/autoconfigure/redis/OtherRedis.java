@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +27,13 @@ record OtherRedis(String name, RedisConnectionFactory factory) implements OtherS
 	private static final Pattern ENTRY = Pattern.compile("(\\d{1,18}) (.+)");
 
 	@Override
-	public List<PeerNodeSet> look(Member self, @Nullable PeerNodeSet own) {
+	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) {
 		StringRedisTemplate redis = new StringRedisTemplate(this.factory);
 		Map<String, String> entries = redis.<String, String>opsForHash()
 			.entries(ScriptNodeSetRegistry.PEERS_KEY + self.namespace());
+		String identity = String.valueOf(redis.opsForValue().get(ScriptNodeSetRegistry.IDENTITY_KEY));
 		if (entries.isEmpty()) {
-			return List.of();
+			return new RegisteredPeers(identity, List.of());
 		}
 		long now = Objects.requireNonNull(redis.execute((RedisConnection server) -> server.serverCommands().time()));
 		List<PeerNodeSet> peers = new ArrayList<>();
@@ -41,7 +43,7 @@ record OtherRedis(String name, RedisConnectionFactory factory) implements OtherS
 				peers.add(PeerNodeSet.read(id, entry.group(2)));
 			}
 		});
-		return peers;
+		return new RegisteredPeers(identity, peers);
 	}
 
 }

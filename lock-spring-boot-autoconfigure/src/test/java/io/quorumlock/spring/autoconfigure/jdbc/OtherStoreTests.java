@@ -112,6 +112,17 @@ class OtherStoreTests {
 	}
 
 	@Test
+	void emptiedStoreDoesNotMeanThatTheOthersAreGone() {
+		registerInRedis("1 1 a1@cache:6379");
+		redis.execute("SET lock:{0}:node a1");
+		this.both.withPropertyValues("lock.nodes=datasource").run((context) -> {
+			redis.execute("DEL lock:{0}:node " + MEMBERS);
+			assertThatExceptionOfType(QuorumUnavailableException.class)
+				.isThrownBy(() -> context.getBean(LockManager.class).acquire(LeaseRequest.of("report")));
+		});
+	}
+
+	@Test
 	void databaseAloneIsRefusedBesideAQuorumThatCanDoWithoutIt() {
 		register("shop", "1 2 a1@a b2@b " + identity() + "@datasource");
 		this.database.withPropertyValues("lock.nodes=datasource")
@@ -205,7 +216,7 @@ class OtherStoreTests {
 			this.database.run(OtherStoreTests::requireLock);
 			assertThat(log.lines()).containsExactly("INFO Locks: postgresql://127.0.0.1:" + postgres.port()
 					+ "/postgres, because the application has a DataSource and no Redis. To keep them elsewhere, "
-					+ "set 'lock.nodes'");
+					+ "set 'lock.nodes'. Namespace: shop");
 		}
 	}
 
