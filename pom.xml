@@ -69,7 +69,9 @@
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 
 		<!-- Dependencies; all that is not here comes from Spring Boot's BOM -->
-		<spring-boot.version>4.2.0</spring-boot.version>
+		<!-- What the published POMs name, so that they lift no application. The build has the profile "boot4" -->
+		<spring-boot.version>3.5.16</spring-boot.version>
+		<spring-boot-4.version>4.2.0</spring-boot-4.version>
 		<!-- As Boot manages it -->
 		<kotlin.version>2.4.21</kotlin.version>
 		<archunit.version>1.5.0</archunit.version>
@@ -82,8 +84,6 @@
 		<redisson.version>4.8.0</redisson.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<shedlock.version>7.10.1</shedlock.version>
-		<!-- Was not published as 7.1.0, which Spring Boot asks for -->
-		<spring-core-test.version>7.0.9</spring-core-test.version>
 		<spring-integration.version>7.2.0</spring-integration.version>
 
 		<!-- Checks; later versions of these no longer run on JDK 17 -->
@@ -240,9 +240,9 @@
 				<version>${redisson.version}</version>
 			</dependency>
 			<dependency>
-				<groupId>org.springframework</groupId>
-				<artifactId>spring-core-test</artifactId>
-				<version>${spring-core-test.version}</version>
+				<groupId>org.jspecify</groupId>
+				<artifactId>jspecify</artifactId>
+				<version>1.0.1</version>
 			</dependency>
 			<dependency>
 				<groupId>org.springframework.integration</groupId>
@@ -465,6 +465,28 @@
 	</build>
 
 	<profiles>
+		<!-- Switched on by .mvn/maven.config; src/boot3/run builds without it -->
+		<profile>
+			<id>boot4</id>
+			<activation>
+				<property>
+					<name>quorumLockOnBoot4</name>
+				</property>
+			</activation>
+			<properties>
+				<spring-boot.version>${spring-boot-4.version}</spring-boot.version>
+			</properties>
+			<dependencyManagement>
+				<dependencies>
+					<!-- Was not published as 7.1.0, which Spring Boot asks for -->
+					<dependency>
+						<groupId>org.springframework</groupId>
+						<artifactId>spring-core-test</artifactId>
+						<version>7.0.9</version>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
 		<!-- Unless only the sample is to run -->
 		<profile>
 			<id>all</id>

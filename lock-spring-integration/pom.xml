@@ -14,6 +14,11 @@
 	<name>Quorum Lock for Spring Integration</name>
 	<description>A lock registry for Spring Integration</description>
 
+	<properties>
+		<!-- It needs Spring Integration 7 -->
+		<spring-boot.version>${spring-boot-4.version}</spring-boot.version>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -75,7 +75,7 @@
 		<module name="EqualsHashCode" />
 		<module name="FinalClass" />
 		<module name="HideUtilityClassConstructor">
-			<property name="ignoreAnnotatedBy" value="SpringBootApplication" />
+			<property name="ignoreAnnotatedBy" value="SpringBootApplication, AutoConfiguration" />
 		</module>
 		<module name="ModifierOrder" />
 		<module name="MultipleVariableDeclarations" />

@@ -11,9 +11,9 @@ import javax.net.ssl.SSLServerSocketFactory;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Operation;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.Operation;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerError;
 import io.quorumlock.testkit.RedisServer;
@@ -106,7 +106,8 @@ class NodeProblemTests {
 			Thread thread = new Thread(() -> endFirst(server));
 			thread.start();
 			assertThat(problem("redis://127.0.0.1:" + server.getLocalPort())).isEqualTo(new NodeProblem(Kind.TLS,
-					"the server ended the connection at once: it may accept only TLS on this port"));
+					"the server ended the connection at once: it may accept only TLS on this port, or be in "
+							+ "protected mode"));
 		}
 	}
 

@@ -104,7 +104,7 @@ class SelfInvocationsTests {
 		@Override
 		@DistributedLock(name = "report", key = "#tenant")
 		public void accept(String tenant) {
-			Optional.of(tenant).ifPresent((each) -> help(each.strip()));
+			Optional.ofNullable(tenant).ifPresent((each) -> help(each.strip()));
 		}
 
 		private void help(String tenant) {

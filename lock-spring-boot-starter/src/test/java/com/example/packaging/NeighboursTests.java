@@ -28,7 +28,7 @@ class NeighboursTests {
 		with.keySet().removeAll(without.keySet());
 		// Lettuce brings Reactor, for which Actuator has one more registry
 		assertThat(with).allSatisfy((name, type) -> assertThat(name + type)
-			.containsPattern("^lock|io\\.quorumlock\\.|eactiveHealthContributorRegistry"));
+			.containsPattern("^lock|^leadership|io\\.quorumlock\\.|eactiveHealthContributorRegistry"));
 	}
 
 	@SuppressWarnings("unchecked")

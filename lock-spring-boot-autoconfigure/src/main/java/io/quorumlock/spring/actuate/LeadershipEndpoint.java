@@ -10,19 +10,20 @@ import java.util.concurrent.TimeoutException;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.RoleStatus;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the roles of this instance and, where access is
  * unrestricted, moves them.
  */
 @Endpoint(id = "leadership", defaultAccess = Access.READ_ONLY)
+@SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
 public class LeadershipEndpoint {
 
 	// An election answers a command at once. This limit is for one that does not

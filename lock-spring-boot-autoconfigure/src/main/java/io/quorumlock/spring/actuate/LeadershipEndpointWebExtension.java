@@ -3,18 +3,19 @@ package io.quorumlock.spring.actuate;
 import java.time.Duration;
 
 import io.quorumlock.election.CommandResult;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} that also tells the outcome of a
  * command by the status of the response.
  */
 @EndpointWebExtension(endpoint = LeadershipEndpoint.class)
+@SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
 public class LeadershipEndpointWebExtension {
 
 	private final LeadershipEndpoint delegate;

@@ -21,7 +21,6 @@ import io.quorumlock.LockStatus.Holding;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.spring.actuate.LocksDescriptor.HoldingDescriptor;
 import io.quorumlock.spring.actuate.LocksDescriptor.LockDescriptor;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -29,12 +28,14 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the locks of this instance, asks the nodes about
  * one and, where access is unrestricted, takes one away from its holder.
  */
 @Endpoint(id = "locks", defaultAccess = Access.READ_ONLY)
+@SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
 public class LocksEndpoint {
 
 	/** A longer list would be unreadable. */

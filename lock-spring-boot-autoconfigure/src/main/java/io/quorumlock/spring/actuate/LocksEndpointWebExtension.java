@@ -1,18 +1,19 @@
 package io.quorumlock.spring.actuate;
 
 import io.quorumlock.LockScope;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} that also tells the outcome of a
  * forced release by the status of the response.
  */
 @EndpointWebExtension(endpoint = LocksEndpoint.class)
+@SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
 public class LocksEndpointWebExtension {
 
 	private static final int STATUS_ACCEPTED = 202;

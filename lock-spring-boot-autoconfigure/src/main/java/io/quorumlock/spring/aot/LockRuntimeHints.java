@@ -1,7 +1,11 @@
 package io.quorumlock.spring.aot;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +28,18 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
 		hints.resources().registerPattern("io/quorumlock/spring/console/*.*");
 		hints.reflection().registerType(KEY_ROOT, MemberCategory.INVOKE_PUBLIC_METHODS);
+		for (MovedType moved : MovedType.values()) {
+			moved.find(classLoader)
+				.stream()
+				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
+				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
+		}
+		MovedType.HEALTH_INDICATOR.find(classLoader).ifPresent(hints.proxies()::registerJdkProxy);
+		for (String factory : List.of("lettuce.LettuceConnectionFactory", "jedis.JedisConnectionFactory")) {
+			hints.reflection()
+				.registerTypeIfPresent(classLoader, "org.springframework.data.redis.connection." + factory,
+						MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
 		for (Class<?> annotation : new Class<?>[] { DistributedLock.class, LeaderOnly.class }) {
 			hints.reflection().registerType(annotation, MemberCategory.INVOKE_DECLARED_METHODS);
 			// Spring reads attributes with aliases from a proxy

@@ -12,6 +12,7 @@ import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.leader.GrantedRuns;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
@@ -49,7 +50,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -135,7 +135,7 @@ class AnnotatedMethodConfiguration {
 	GrantedRuns lockGrantedRuns(ObjectProvider<LeaderElection> election, ObjectProvider<LeaderInspection> inspection,
 			ObjectProvider<ScheduledRuns> runs, BeanFactory beanFactory, Environment environment) {
 		return new GrantedRuns(election::getObject, inspection::getObject, runs::getObject, beanFactory,
-				Threading.VIRTUAL.isActive(environment));
+				BootLine.hasVirtualThreads(environment));
 	}
 
 	@Bean
@@ -146,7 +146,7 @@ class AnnotatedMethodConfiguration {
 			return (found != null) ? found.engine().settings().instanceId() : "unknown";
 		};
 		return new ScheduledRuns(context.getBeanFactory(), instance, Ticker.system(),
-				Threading.VIRTUAL.isActive(environment), context::isClosed);
+				BootLine.hasVirtualThreads(environment), context::isClosed);
 	}
 
 	@Bean

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.fencing.FencedRedis;
 import io.quorumlock.spring.fencing.FencingTokenExchangeFilter;
 import io.quorumlock.spring.fencing.FencingTokenInterceptor;
@@ -22,8 +23,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
  * {@link EnableAutoConfiguration Auto-configuration} for fencing tokens outside of
  * transactions. Also without locks, as the application may need the beans.
  */
-@AutoConfiguration(after = LockAutoConfiguration.class,
-		afterName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
+@AutoConfiguration(after = LockAutoConfiguration.class, afterName = { BootLine.REDIS_3, BootLine.REDIS_4 })
 @Lazy
 public final class FencingAutoConfiguration {
 

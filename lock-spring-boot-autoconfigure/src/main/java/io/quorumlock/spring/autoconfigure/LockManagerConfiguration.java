@@ -7,13 +7,13 @@ import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -30,7 +30,7 @@ class LockManagerConfiguration {
 
 	@Bean
 	LockCallbacks lockCallbacks(Environment environment) {
-		return Threading.VIRTUAL.isActive(environment) ? LockCallbacks.onVirtualThreads()
+		return BootLine.hasVirtualThreads(environment) ? LockCallbacks.onVirtualThreads()
 				: LockCallbacks.onPlatformThreads();
 	}
 

@@ -1,7 +1,9 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.stream.Stream;
+
+import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.framework.ProxyConfig;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -18,8 +20,14 @@ final class ProxyMode {
 	 * @return {@code false} if they are proxied by their interfaces
 	 */
 	static boolean of(ConfigurableListableBeanFactory beanFactory) {
-		String name = AutoProxyUtils.DEFAULT_PROXY_CONFIG_BEAN_NAME;
-		return beanFactory.containsBean(name) && beanFactory.getBean(name, ProxyConfig.class).isProxyTargetClass();
+		// The first one exists since Spring Framework 7
+		return Stream
+			.of("org.springframework.aop.framework.autoproxy.defaultProxyConfig",
+					AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME)
+			.filter(beanFactory::containsBean)
+			.findFirst()
+			.map((name) -> beanFactory.getBean(name, ProxyConfig.class).isProxyTargetClass())
+			.orElse(false);
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -13,17 +14,13 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.RoleStatus;
-
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
+import io.quorumlock.spring.health.HealthReport.Status;
 
 /**
- * {@link HealthIndicator} for the roles of this instance: down if a campaign is stuck,
- * whether or not this instance leads.
+ * The health of the roles of this instance: down if a campaign is stuck, whether or not
+ * this instance leads.
  */
-public final class LeadershipHealthIndicator extends AbstractHealthIndicator {
+public final class LeadershipHealthIndicator implements Callable<HealthReport> {
 
 	private static final Duration LEAST_PATIENCE = Duration.ofMinutes(1);
 
@@ -41,27 +38,28 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator {
 	 */
 	public LeadershipHealthIndicator(LeaderElection election, Supplier<Set<String>> campaigns,
 			Function<String, RoleSettings> settings) {
-		super("Leadership health check failed");
+
 		this.election = election;
 		this.campaigns = campaigns;
 		this.settings = settings;
 	}
 
 	@Override
-	protected void doHealthCheck(Health.Builder builder) {
+	public HealthReport call() {
 		Set<String> campaigns = this.campaigns.get();
 		Set<String> known = new TreeSet<>(this.election.roles());
 		known.addAll(campaigns);
 		Map<String, Object> roles = new TreeMap<>();
-		builder.up().withDetail("instanceId", this.election.instanceId()).withDetail("roles", roles);
+		Status all = Status.UP;
 		for (String role : known) {
 			RoleStatus status = this.election.leadership(role).status();
 			String problem = problem(status, campaigns.contains(role));
 			if (!problem.isEmpty()) {
-				builder.down();
+				all = Status.DOWN;
 			}
 			roles.put(role, details(status, problem));
 		}
+		return new HealthReport(all, new TreeMap<>(Map.of("instanceId", this.election.instanceId(), "roles", roles)));
 	}
 
 	private String problem(RoleStatus status, boolean expected) {
@@ -79,7 +77,7 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator {
 
 	private static Map<String, Object> details(RoleStatus status, String problem) {
 		Map<String, Object> details = new LinkedHashMap<>();
-		details.put("status", (problem.isEmpty() ? Status.UP : Status.DOWN).getCode());
+		details.put("status", (problem.isEmpty() ? Status.UP : Status.DOWN).name());
 		details.put("state", status.state().name());
 		Leader leader = status.leader();
 		if (leader != null) {

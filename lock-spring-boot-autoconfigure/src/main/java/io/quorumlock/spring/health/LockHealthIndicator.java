@@ -3,24 +3,21 @@ package io.quorumlock.spring.health;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
+import io.quorumlock.spring.health.HealthReport.Status;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
-
 /**
- * {@link HealthIndicator} for the nodes behind a {@link LockManager}: up while a quorum
- * of them votes, otherwise out of service.
+ * The health of the nodes behind a {@link LockManager}: up while a quorum of them votes,
+ * otherwise out of service.
  */
-public final class LockHealthIndicator extends AbstractHealthIndicator {
+public final class LockHealthIndicator implements Callable<HealthReport> {
 
 	// A lock manager answers within the timeouts of its nodes. This limit is for one that
 	// does not
@@ -41,35 +38,36 @@ public final class LockHealthIndicator extends AbstractHealthIndicator {
 	 */
 	public LockHealthIndicator(LockManager lockManager, @Nullable String failover,
 			Supplier<@Nullable String> conflict) {
-		super("Lock health check failed");
+
 		this.lockManager = lockManager;
 		this.failover = failover;
 		this.conflict = conflict;
 	}
 
 	@Override
-	protected void doHealthCheck(Health.Builder builder) throws Exception {
+	public HealthReport call() throws Exception {
 		QuorumHealth health = this.lockManager.health()
 			.toCompletableFuture()
 			.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
 		Map<String, Object> nodes = new LinkedHashMap<>();
 		health.nodes().forEach((node) -> nodes.put(node.node(), details(node)));
-		builder.status(health.hasQuorum() ? Status.UP : Status.OUT_OF_SERVICE)
-			.withDetail("nodesNeeded", health.needed())
-			.withDetail("nodesVoting", health.voting())
-			.withDetail("nodes", nodes);
+		Map<String, Object> details = new LinkedHashMap<>();
+		details.put("nodesNeeded", health.needed());
+		details.put("nodesVoting", health.voting());
+		details.put("nodes", nodes);
 		String conflict = this.conflict.get();
 		if (conflict != null) {
-			builder.withDetail("conflict", "Locks may be held twice: " + conflict);
+			details.put("conflict", "Locks may be held twice: " + conflict);
 		}
 		if (this.failover != null) {
-			builder.withDetail("failover", this.failover);
+			details.put("failover", this.failover);
 		}
+		return new HealthReport(health.hasQuorum() ? Status.UP : Status.OUT_OF_SERVICE, details);
 	}
 
 	private static Map<String, Object> details(NodeHealth node) {
 		Map<String, Object> details = new LinkedHashMap<>();
-		details.put("status", (node.up() ? Status.UP : Status.DOWN).getCode());
+		details.put("status", (node.up() ? Status.UP : Status.DOWN).name());
 		details.put("voting", node.voting());
 		Duration latency = node.latency();
 		if (latency != null) {

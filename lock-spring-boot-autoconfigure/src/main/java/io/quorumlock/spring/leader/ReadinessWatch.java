@@ -113,7 +113,8 @@ public final class ReadinessWatch
 		return this.running;
 	}
 
-	@Override
+	/** Overrides a method since Spring Framework 7. */
+	@SuppressWarnings("MissingOverride")
 	public boolean isPauseable() {
 		return false;
 	}

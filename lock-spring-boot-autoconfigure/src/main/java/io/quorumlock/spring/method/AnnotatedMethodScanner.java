@@ -14,7 +14,6 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.annotation.AnnotationConfigurationException;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
@@ -104,16 +103,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 	private <D> void inspect(MethodInspection<D> inspection, String bean, Class<?> type, Method method,
 			Set<InvalidAnnotation> mistakes) {
 		Set<InvalidAnnotation> own = new LinkedHashSet<>();
-		D definition;
-		try {
-			definition = inspection.inspect(type, method, own::add);
-		}
-		catch (AnnotationConfigurationException ex) {
-			mistakes.add(InvalidAnnotation.of(type, method,
-					"two attributes that mean the same have different values: " + ex.getMessage(),
-					"Set only one of them; what differs from call to call belongs into 'key'"));
-			return;
-		}
+		D definition = inspection.inspect(type, method, own::add);
 		if (own.isEmpty()) {
 			this.earlyBeans.check(this.beanFactory, bean, type, method, inspection.annotationType(), own::add);
 		}

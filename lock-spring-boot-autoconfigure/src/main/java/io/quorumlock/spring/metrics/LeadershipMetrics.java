@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -103,10 +104,10 @@ public final class LeadershipMetrics {
 	}
 
 	private void transition(String role, String transition, Enum<?> cause) {
-		this.registry
-			.counter(LockMeters.LEADER_TRANSITIONS.getName(),
-					tags(role).and(Tag.TRANSITION.asString(), transition)
-						.and(Tag.CAUSE.asString(), LockMeters.value(cause)))
+		Counter.builder(LockMeters.LEADER_TRANSITIONS.getName())
+			.tags(tags(role).and(Tag.TRANSITION.asString(), transition)
+				.and(Tag.CAUSE.asString(), LockMeters.value(cause)))
+			.register(this.registry)
 			.increment();
 	}
 

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,6 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /**
  * The scheduled methods of this application that run once for all instances. A method
@@ -146,7 +146,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	/** Some applications have the methods, and leave them to others. */
 	private boolean isScheduling() {
-		return this.beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
+		return BootLine.isScheduling(this.beans);
 	}
 
 	/** Spring schedules the methods of a lazy bean once other code has asked for it. */

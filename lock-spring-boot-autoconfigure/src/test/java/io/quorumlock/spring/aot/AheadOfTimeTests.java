@@ -13,7 +13,6 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.health.LockHealthIndicator;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
@@ -29,6 +28,7 @@ import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -64,8 +64,10 @@ class AheadOfTimeTests {
 				assertThat(jobs.report()).as("nobody leads yet").isNull();
 				context.getBean(LeaderElection.class).campaign("reports");
 				Await.until("it leads", () -> "report".equals(jobs.report()));
-				assertThat(context.getBean(LockHealthIndicator.class).health().getDetails())
-					.containsEntry("nodesVoting", 3);
+				assertThat(context.getBeansOfType(HealthIndicator.class)
+					.get("lockHealthContributor")
+					.health()
+					.getDetails()).containsEntry("nodesVoting", 3);
 			});
 		}
 	}

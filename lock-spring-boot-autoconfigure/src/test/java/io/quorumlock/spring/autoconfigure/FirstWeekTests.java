@@ -59,7 +59,7 @@ class FirstWeekTests {
 		this.runner.withBean(Mistaken.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContainingAll("Set only one of them", "Write '90s'", "Correct the key", "#order")
+				.hasMessageContainingAll("Write '90s'", "Correct the key", "#order")
 				.hasMessageNotContaining("leave 'key' out"));
 	}
 
@@ -151,10 +151,6 @@ class FirstWeekTests {
 	}
 
 	static class Mistaken {
-
-		@DistributedLock(name = "orders", value = "#order")
-		void both(String order) {
-		}
 
 		@DistributedLock(name = "orders", key = "#oder", waitTime = "1m30s")
 		void misspelled(String order) {

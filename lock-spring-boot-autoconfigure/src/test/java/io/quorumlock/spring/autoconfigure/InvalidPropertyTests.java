@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,7 +23,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 /**
  * Tests for the refusal of properties, with what the {@link FailureAnalyzer} says.
  */
-@Tag("once")
 class InvalidPropertyTests {
 
 	private static final String A = "redis://a:1";
@@ -37,7 +35,7 @@ class InvalidPropertyTests {
 		.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class, RedisLockAutoConfiguration.class));
 
 	static Stream<Arguments> refusals() {
-		return Stream.of(refusal("'lock.nodes' has the value ''", "List the URIs", "lock.nodes="),
+		return Stream.of(refusal("'lock.nodes' has no value", "List the URIs", "lock.nodes="),
 				refusal("'lock.nodes[1]' has the value 'http://b:1', but the scheme must be", "redis://",
 						nodes(A, "http://b:1")),
 				refusal("'lock.nodes[0]' has the value 'redis-sentinel://a:1', but the scheme must be", "rediss",

@@ -21,8 +21,6 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.health.LeadershipHealthIndicator;
-import io.quorumlock.spring.health.LockHealthIndicator;
 import io.quorumlock.spring.leader.ReadinessWatch;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import io.quorumlock.spring.leader.RoleCheck;
@@ -82,7 +80,7 @@ class LockAutoConfigurationTests {
 				.hasSingleBean(LeaderElection.class)
 				.hasSingleBean(LockConnectionDetails.class)
 				.hasSingleBean(RoleCampaigns.class)
-				.hasSingleBean(LockHealthIndicator.class);
+				.hasBean("lockHealthContributor");
 			assertThat(context.getBean(LockConnectionDetails.class)).hasToString("[localhost:1]");
 		});
 	}
@@ -105,7 +103,7 @@ class LockAutoConfigurationTests {
 				.doesNotHaveBean(LeaseNodes.class)
 				.doesNotHaveBean(LeaderElection.class)
 				.doesNotHaveBean(RoleCampaigns.class)
-				.hasSingleBean(LockHealthIndicator.class)
+				.hasBean("lockHealthContributor")
 				.hasBean("distributedLockAdvisor"));
 	}
 
@@ -135,7 +133,7 @@ class LockAutoConfigurationTests {
 					.doesNotHaveBean(LockManager.class)
 					.doesNotHaveBean(Advisor.class)
 					.doesNotHaveBean(AnnotatedMethodScanner.class)
-					.doesNotHaveBean(LockHealthIndicator.class);
+					.doesNotHaveBean("lockHealthContributor");
 			});
 	}
 
@@ -147,7 +145,7 @@ class LockAutoConfigurationTests {
 			.withClassLoader(new FilteredClassLoader(RedisClient.class))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.doesNotHaveBean(LockManager.class)
-				.doesNotHaveBean(LockHealthIndicator.class)
+				.doesNotHaveBean("lockHealthContributor")
 				.hasBean("distributedLockAdvisor"));
 	}
 
@@ -178,9 +176,9 @@ class LockAutoConfigurationTests {
 			assertThat(health.health().getDetails().toString()).contains("default={status=UP");
 		});
 		this.faked.withPropertyValues("management.health.leadership.enabled=false")
-			.run((context) -> assertThat(context).doesNotHaveBean(LeadershipHealthIndicator.class));
+			.run((context) -> assertThat(context).doesNotHaveBean("leadershipHealthContributor"));
 		this.runner.withBean(FakeLockManager.class)
-			.run((context) -> assertThat(context).doesNotHaveBean(LeadershipHealthIndicator.class));
+			.run((context) -> assertThat(context).doesNotHaveBean("leadershipHealthContributor"));
 		this.faked.withClassLoader(new FilteredClassLoader(HealthIndicator.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean("leadershipHealthContributor"));
 	}
@@ -188,7 +186,7 @@ class LockAutoConfigurationTests {
 	@Test
 	void healthCanBeSwitchedOff() {
 		this.faked.withPropertyValues("management.health.lock.enabled=false")
-			.run((context) -> assertThat(context).doesNotHaveBean(LockHealthIndicator.class));
+			.run((context) -> assertThat(context).doesNotHaveBean("lockHealthContributor"));
 		this.faked.run((context) -> assertThat(context).hasBean("lockHealthContributor"));
 	}
 

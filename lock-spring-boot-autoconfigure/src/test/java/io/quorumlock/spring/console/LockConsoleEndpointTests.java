@@ -22,7 +22,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -39,7 +38,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link LockConsoleEndpoint} over HTTP, with two instances on real Redis
  * servers: one holds locks and leads, the other is asked.
  */
-@Tag("once")
 class LockConsoleEndpointTests {
 
 	private static final String PATH = "/actuator/lockconsole";

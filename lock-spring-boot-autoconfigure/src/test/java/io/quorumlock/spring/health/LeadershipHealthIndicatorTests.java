@@ -15,6 +15,7 @@ import io.quorumlock.spring.fake.FakeLeaderElection;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,9 +95,10 @@ class LeadershipHealthIndicatorTests {
 	}
 
 	private Health health(String... campaigns) {
-		return new LeadershipHealthIndicator(this.election, () -> Set.of(campaigns),
-				(role) -> RoleSettings.defaults().withDrain(this.drainTimeout, false, Duration.ZERO))
-			.health();
+		return ((HealthIndicator) new HealthIndicatorFactoryBean(
+				() -> new LeadershipHealthIndicator(this.election, () -> Set.of(campaigns),
+						(role) -> RoleSettings.defaults().withDrain(this.drainTimeout, false, Duration.ZERO)))
+			.getObject()).health();
 	}
 
 }

@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.spring.fake.FakeLockManager;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +32,7 @@ class LockHealthIndicatorTests {
 	@Test
 	void upWithAQuorum() {
 		this.locks.health = new QuorumHealth(1, List.of(UP, DOWN));
-		Health health = new LockHealthIndicator(this.locks, null, () -> null).health();
+		Health health = health(this.locks);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).isEqualTo(Map.of("nodesNeeded", 1, "nodesVoting", 1, "nodes",
 				Map.of("a:1", Map.of("status", "UP", "voting", true, "latencyMillis", 1.234, "breaker", "CLOSED"),
@@ -40,8 +42,7 @@ class LockHealthIndicatorTests {
 	@Test
 	void outOfServiceWithoutAQuorum() {
 		this.locks.health = new QuorumHealth(2, List.of(UP, DOWN));
-		assertThat(new LockHealthIndicator(this.locks, null, () -> null).health().getStatus())
-			.isEqualTo(Status.OUT_OF_SERVICE);
+		assertThat(health(this.locks).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 	}
 
 	@Test
@@ -54,7 +55,12 @@ class LockHealthIndicatorTests {
 			}
 
 		};
-		assertThat(new LockHealthIndicator(broken, null, () -> null).health().getStatus()).isEqualTo(Status.DOWN);
+		assertThat(health(broken).getStatus()).isEqualTo(Status.DOWN);
+	}
+
+	private static Health health(LockManager locks) {
+		return ((HealthIndicator) new HealthIndicatorFactoryBean(() -> new LockHealthIndicator(locks, null, () -> null))
+			.getObject()).health();
 	}
 
 }

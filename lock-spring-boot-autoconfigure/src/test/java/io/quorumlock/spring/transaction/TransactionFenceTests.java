@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,7 +52,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Two holders of one lock, the former of which was paused and does not know that it is
  * over.
  */
-@Tag("once")
 class TransactionFenceTests {
 
 	private static final LockName LOCK = LockName.of("account");

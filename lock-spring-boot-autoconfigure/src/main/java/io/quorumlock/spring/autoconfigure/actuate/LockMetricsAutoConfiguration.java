@@ -32,12 +32,11 @@ import org.springframework.context.annotation.Bean;
  * roles.
  */
 @AutoConfiguration(after = LockAutoConfiguration.class,
-		afterName = LockMetricsAutoConfiguration.REGISTRIES + "CompositeMeterRegistryAutoConfiguration")
+		afterName = { "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration",
+				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean(MeterRegistry.class)
 public final class LockMetricsAutoConfiguration {
-
-	static final String REGISTRIES = "org.springframework.boot.micrometer.metrics.autoconfigure.";
 
 	// The lock manager's own meters measure the same, for calls without annotations too
 	@Bean

@@ -11,12 +11,15 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -25,18 +28,31 @@ import org.springframework.context.annotation.Bean;
  * origin otherwise, and the application would not start.
  */
 @AutoConfiguration
-@ConditionalOnClass(FlywayConfigurationCustomizer.class)
+@ConditionalOnClass(Flyway.class)
 @EnableConfigurationProperties(LockProperties.class)
 public final class LockFlywayAutoConfiguration {
 
 	@Bean
-	FlywayConfigurationCustomizer lockTablesFlywayCustomizer(LockProperties properties) {
-		return (configuration) -> {
-			if (configuration.getDataSource() != null && !configuration.isBaselineOnMigrate()
-					&& hasOnlyLocks(configuration.getDataSource(), properties.jdbc().tablePrefix())) {
-				// Below the first migration, so that all of them run
-				configuration.baselineOnMigrate(true).baselineVersion("0");
+	static BeanPostProcessor lockTablesFlywayBaseline(ObjectProvider<LockProperties> properties) {
+		return new BeanPostProcessor() {
+
+			@Override
+			public Object postProcessBeforeInitialization(Object bean, String name) {
+				if (bean instanceof Flyway flyway && !flyway.getConfiguration().isBaselineOnMigrate()) {
+					Configuration settings = flyway.getConfiguration();
+					if (settings.getDataSource() != null
+							&& hasOnlyLocks(settings.getDataSource(), properties.getObject().jdbc().tablePrefix())) {
+						// Below the first migration, so that all of them run
+						return Flyway.configure(settings.getClassLoader())
+							.configuration(settings)
+							.baselineOnMigrate(true)
+							.baselineVersion("0")
+							.load();
+					}
+				}
+				return bean;
 			}
+
 		};
 	}
 

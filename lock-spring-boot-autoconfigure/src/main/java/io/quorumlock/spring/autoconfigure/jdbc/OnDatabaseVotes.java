@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 
 import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
-
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -23,7 +23,8 @@ class OnDatabaseVotes extends SpringBootCondition implements ConfigurationCondit
 
 	private static final List<String> REDIS = List.of("io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails",
 			"io.quorumlock.spring.autoconfigure.redis.LockNodeConnectionDetails",
-			"org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails");
+			"org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
+			"org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
 
 	@Override
 	public ConfigurationPhase getConfigurationPhase() {

@@ -17,13 +17,14 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that finds instances with locks in a
  * database of the application while this one keeps them elsewhere.
  */
 @AutoConfiguration
-@ConditionalOnClass({ JdbcLeaseNode.class, DataSourceBuilder.class })
+@ConditionalOnClass({ JdbcLeaseNode.class, DataSourceBuilder.class, SimpleDriverDataSource.class })
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
 @Lazy

@@ -14,11 +14,12 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.boot.jdbc.DataSourceBuilder;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
@@ -40,7 +41,7 @@ final class OwnConnections extends AbstractDataSource {
 
 	private OwnConnections(DataSource dataSource) {
 		this.dataSource = dataSource;
-		this.pool = PropertyAccessorFactory.forBeanPropertyAccess(DataSourceUnwrapper.unwrapRoot(dataSource));
+		this.pool = PropertyAccessorFactory.forBeanPropertyAccess(root(dataSource));
 	}
 
 	/** Connections like those of a pool, unless it does not say what it connects to. */
@@ -53,6 +54,19 @@ final class OwnConnections extends AbstractDataSource {
 		catch (RuntimeException ex) {
 			return null;
 		}
+	}
+
+	/** The pool behind proxies and wrappers. */
+	private static DataSource root(DataSource outer) {
+		Object inner = (outer instanceof DelegatingDataSource delegating) ? delegating.getTargetDataSource()
+				: AopProxyUtils.getSingletonTarget(outer);
+		try {
+			inner = (inner == null && outer.isWrapperFor(DataSource.class)) ? outer.unwrap(DataSource.class) : inner;
+		}
+		catch (SQLException | RuntimeException ex) {
+			// It does not tell what is behind it
+		}
+		return (inner != outer && inner instanceof DataSource next) ? root(next) : outer;
 	}
 
 	/**

@@ -5,31 +5,31 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails.Standalone;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.env.Environment;
 
 /**
- * The Redis server of {@code spring.data.redis.*}, as the only node.
+ * The Redis server of {@code spring.data.redis.*}, as the only node. The details of
+ * Spring Boot are a {@link MovedType}.
  */
 final class DataRedisLockConnectionDetails implements LockConnectionDetails {
 
 	private static final String PREFIX = "spring.data.redis.";
 
-	private final DataRedisConnectionDetails details;
+	private final Object details;
 
 	private final Environment environment;
 
-	DataRedisLockConnectionDetails(DataRedisConnectionDetails details, Environment environment, boolean allowFailover) {
+	DataRedisLockConnectionDetails(Object details, Environment environment, boolean allowFailover) {
 		this.details = details;
 		this.environment = environment;
 		if (!allowFailover) {
-			refuse("sentinel", details.getSentinel());
-			refuse("cluster", details.getCluster());
-			refuse("masterreplica", details.getMasterReplica());
+			refuse("sentinel", MovedType.get(details, "getSentinel"));
+			refuse("cluster", MovedType.get(details, "getCluster"));
+			refuse("masterreplica", MovedType.get(details, "getMasterReplica"));
 		}
 	}
 
@@ -55,51 +55,56 @@ final class DataRedisLockConnectionDetails implements LockConnectionDetails {
 
 	@Override
 	public List<Node> getNodes() {
-		DataRedisConnectionDetails.Sentinel sentinel = this.details.getSentinel();
-		if (sentinel != null) {
-			return List.of(node(sentinel));
-		}
-		if (this.details.getCluster() != null) {
-			return List.of(node(this.details.getCluster().getNodes(), 0));
-		}
-		if (this.details.getMasterReplica() != null) {
-			return List
-				.of(node(this.details.getMasterReplica().getNodes(), this.details.getMasterReplica().getDatabase()));
-		}
-		Standalone standalone = this.details.getStandalone();
-		if (standalone == null) {
-			throw new InvalidLockPropertyException(PREFIX + "host", "", "no server is set",
-					"Set it, or list Redis servers in 'lock.nodes'");
-		}
+		Object servers = servers();
+		boolean isAlone = !(MovedType.get(servers, "getNodes") instanceof List);
+		List<String> addresses = isAlone ? List.of(address(servers, "getHost", "getPort"))
+				: ((List<?>) required(servers, "getNodes")).stream()
+					.map((each) -> address(each, "host", "port"))
+					.toList();
+		String master = text(servers, "getMaster");
+		Sentinel sentinel = (master != null)
+				? new Sentinel(master, addresses, text(servers, "getUsername"), text(servers, "getPassword")) : null;
+		int colon = addresses.get(0).lastIndexOf(':');
+		return List
+			.of(new Node(addresses.get(0).substring(0, colon), Integer.parseInt(addresses.get(0).substring(colon + 1)),
+					(MovedType.get(servers, "getDatabase") instanceof Integer database) ? database : 0,
+					text(this.details, "getUsername"), text(this.details, "getPassword"), sslBundle(), sentinel,
+					(sentinel != null) ? List.of() : addresses.subList(1, addresses.size())));
+	}
+
+	private Object servers() {
+		return Stream.of("getSentinel", "getCluster", "getMasterReplica", "getStandalone")
+			.flatMap((kind) -> Stream.ofNullable(MovedType.get(this.details, kind)))
+			.findFirst()
+			.orElseThrow(() -> new InvalidLockPropertyException(PREFIX + "host", "", "no server is set",
+					"Set it, or list Redis servers in 'lock.nodes'"));
+	}
+
+	private static String address(Object server, String host, String port) {
 		// A URL without a port gives -1
-		int port = (standalone.getPort() > 0) ? standalone.getPort() : Node.DEFAULT_PORT;
-		return List.of(new Node(standalone.getHost(), port, standalone.getDatabase(), this.details.getUsername(),
-				this.details.getPassword(), sslBundle()));
+		int number = (Integer) required(server, port);
+		return required(server, host) + ":" + ((number > 0) ? number : Node.DEFAULT_PORT);
 	}
 
-	private Node node(List<DataRedisConnectionDetails.Node> servers, int database) {
-		DataRedisConnectionDetails.Node first = servers.get(0);
-		return new Node(first.host(), first.port(), database, this.details.getUsername(), this.details.getPassword(),
-				sslBundle(), null, addresses(servers.subList(1, servers.size())));
+	private static Object required(Object owner, String getter) {
+		return Objects.requireNonNull(MovedType.get(owner, getter));
 	}
 
-	private static List<String> addresses(List<DataRedisConnectionDetails.Node> servers) {
-		return servers.stream().map((server) -> server.host() + ":" + server.port()).toList();
+	private static @Nullable String text(Object owner, String getter) {
+		return (String) MovedType.get(owner, getter);
 	}
 
-	private Node node(DataRedisConnectionDetails.Sentinel sentinel) {
-		DataRedisConnectionDetails.Node first = sentinel.getNodes().get(0);
-		return new Node(first.host(), first.port(), sentinel.getDatabase(), this.details.getUsername(),
-				this.details.getPassword(), sslBundle(), new Sentinel(sentinel.getMaster(),
-						addresses(sentinel.getNodes()), sentinel.getUsername(), sentinel.getPassword()),
-				List.of());
+	/** Spring Boot 3.5 has it with the servers. */
+	private @Nullable SslBundle configuredBundle() {
+		Object bundle = MovedType.get(this.details, "getSslBundle");
+		return (SslBundle) ((bundle != null) ? bundle : MovedType.get(servers(), "getSslBundle"));
 	}
 
 	// The details do not say whether the URL asks for TLS
 	private @Nullable SslBundle sslBundle() {
-		SslBundle bundle = this.details.getSslBundle();
+		SslBundle bundle = configuredBundle();
 		if (bundle != null) {
-			return new CurrentSslBundle(() -> Objects.requireNonNullElse(this.details.getSslBundle(), bundle));
+			return new CurrentSslBundle(() -> Objects.requireNonNullElse(configuredBundle(), bundle));
 		}
 		if (this.environment.getProperty(PREFIX + "url", "").startsWith("rediss:")) {
 			return SslBundle.systemDefault();

@@ -1,9 +1,9 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
-import java.lang.reflect.Method;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,8 +12,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * The server of a connection factory that the application has defined by itself, without
@@ -53,23 +51,19 @@ record FactoryConnectionDetails(LockConnectionDetails.Node node) implements Lock
 	 * common type.
 	 */
 	private static @Nullable Node node(@Nullable RedisConnectionFactory factory) {
-		if (factory == null
-				|| !(get(factory, "getStandaloneConfiguration") instanceof RedisStandaloneConfiguration server)) {
+		if (factory == null || !(MovedType.get(factory,
+				"getStandaloneConfiguration") instanceof RedisStandaloneConfiguration server)) {
 			return null;
 		}
-		if (get(factory, "getSentinelConfiguration") != null || get(factory, "getClusterConfiguration") != null) {
+		if (MovedType.get(factory, "getSentinelConfiguration") != null
+				|| MovedType.get(factory, "getClusterConfiguration") != null) {
 			throw new InvalidLockPropertyException("lock.nodes", "",
 					"the RedisConnectionFactory of the application connects to several servers",
 					"List the Redis servers for locks, or describe those of the application in 'spring.data.redis'");
 		}
 		return new Node(server.getHostName(), server.getPort(), server.getDatabase(), server.getUsername(),
 				server.getPassword().map(String::new).orElse(null),
-				Boolean.TRUE.equals(get(factory, "isUseSsl")) ? SslBundle.systemDefault() : null);
-	}
-
-	private static @Nullable Object get(RedisConnectionFactory factory, String name) {
-		Method getter = ClassUtils.getMethodIfAvailable(factory.getClass(), name);
-		return (getter != null) ? ReflectionUtils.invokeMethod(getter, factory) : null;
+				Boolean.TRUE.equals(MovedType.get(factory, "isUseSsl")) ? SslBundle.systemDefault() : null);
 	}
 
 	@Override

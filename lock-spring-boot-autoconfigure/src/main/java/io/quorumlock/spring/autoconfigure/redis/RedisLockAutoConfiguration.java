@@ -17,15 +17,17 @@ import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -38,8 +40,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  * {@link EnableAutoConfiguration Auto-configuration} for nodes that are Redis servers.
  * Connects to them once a lock manager needs them.
  */
-@AutoConfiguration(before = LockAutoConfiguration.class,
-		afterName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
+@AutoConfiguration(before = LockAutoConfiguration.class, afterName = { BootLine.REDIS_3, BootLine.REDIS_4 })
 @ConditionalOnClass({ RedisClient.class, RedisNodes.class })
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @ConditionalOnMissingBean(LeaseNodes.class)
@@ -94,17 +95,19 @@ public final class RedisLockAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@Lazy
-	@ConditionalOnClass(DataRedisConnectionDetails.class)
+	@ConditionalOnClass(RedisConnectionFactory.class)
 	static class DataRedisConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
 		LockConnectionDetails lockConnectionDetails(LockProperties properties,
 				ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,
-				ObjectProvider<DataRedisConnectionDetails> redis, ObjectProvider<RedisConnectionFactory> factories,
+				ConfigurableListableBeanFactory beans, ObjectProvider<RedisConnectionFactory> factories,
 				Environment environment) {
 			return details(properties, services, bundles, () -> {
-				DataRedisConnectionDetails details = redis.getIfAvailable();
+				Object details = MovedType.REDIS_CONNECTION_DETAILS.find(beans.getBeanClassLoader())
+					.map((type) -> beans.getBeanProvider(type).getIfAvailable())
+					.orElse(null);
 				return (details != null) ? FactoryConnectionDetails.choose(
 						new DataRedisLockConnectionDetails(details, environment, properties.allowFailover()), factories)
 						: null;

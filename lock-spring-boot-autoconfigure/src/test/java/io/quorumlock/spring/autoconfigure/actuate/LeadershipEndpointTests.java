@@ -24,14 +24,13 @@ import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
@@ -45,7 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link LeadershipEndpoint}, {@link LeadershipEndpointWebExtension} and
  * {@link LeadershipEndpointAutoConfiguration}, over HTTP.
  */
-@Tag("once")
 class LeadershipEndpointTests {
 
 	private static final String PATH = "/actuator/leadership";
@@ -233,9 +231,8 @@ class LeadershipEndpointTests {
 		return json(response.body());
 	}
 
-	@SuppressWarnings("unchecked")
 	private static Map<String, Object> json(String text) {
-		return JsonMapper.shared().readValue(text, Map.class);
+		return JsonParserFactory.getJsonParser().parseMap(text);
 	}
 
 }

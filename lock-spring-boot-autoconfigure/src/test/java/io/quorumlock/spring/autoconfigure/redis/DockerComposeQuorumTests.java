@@ -4,12 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
 
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -20,11 +24,16 @@ import org.springframework.boot.docker.compose.core.ImageReference;
 import org.springframework.boot.docker.compose.core.RunningService;
 import org.springframework.boot.docker.compose.lifecycle.DockerComposeServicesReadyEvent;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.testcontainers.service.connection.ServiceConnection;
+import org.springframework.boot.testcontainers.service.connection.ServiceConnectionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for a quorum of services that Docker Compose started. No container runs: what
@@ -38,6 +47,22 @@ class DockerComposeQuorumTests {
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class))
 		.withPropertyValues("lock.node-timeout=1s", "lock.nodes=redis://unused:1");
+
+	@Test
+	void containerWithAServiceConnectionIsTheNodeAndVotesAtOnce() {
+		try (RedisServer server = RedisServer.start()) {
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(ServiceConnectionAutoConfiguration.class,
+						DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
+						RedisLockAutoConfiguration.class))
+				.withBean(RedisServer.class, () -> server, (bean) -> bean.setDestroyMethodName(""))
+				.withUserConfiguration(Containers.class)
+				.run((context) -> {
+					assertThat(context.getBean(LeaseNodes.class).settings().restartGuard()).isZero();
+					context.getBean(LockManager.class).acquire(LeaseRequest.of("job")).close();
+				});
+		}
+	}
 
 	@Test
 	void servicesOfDockerComposeMakeAQuorum() {
@@ -76,6 +101,19 @@ class DockerComposeQuorumTests {
 
 	private static RunningService service(int port, Map<String, String> labels) {
 		return new Service("redis-" + port, port, labels);
+	}
+
+	static class Containers {
+
+		@Bean
+		@ServiceConnection("redis")
+		GenericContainer<?> redis(RedisServer server) {
+			GenericContainer<?> container = mock();
+			given(container.getHost()).willReturn("127.0.0.1");
+			given(container.getMappedPort(6379)).willReturn(server.port());
+			return container;
+		}
+
 	}
 
 	private record Service(String name, int port, Map<String, String> labels) implements RunningService {

@@ -61,7 +61,7 @@ class FormerTypesTests {
 	@Test
 	void autoConfigurationIsExcludedByItsFormerName() {
 		ApplicationContextRunner runner = new ApplicationContextRunner().withUserConfiguration(Application.class)
-			.withPropertyValues("lock.nodes=redis://127.0.0.1:1");
+			.withPropertyValues("spring.liquibase.enabled=false", "lock.nodes=redis://127.0.0.1:1");
 		runner.run((context) -> assertThat(context).hasSingleBean(LockHealthContributorAutoConfiguration.class));
 		runner
 			.withPropertyValues("spring.autoconfigure.exclude="

@@ -149,7 +149,7 @@ class KubernetesManifestsTests {
 		new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
 			.withInitializer(new ServerPortInfoApplicationContextInitializer())
 			.withUserConfiguration(Application.class)
-			.withPropertyValues("server.port=0", "lock.enabled=false")
+			.withPropertyValues("server.port=0", "spring.liquibase.enabled=false", "lock.enabled=false")
 			.run((context) -> {
 				AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
 				AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);

@@ -1,0 +1,27 @@
+package io.quorumlock.spring.autoconfigure;
+
+import io.quorumlock.annotation.DistributedLock;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.annotation.AnnotationConfigurationException;
+
+/**
+ * Explains an annotation with both {@code name} and {@code value}, which Spring refuses
+ * as early as when it scans for components.
+ */
+class AliasConflictFailureAnalyzer extends AbstractFailureAnalyzer<AnnotationConfigurationException> {
+
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, AnnotationConfigurationException cause) {
+		String message = String.valueOf(cause.getMessage());
+		if (!message.contains("mirror values for annotation [" + DistributedLock.class.getPackageName())) {
+			return null;
+		}
+		return new FailureAnalysis(
+				"'value' is another word for the 'name' of a lock or for a 'role', and both are set. " + message,
+				"Set only one of them. What differs from call to call belongs into 'key'.", cause);
+	}
+
+}

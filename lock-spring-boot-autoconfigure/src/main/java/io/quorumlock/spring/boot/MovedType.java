@@ -1,0 +1,55 @@
+package io.quorumlock.spring.boot;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The types that have the same methods, but other names, in Spring Boot 3.5 and 4. No
+ * class refers to them, so nothing has to exist twice.
+ */
+public enum MovedType {
+
+	HEALTH("actuate.health.Health", "health.contributor.Health"),
+
+	HEALTH_INDICATOR("actuate.health.HealthIndicator", "health.contributor.HealthIndicator"),
+
+	REDIS_CONNECTION_DETAILS("autoconfigure.data.redis.RedisConnectionDetails",
+			"data.redis.autoconfigure.DataRedisConnectionDetails");
+
+	private final String inBoot3;
+
+	private final String inBoot4;
+
+	MovedType(String inBoot3, String inBoot4) {
+		this.inBoot3 = "org.springframework.boot." + inBoot3;
+		this.inBoot4 = "org.springframework.boot." + inBoot4;
+	}
+
+	/** The type, if the application has it. */
+	public Optional<Class<?>> find(@Nullable ClassLoader loader) {
+		return Stream.of(this.inBoot4, this.inBoot3)
+			.filter((name) -> ClassUtils.isPresent(name, loader))
+			.findFirst()
+			.map((name) -> ClassUtils.resolveClassName(name, loader));
+	}
+
+	/**
+	 * What a getter returns, {@code null} also if this version of the type has no such
+	 * getter.
+	 */
+	public static @Nullable Object get(Object target, String getter) {
+		Method method = ClassUtils.getMethodIfAvailable(target.getClass(), getter);
+		if (method == null) {
+			return null;
+		}
+		ReflectionUtils.makeAccessible(method);
+		return ReflectionUtils.invokeMethod(method, target);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * What differs between Spring Boot 3.5 and 4, so that one jar runs on both. Internal.
+ */
+@NullMarked
+package io.quorumlock.spring.boot;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package io.quorumlock.spring.health;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+
+import io.quorumlock.spring.boot.MovedType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Makes a {@code HealthIndicator} of the line of Spring Boot that the application has.
+ */
+public final class HealthIndicatorFactoryBean implements FactoryBean<Object> {
+
+	private static final Logger logger = LoggerFactory.getLogger(HealthIndicatorFactoryBean.class);
+
+	private final Class<?> indicator = MovedType.HEALTH_INDICATOR.find(getClass().getClassLoader()).orElseThrow();
+
+	private final Class<?> health = MovedType.HEALTH.find(getClass().getClassLoader()).orElseThrow();
+
+	private final Supplier<Callable<HealthReport>> check;
+
+	/**
+	 * Spring creates a factory early, to ask for its type, so the check is made only with
+	 * the indicator.
+	 */
+	public HealthIndicatorFactoryBean(Supplier<Callable<HealthReport>> check) {
+		this.check = check;
+	}
+
+	@Override
+	public Class<?> getObjectType() {
+		return this.indicator;
+	}
+
+	@Override
+	public Object getObject() {
+		Callable<HealthReport> target = this.check.get();
+		return Proxy.newProxyInstance(this.indicator.getClassLoader(), new Class<?>[] { this.indicator },
+				(proxy, method, arguments) -> {
+					if (method.getDeclaringClass() == Object.class) {
+						return ReflectionUtils.isEqualsMethod(method) ? proxy == arguments[0]
+								: method.invoke(target, arguments);
+					}
+					return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments)
+							: health(report(target));
+				});
+	}
+
+	private static HealthReport report(Callable<HealthReport> check) {
+		try {
+			return check.call();
+		}
+		catch (Exception ex) {
+			logger.warn("The health check of locks or roles failed", ex);
+			return new HealthReport(HealthReport.Status.DOWN,
+					Map.of("error", ex.getClass().getName() + ": " + ex.getMessage()));
+		}
+	}
+
+	private Object health(HealthReport report) throws ReflectiveOperationException {
+		Object builder = this.health.getMethod(switch (report.status()) {
+			case UP -> "up";
+			case DOWN -> "down";
+			case OUT_OF_SERVICE -> "outOfService";
+		}).invoke(null);
+		builder.getClass().getMethod("withDetails", Map.class).invoke(builder, report.details());
+		return builder.getClass().getMethod("build").invoke(builder);
+	}
+
+}

@@ -1,0 +1,41 @@
+# What tests and their POMs call things in Spring Boot 3.5
+s/boot\.data\.redis\.autoconfigure\.DataRedis/boot.autoconfigure.data.redis.Redis/
+s/DataRedis(AutoConfiguration|ConnectionDetails)/Redis\1/g
+s/boot\.health\.contributor/boot.actuate.health/
+s/boot\.web\.server\.(servlet\.context|context)/boot.web.\1/
+s/boot\.(webmvc\.autoconfigure|tomcat\.autoconfigure\.servlet)/boot.autoconfigure.web.servlet/
+s/boot\.micrometer\.(metrics|observation)\.autoconfigure/boot.actuate.autoconfigure.\1/
+s/boot\.(jdbc|jackson|transaction|flyway|liquibase|http)(\.converter)?\.autoconfigure/boot.autoconfigure.\1/
+s/jdbc\.DataSourceInitializationAuto/sql.init.SqlInitializationAuto/
+s/DataSourceInitializationAuto/SqlInitializationAuto/
+s/boot\.servlet\.autoconfigure\.actuate\.web/boot.actuate.autoconfigure.web.servlet/
+s/TomcatServletWebServerAuto/ServletWebServerFactoryAuto/
+/^import .*TomcatServletManagementContext/d
+s/TomcatServletManagementContext/ServletManagementContext/
+s/tools\.jackson/com.fasterxml.jackson/
+s/JsonMapper\.shared\(\)\.readTree/org.springframework.util.function.ThrowingFunction.of((String json) -> new JsonMapper().readTree(json)).apply/
+s/("\))\.asString\(\)/\1.asText()/g
+s/([. ])NameGenerator/\1ClassNameGenerator/
+s/pool\.setCredentialsProvider.*/org.junit.jupiter.api.Assumptions.abort("Needs HikariCP 7");/
+s/onMethodInvocation/onMethod/
+s/context\.pause\(\)/context.stop()/
+s/context\.restart\(\)/context.start()/
+s/starter-webmvc/starter-web/
+s/"server\.port=0",/& "management.endpoint.health.probes.enabled=true",/
+s/(<spring-integration.version>)[^<]*/\16.5.0/
+
+# Cases that Spring Boot 3.5 does not have, see left-out.txt
+s/"#maybe\?\.length/"#maybe.get().length/
+s/"masterreplica\.nodes=127.0.0.1:" \+ gone \+ ",/"url=redis:\/\//
+s/redis\.masterreplica/redis.cluster/g
+/assertShown\(context, "curl .localhost:8080.actuator.auditevents/,/;$/d
+
+# The first build has run these checks
+/<arg>-Xplugin:ErrorProne/d
+
+# Lettuce 6 lacks this class, and NodeOptions does without it at run time
+/[mM]aintNotificationsConfig/d
+
+# Programs for Spring Boot 4, and the module for Spring Integration 7
+/<module>(sample-app|lock-benchmarks|lock-compatibility|lock-spring-integration)</d
+s/<artifactId>lock-spring-integration</<artifactId>lock-testkit</
