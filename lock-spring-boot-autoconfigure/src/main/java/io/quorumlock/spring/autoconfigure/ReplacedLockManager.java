@@ -41,8 +41,9 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		if (beans.containsBeanDefinition(NAME) && beans.getSingleton(NAME) instanceof LockManager replacement
 				&& !(replacement instanceof QuorumLockManager) && beans instanceof BeanDefinitionRegistry registry) {
-			logger.info("Locks: no store, because the LockManager was replaced. To test with locks and leaders, use "
-					+ "@AutoConfigureTestLocks");
+			logger
+				.info("Locks: no store, because the LockManager was replaced, so methods with @LeaderOnly do not run. "
+						+ "To test with locks and leaders, use @AutoConfigureTestLocks");
 			beans.getBeanDefinition(NAME).setFallback(false);
 			RootBeanDefinition engine = new RootBeanDefinition(QuorumLockManager.class,
 					() -> withoutStore(beans.getBean(LockSettings.class)));

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.BaseStream;
 
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
@@ -116,6 +117,13 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	protected void found(LockDefinition definition, String bean, Class<?> type, Method method) {
 		if (definition.job() != null && this.runs != null) {
 			this.runs.add(definition.job(), null, new BeanMethod(bean, method));
+		}
+		if (BaseStream.class.isAssignableFrom(method.getReturnType())
+				|| method.getReturnType().getName().equals("kotlin.sequences.Sequence")) {
+			logger.atWarn()
+				.addKeyValue("bean", bean)
+				.log("Bean '{}': {} returns a {}, whose steps run after the lock was released. Return a list", bean,
+						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
 		if (ScheduledJobReader.isAsync(type, method)) {
 			logger.atWarn()

@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.annotation.DistributedLock;
@@ -11,6 +12,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.schedule.JobStatus;
@@ -87,6 +89,16 @@ class FirstWeekTests {
 	}
 
 	@Test
+	void lazyResultIsWarnedOfAtTheStart() {
+		try (Warnings warnings = new Warnings(LockInspection.class)) {
+			this.runner.withBean(Careless.class)
+				.run((context) -> assertThat(warnings.messages()).singleElement()
+					.asString()
+					.contains("lazy() returns a Stream, whose steps run after the lock was released"));
+		}
+	}
+
+	@Test
 	void stoppedApplicationNeitherRunsJobsNorLeadsUntilItStartsAgain() {
 		this.runner.withBean(Jobs.class)
 			.withPropertyValues("lock.leader.cooldown=0s", "lock.leader.retry-interval=50ms")
@@ -142,6 +154,11 @@ class FirstWeekTests {
 
 		void all() {
 			one();
+		}
+
+		@DistributedLock("lazy")
+		Stream<String> lazy() {
+			return Stream.of("later");
 		}
 
 		@DistributedLock("one")

@@ -241,7 +241,7 @@ final class KeyText {
 		return new IllegalArgumentException("it contains a "
 				+ ClassUtils.getShortName(ClassUtils.getQualifiedName(type))
 				+ ", whose toString() differs between equal values, so that each call would take another lock. Use "
-				+ "an id, or a digest of the data");
+				+ "an id, or a digest of the data as a text");
 	}
 
 }
