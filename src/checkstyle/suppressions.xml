@@ -5,6 +5,9 @@
 	<!-- A test says by its name what it does, and a table of cases may be long -->
 	<suppress files="[\\/]src[\\/]test[\\/]"
 			checks="FileLength|JavadocPackage|MissingJavadocMethod|MissingJavadocPackage|MissingJavadocType" />
+	<!-- Javadoc is asked of the packages with offered types; elsewhere a comment says why, where that is not obvious -->
+	<suppress checks="MissingJavadocMethod|MissingJavadocType"
+			files="quorumlock.(node|time|testkit|quorum.(acquire|lease|link|queue|session)|election.(campaign|term)|jdbc.store|redis.connection|shedlock|spring.(?!fencing|integration|observation)\w+)[\\/]" />
 	<!-- What the processes of a test print is how they talk to it -->
 	<suppress files="[\\/]src[\\/]test[\\/]" id="console" />
 	<!-- The console is where the sample shows what happens -->

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.quorumlock.LockPolicyException;
+import io.quorumlock.Require;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.NamePattern;
 import io.quorumlock.spring.method.DeclaredNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.PatternMatchUtils;
+
+import static io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException.checkProperty;
 
 /**
  * Converts the properties to a policy, and refuses properties that violate it.
@@ -39,12 +42,12 @@ public final class PolicySettings {
 		LockProperties.Policy policy = this.properties.policy();
 		Duration maxLeaseTime = policy.maxLeaseTime();
 		if (maxLeaseTime != null) {
-			PropertyRange.positive(PREFIX + "max-lease-time", maxLeaseTime);
+			checkProperty(PREFIX, () -> Require.positive("maxLeaseTime", maxLeaseTime));
 			leaseTimes(maxLeaseTime);
 		}
 		Duration maxWaitTime = policy.maxWaitTime();
 		if (maxWaitTime != null) {
-			PropertyRange.notNegative(PREFIX + "max-wait-time", maxWaitTime);
+			checkProperty(PREFIX, () -> Require.notNegative("maxWaitTime", maxWaitTime));
 			waitTimes(maxWaitTime);
 		}
 		LockPolicy result = new LockPolicy(maxLeaseTime, maxWaitTime, names(policy.names()),
@@ -74,8 +77,8 @@ public final class PolicySettings {
 
 	private static void requireAtMost(String property, @Nullable Duration value, String bound, Duration longest) {
 		if (value != null && value.compareTo(longest) > 0) {
-			String text = PropertyRange.text(longest);
-			throw new InvalidLockPropertyException(property, PropertyRange.text(value),
+			String text = Require.text(longest);
+			throw new InvalidLockPropertyException(property, Require.text(value),
 					"'" + PREFIX + bound + "' allows " + text + " at most",
 					"Set it to at most " + text + ", or raise '" + PREFIX + bound + "'");
 		}

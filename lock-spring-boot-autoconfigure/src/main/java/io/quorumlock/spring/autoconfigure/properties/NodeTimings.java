@@ -8,14 +8,14 @@ import java.time.Duration;
  * @param timeout how long to wait for an answer
  * @param followerInterval the longest pause before a follower tries again
  */
-public record NodePace(Duration timeout, Duration followerInterval) {
+public record NodeTimings(Duration timeout, Duration followerInterval) {
 
 	/** Nodes that answer from their memory. */
-	public static final NodePace MEMORY = new NodePace(Duration.ofMillis(50), Duration.ofSeconds(1));
+	public static final NodeTimings MEMORY = new NodeTimings(Duration.ofMillis(50), Duration.ofSeconds(1));
 
 	/**
 	 * A database: a commit may have to wait for a disk, and each question costs it more.
 	 */
-	public static final NodePace DATABASE = new NodePace(Duration.ofSeconds(1), Duration.ofSeconds(5));
+	public static final NodeTimings DATABASE = new NodeTimings(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
 }
