@@ -2,7 +2,6 @@ package io.quorumlock;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -18,7 +17,7 @@ import java.util.List;
  * @param waiting the instances that wait for it, the next one first
  */
 public record HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-		List<Waiting> waiting) {
+		List<Claim> waiting) {
 
 	/**
 	 * When the holder's instance asked the nodes for the lock, by its own clock. Not
@@ -26,29 +25,7 @@ public record HeldLock(LockName lock, String holder, FencingToken token, Duratio
 	 * @return the time
 	 */
 	public Instant askedAt() {
-		return time(this.token);
-	}
-
-	private static Instant time(FencingToken token) {
-		return Instant.EPOCH.plus(token.value(), ChronoUnit.MICROS);
-	}
-
-	/**
-	 * An instance that waits for a lock.
-	 *
-	 * @param instance its public id
-	 * @param token the token that it asks for
-	 */
-	public record Waiting(String instance, FencingToken token) {
-
-		/**
-		 * When the instance asked for the lock, by its own clock.
-		 * @return the time
-		 */
-		public Instant askedAt() {
-			return time(this.token);
-		}
-
+		return new Claim(this.holder, this.token.value()).askedAt();
 	}
 
 }

@@ -3,32 +3,22 @@ package io.quorumlock.node;
 import java.util.List;
 
 /**
- * The result of a batch of operations.
+ * The answers to a batch of operations, or one reason why none of them has an answer.
  */
-public sealed interface BatchResult {
+public sealed interface BatchResult permits BatchResult.Answered, Answer.NotSent, Answer.Unanswered {
 
-	/**
-	 * The node ran it.
-	 *
-	 * @param answers one answer for each operation, in order
-	 */
+	/** The answer to the operation at a position. */
+	default Answer answer(int position) {
+		return (this instanceof Answered all) ? all.answers().get(position) : (Answer) this;
+	}
+
+	/** The result of some of the operations. */
+	default BatchResult part(int from, int to) {
+		return (this instanceof Answered all) ? new Answered(all.answers().subList(from, to)) : this;
+	}
+
+	/** The node ran it, and has one answer for each operation, in their order. */
 	record Answered(List<Answer> answers) implements BatchResult {
-	}
-
-	/**
-	 * The node surely did not run it, and never will.
-	 *
-	 * @param reason why it was not sent, a short phrase without secrets
-	 */
-	record NotSent(String reason) implements BatchResult {
-	}
-
-	/**
-	 * It may or may not have been run.
-	 *
-	 * @param reason why there is no answer, a short phrase without secrets
-	 */
-	record Unanswered(String reason) implements BatchResult {
 	}
 
 }

@@ -2,6 +2,8 @@ package io.quorumlock.node;
 
 import java.util.List;
 
+import io.quorumlock.Claim;
+
 /**
  * A name that is held, as a node lists it.
  *
@@ -11,15 +13,6 @@ import java.util.List;
  * @param remainingMillis how long the owner's session lasts unless renewed
  * @param queue the leases that wait for the name, in the order in which they get it
  */
-public record HeldName(String name, String holder, long token, long remainingMillis, List<Waiting> queue) {
-
-	/**
-	 * A lease that waits for a name.
-	 *
-	 * @param instance the public id of its instance
-	 * @param token the token that it asks for
-	 */
-	public record Waiting(String instance, long token) {
-	}
+public record HeldName(String name, String holder, long token, long remainingMillis, List<Claim> queue) {
 
 }

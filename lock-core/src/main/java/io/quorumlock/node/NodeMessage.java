@@ -1,5 +1,7 @@
 package io.quorumlock.node;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,19 @@ public sealed interface NodeMessage {
 	 * @return the message, {@code null} if the text is not one
 	 */
 	static @Nullable NodeMessage read(String text) {
-		return NodeMessageParser.read(text);
+		NodeMessage message = Words.read(text, (words) -> switch (words.next()) {
+			case "granted" -> new Granted(number(words), number(words), words.next().equals("1"));
+			case "wanted" -> new Wanted(number(words), words.rest());
+			case "refused" -> new Refused(number(words), number(words), number(words));
+			default -> null;
+		});
+		// Each has one spelling only: no signs, no leading zeros, no digits of other
+		// scripts
+		return (message != null && message.text().equals(text)) ? message : null;
+	}
+
+	private static long number(Words words) {
+		return Objects.checkIndex(words.number(), NodeRules.LIMIT);
 	}
 
 	/**

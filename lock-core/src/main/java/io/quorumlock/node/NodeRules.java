@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.Claim;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.NameRecord.Grant;
@@ -319,12 +320,12 @@ public class NodeRules {
 		return Decision.of(new Answer.Held(List.copyOf(held), page.next()));
 	}
 
-	private List<HeldName.Waiting> waiting(NameRecord record, NodeState node) {
-		List<HeldName.Waiting> waiting = new ArrayList<>();
+	private List<Claim> waiting(NameRecord record, NodeState node) {
+		List<Claim> waiting = new ArrayList<>();
 		for (Waiter waiter : record.queue()) {
 			SessionRecord session = living(waiter.session(), node);
 			if (session != null) {
-				waiting.add(new HeldName.Waiting(session.holder(), waiter.token()));
+				waiting.add(new Claim(session.holder(), waiter.token()));
 			}
 		}
 		return List.copyOf(waiting);

@@ -2,6 +2,7 @@ package io.quorumlock.quorum;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
+import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ record ForcedReleaseRequest(String to, String from, FencingToken token, String n
 	private static final String WORD = "force";
 
 	String text() {
-		return String.join(" ", WORD, this.to, this.from, Long.toString(this.token.value()), this.name);
+		return Words.join(WORD, this.to, this.from, this.token.value(), this.name);
 	}
 
 	/**
@@ -27,18 +28,8 @@ record ForcedReleaseRequest(String to, String from, FencingToken token, String n
 	 * @return the request, {@code null} if the text is not one
 	 */
 	static @Nullable ForcedReleaseRequest read(String text) {
-		// The name, which comes last, may contain blanks itself
-		String[] words = text.split(" ", 5);
-		if (words.length != 5 || !words[0].equals(WORD)) {
-			return null;
-		}
-		try {
-			return new ForcedReleaseRequest(instance(words[1]), instance(words[2]),
-					new FencingToken(Long.parseLong(words[3])), words[4]);
-		}
-		catch (IllegalArgumentException ex) {
-			return null;
-		}
+		return Words.read(text, (words) -> words.next().equals(WORD) ? new ForcedReleaseRequest(instance(words.next()),
+				instance(words.next()), new FencingToken(words.number()), words.rest()) : null);
 	}
 
 	private static String instance(String word) {

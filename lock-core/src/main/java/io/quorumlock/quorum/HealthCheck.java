@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.BatchResult;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.Poll;
 import io.quorumlock.quorum.link.VotingNodes;
@@ -33,7 +32,7 @@ final class HealthCheck {
 				(healths) -> result.accept(new QuorumHealth(this.nodes.quorum(), present(healths))));
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
-			this.nodes.link(i).probe(this.nodes.guard().statusQuery(), (batch) -> poll.add(node, read(node, batch)));
+			this.nodes.link(i).probe(this.nodes.guard().statusQuery(), (answer) -> poll.add(node, read(node, answer)));
 		}
 	}
 
@@ -41,12 +40,11 @@ final class HealthCheck {
 		return healths.stream().filter(Objects::nonNull).toList();
 	}
 
-	private NodeHealth read(int node, BatchResult batch) {
+	private NodeHealth read(int node, Answer answer) {
 		NodeLink link = this.nodes.link(node);
-		String problem = problem(batch);
+		String problem = (answer instanceof Answer.Missing missing) ? missing.reason() : null;
 		boolean up = problem == null;
-		boolean voting = batch instanceof BatchResult.Answered answered
-				&& answered.answers().get(0) instanceof Answer.VotingStatus status && votes(node, status);
+		boolean voting = answer instanceof Answer.VotingStatus status && votes(node, status);
 		String detail = (problem != null) ? problem : (voting ? "" : this.nodes.guard().describe(node));
 		return new NodeHealth(link.name(), up, voting, up ? link.latency() : null, link.breakerState(), detail);
 	}
@@ -54,17 +52,6 @@ final class HealthCheck {
 	private boolean votes(int node, Answer.VotingStatus status) {
 		this.nodes.guard().heard(node, status);
 		return status.voting();
-	}
-
-	/**
-	 * Returns why the node cannot serve, {@code null} if it can.
-	 */
-	private static @Nullable String problem(BatchResult batch) {
-		if (batch instanceof BatchResult.Answered answered) {
-			return (answered.answers().get(0) instanceof Answer.Failed failed) ? failed.reason() : null;
-		}
-		return (batch instanceof BatchResult.NotSent notSent) ? notSent.reason()
-				: ((BatchResult.Unanswered) batch).reason();
 	}
 
 }

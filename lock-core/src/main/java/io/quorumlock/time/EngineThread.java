@@ -79,8 +79,7 @@ public final class EngineThread {
 	 * @param task the task
 	 */
 	public void run(Runnable task) {
-		run(task, () -> {
-		});
+		this.timers.runOrQueue(task);
 	}
 
 	/**
@@ -89,14 +88,7 @@ public final class EngineThread {
 	 * @param otherwise run on the caller's thread instead if this one has ended
 	 */
 	public void run(Runnable task, Runnable otherwise) {
-		if (this.timers.inThread()) {
-			task.run();
-			return;
-		}
-		try {
-			this.timers.execute(task);
-		}
-		catch (RejectedExecutionException ex) {
+		if (!this.timers.runOrQueue(task)) {
 			otherwise.run();
 		}
 	}

@@ -1,5 +1,9 @@
 package io.quorumlock.time;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+
 /**
  * The engine's thread, and its timers. All state of the engine is confined to it, so
  * votes are counted without locks.
@@ -25,6 +29,48 @@ public interface Timers {
 	 * @return {@code true} if so
 	 */
 	boolean inThread();
+
+	/**
+	 * Runs a task on the engine's thread, at once if it is the caller's. Returns whether
+	 * the thread still takes tasks.
+	 */
+	default boolean runOrQueue(Runnable task) {
+		if (!inThread()) {
+			return later(task);
+		}
+		task.run();
+		return true;
+	}
+
+	/** The same, but never within this call. */
+	default boolean later(Runnable task) {
+		try {
+			execute(task);
+			return true;
+		}
+		catch (RejectedExecutionException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * The same stage, completed on this thread.
+	 * @param <T> the type of the result
+	 * @param stage the stage
+	 * @return a stage that completes like it
+	 */
+	default <T> CompletionStage<T> bring(CompletionStage<T> stage) {
+		CompletableFuture<T> result = new CompletableFuture<>();
+		stage.whenComplete((value, failure) -> runOrQueue(() -> {
+			if (failure != null) {
+				result.completeExceptionally(failure);
+			}
+			else {
+				result.complete(value);
+			}
+		}));
+		return result;
+	}
 
 	/**
 	 * A scheduled task.

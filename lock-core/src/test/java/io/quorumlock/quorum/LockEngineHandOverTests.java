@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
@@ -62,8 +63,7 @@ class LockEngineHandOverTests {
 		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOfSatisfying(
 				AcquireResult.Contended.class,
-				(contended) -> assertThat(contended.holder()).extracting(AcquireResult.Holder::instanceId)
-					.isEqualTo("client-2"));
+				(contended) -> assertThat(contended.holder()).extracting(Claim::instanceId).isEqualTo("client-2"));
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
@@ -81,8 +82,7 @@ class LockQueueTests {
 	void callWithoutWaitTimeLearnsTheHolderAtOnce() {
 		Call impatient = new Call(this.client, ORDER);
 		assertThat(impatient.result()).isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> {
-			assertThat(contended.holder())
-				.isEqualTo(new AcquireResult.Holder("client-1", this.holder.lease().fencingToken().value()));
+			assertThat(contended.holder()).isEqualTo(new Claim("client-1", this.holder.lease().fencingToken().value()));
 			assertThat(contended.remaining()).isGreaterThan(Duration.ofSeconds(15));
 		});
 	}

@@ -3,6 +3,7 @@ package io.quorumlock.quorum;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.Claim;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -33,7 +34,7 @@ class ManyKeysTests {
 		for (String key : List.of("a", "b")) {
 			assertThat(new Call(this.cluster.client(), accounts(key)).after(this.cluster, ROUND_TRIP))
 				.isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> assertThat(contended.holder())
-					.isEqualTo(new AcquireResult.Holder("client-1", both.lease().fencingToken().value())));
+					.isEqualTo(new Claim("client-1", both.lease().fencingToken().value())));
 		}
 	}
 

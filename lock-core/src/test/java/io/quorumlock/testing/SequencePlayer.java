@@ -159,7 +159,7 @@ final class SequencePlayer {
 				.map((each) -> each.name() + " " + each.holder() + " " + token(each.token()) + " "
 						+ each.queue()
 							.stream()
-							.map((waiting) -> waiting.instance() + " " + token(waiting.token()))
+							.map((waiting) -> waiting.instanceId() + " " + token(waiting.token()))
 							.toList())
 				.sorted()
 				.toList();

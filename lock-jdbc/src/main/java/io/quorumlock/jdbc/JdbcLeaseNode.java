@@ -20,6 +20,7 @@ import javax.sql.DataSource;
 import io.github.resilience4j.core.IntervalFunction;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
+import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeMessage;
@@ -28,7 +29,6 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.NodeStatus;
 import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
@@ -72,7 +72,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Ticker ticker;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private final NodeStatus status;
 
@@ -116,7 +116,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.guard = guard;
 		this.registry = new TableNodeSetRegistry(this, guard);
 		this.ticker = ticker;
-		this.thread = new SharedThread(timers);
+		this.thread = timers;
 		this.status = new NodeStatus(name, logger);
 		this.worker = Executors.newSingleThreadExecutor((task) -> daemon(task, "lock-database"));
 		this.reconnect = new Reconnect(timers, PAUSES, () -> work(this::connect));
@@ -145,7 +145,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	 * exceptionally
 	 */
 	public CompletionStage<Void> start() {
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			this.status.connecting();
 			this.reconnect.now();
 			scheduleUpkeep();
@@ -154,7 +154,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	private void scheduleUpkeep() {
-		this.upkeep = this.thread.timers().schedule(UPKEEP_NANOS, () -> {
+		this.upkeep = this.thread.schedule(UPKEEP_NANOS, () -> {
 			work(() -> purge(PAGES));
 			scheduleUpkeep();
 		});
@@ -177,7 +177,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	@Override
 	public void onConnected(Runnable listener) {
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			this.onConnected = listener;
 			if (connected()) {
 				listener.run();
@@ -193,7 +193,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			work(this::runWaiting);
 		}
 		else {
-			BatchResult.NotSent notSent = new BatchResult.NotSent("not connected (" + this.status.text() + ")");
+			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
 			this.thread.later(() -> result.accept(notSent));
 		}
 	}
@@ -276,7 +276,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 				refuse(unfit.problem());
 			}
 			// After the last look of the guard, which may still refuse
-			work(() -> this.thread.run(() -> this.attempted.complete(null)));
+			work(() -> this.thread.runOrQueue(() -> this.attempted.complete(null)));
 		});
 	}
 
@@ -293,12 +293,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	private void connect() {
 		try {
 			JdbcConnection opened = open();
-			this.thread.run(() -> use(opened));
+			this.thread.runOrQueue(() -> use(opened));
 		}
 		catch (SQLException | RuntimeException ex) {
 			lost(ex);
 			// After the status was set, for which those who wait will ask
-			this.thread.run(() -> this.attempted.complete(null));
+			this.thread.runOrQueue(() -> this.attempted.complete(null));
 		}
 	}
 
@@ -316,7 +316,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		current.close();
 		JdbcConnection opened = open();
-		this.thread.run(() -> use(opened));
+		this.thread.runOrQueue(() -> use(opened));
 		return opened;
 	}
 
@@ -334,9 +334,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 				int from = 0;
 				for (Batch batch : batches) {
 					int to = from + batch.operations().size();
-					batch.result()
-						.accept((result instanceof BatchResult.Answered all)
-								? new BatchResult.Answered(all.answers().subList(from, to)) : result);
+					batch.result().accept(result.part(from, to));
 					from = to;
 				}
 			});
@@ -346,7 +344,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	private BatchResult run(List<Operation> operations) {
 		JdbcConnection current = this.connection;
 		if (current == null) {
-			return new BatchResult.NotSent("not connected (" + this.status.text() + ")");
+			return new Answer.NotSent("not connected (" + this.status.text() + ")");
 		}
 		try {
 			return new BatchResult.Answered(alive(current).run(operations));
@@ -383,12 +381,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		if (former != null) {
 			former.close();
 		}
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			this.status.disconnected(problem);
 			this.guard.lost(Instances.NODE, this.registry);
 			this.reconnect.later();
 		});
-		return new BatchResult.Unanswered(problem.reason());
+		return new Answer.Unanswered(problem.reason());
 	}
 
 	/**
@@ -396,7 +394,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			this.status.closed();
 			this.reconnect.stop();
 			this.guard.release(Instances.NODE);

@@ -14,6 +14,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.time.Entropy;
+import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -54,16 +55,15 @@ public final class JdbcLocks {
 	 */
 	public static QuorumLockManager connect(QuorumSettings settings, DataSource dataSource,
 			JdbcNodeSettings nodeSettings) {
-		WatchdogThread thread = new WatchdogThread();
+		ExecutorTimers thread = ExecutorTimers.onOwnThread();
 		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
 		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
-		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread.timers());
-		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(),
-				thread.timers());
+		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread);
+		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
 		ExecutorService callbacks = Executors
 			.newCachedThreadPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
 		node.start().toCompletableFuture().join();
-		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread.timers(),
+		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
 				Entropy.system(), callbacks);
 		// New tables are taken for new only until others are connected
 		manager.health().toCompletableFuture().join();

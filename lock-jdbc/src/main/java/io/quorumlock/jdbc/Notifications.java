@@ -15,7 +15,7 @@ import javax.sql.DataSource;
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.connection.SharedThread;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -34,7 +34,7 @@ final class Notifications {
 
 	private final Duration silence;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private final Reconnect reconnect;
 
@@ -50,11 +50,11 @@ final class Notifications {
 
 	private volatile boolean closed;
 
-	Notifications(DataSource dataSource, Duration silence, SharedThread thread) {
+	Notifications(DataSource dataSource, Duration silence, Timers thread) {
 		this.dataSource = dataSource;
 		this.silence = silence;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread.timers(), JdbcLeaseNode.PAUSES, this::receive);
+		this.reconnect = new Reconnect(thread, JdbcLeaseNode.PAUSES, this::receive);
 	}
 
 	/**
@@ -137,7 +137,7 @@ final class Notifications {
 	 */
 	void close() {
 		this.closed = true;
-		this.thread.run(this.reconnect::stop);
+		this.thread.runOrQueue(this.reconnect::stop);
 		Connection current = this.connection;
 		if (current != null) {
 			try {

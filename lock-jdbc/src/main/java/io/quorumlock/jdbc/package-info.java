@@ -1,6 +1,6 @@
 /**
- * A voting node that is a database of the application. Internal: {@link JdbcLeaseNode}
- * and {@link WatchdogThread}, which may change in any version.
+ * A voting node that is a database of the application. Internal: {@link JdbcLeaseNode},
+ * which may change in any version.
  */
 @NullMarked
 package io.quorumlock.jdbc;

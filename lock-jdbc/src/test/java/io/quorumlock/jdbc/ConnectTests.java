@@ -15,7 +15,6 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
@@ -135,7 +134,7 @@ class ConnectTests {
 			.connected()) {
 			assertThat(status(client).remainingMillis()).isZero();
 			server.execute("drop schema dropped cascade; create schema dropped");
-			assertThat(client.run(new Operation.QueryStatus(60_000))).isInstanceOf(BatchResult.Unanswered.class);
+			assertThat(client.run(new Operation.QueryStatus(60_000))).isInstanceOf(Answer.Unanswered.class);
 			Await.until("the node is connected", client.node::connected);
 			assertThat(status(client).remainingMillis()).isPositive();
 		}

@@ -15,6 +15,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -22,7 +23,7 @@ import io.quorumlock.time.Ticker;
  */
 final class DatabaseClient implements AutoCloseable {
 
-	final WatchdogThread thread = new WatchdogThread();
+	final ExecutorTimers thread = ExecutorTimers.onOwnThread();
 
 	final JdbcLeaseNode node;
 
@@ -34,8 +35,8 @@ final class DatabaseClient implements AutoCloseable {
 		this.node = new JdbcLeaseNode("database", dataSource, settings,
 				new NodeSetGuard(
 						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Duration.ofSeconds(30)), true),
-						this.thread.timers()),
-				Ticker.system(), this.thread.timers());
+						this.thread),
+				Ticker.system(), this.thread);
 	}
 
 	DatabaseClient connected() {
@@ -45,7 +46,7 @@ final class DatabaseClient implements AutoCloseable {
 	}
 
 	void on(Consumer<LeaseNode> action) {
-		CompletableFuture.runAsync(() -> action.accept(this.node), this.thread.timers()::execute)
+		CompletableFuture.runAsync(() -> action.accept(this.node), this.thread::execute)
 			.orTimeout(10, TimeUnit.SECONDS)
 			.join();
 	}

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
@@ -38,7 +37,7 @@ class MariaDbReadOnlyTests {
 					.hasOnlyElementsOfType(Answer.VotingStatus.class);
 				statement.execute("set global read_only = on");
 				assertThat(client.run(new Operation.QueryStatus(60_000)))
-					.isEqualTo(new BatchResult.Unanswered("the database is read-only"));
+					.isEqualTo(new Answer.Unanswered("the database is read-only"));
 				statement.execute("set global read_only = off");
 				Await.until("the node is connected", client.node::connected);
 				assertThat(client.answers(new Operation.QueryStatus(60_000)))

@@ -13,9 +13,9 @@ import io.lettuce.core.SslOptions;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerInfo;
@@ -67,7 +67,7 @@ class LettuceLeaseNodeTests {
 	@Test
 	void submitBeforeStartIsNotSent() {
 		try (NodeFixture fixture = new NodeFixture(server.uri())) {
-			assertThat(fixture.run(OPEN)).isEqualTo(new BatchResult.NotSent("not connected (not started)"));
+			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (not started)"));
 			assertThat(fixture.node.connected()).isFalse();
 		}
 	}
@@ -99,7 +99,7 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = new NodeFixture(server.uri()); LogRecorder log = new LogRecorder()) {
 			fixture.node.start();
 			Await.until("the node gives up for now", () -> fixture.node.status().equals("connection refused"));
-			assertThat(fixture.run(OPEN)).isEqualTo(new BatchResult.NotSent("not connected (connection refused)"));
+			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (connection refused)"));
 			assertThat(fixture.node.problem())
 				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE, "connection refused"));
 			server.restart();
@@ -120,12 +120,12 @@ class LettuceLeaseNodeTests {
 			for (int i = 0; i < 50; i++) {
 				flying.add(fixture.submit(OPEN, acquire(i, "n" + i, 5)));
 			}
-			fixture.submit().completeOnTimeout(new BatchResult.Unanswered(""), 50, TimeUnit.MILLISECONDS).join();
+			fixture.submit().completeOnTimeout(new Answer.Unanswered(""), 50, TimeUnit.MILLISECONDS).join();
 			assertThat(flying).noneMatch(CompletableFuture::isDone);
 			server.kill();
 			for (CompletableFuture<BatchResult> each : flying) {
-				assertThat(each.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOfSatisfying(
-						BatchResult.Unanswered.class, (batch) -> assertThat(batch.reason()).isNotBlank());
+				assertThat(each.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOfSatisfying(Answer.Unanswered.class,
+						(batch) -> assertThat(batch.reason()).isNotBlank());
 			}
 			server.restart();
 			Await.until("the node is connected again", fixture.node::connected);
@@ -180,8 +180,8 @@ class LettuceLeaseNodeTests {
 			submitted.join();
 			server.resume();
 			flying.forEach((each) -> each.orTimeout(10, TimeUnit.SECONDS).join());
-			assertThat(flying.get(0).join()).isInstanceOf(BatchResult.Unanswered.class);
-			assertThat(flying.get(1).join()).isInstanceOf(BatchResult.Unanswered.class);
+			assertThat(flying.get(0).join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(flying.get(1).join()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(flying.get(2).join()).isInstanceOf(BatchResult.Answered.class);
 			assertThat(fixture.answers(acquire(9, "n0", 5))).containsExactly(new Answer.Granted());
 		}
@@ -210,9 +210,8 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
 			server.pause();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			assertThat(result.copy()
-				.completeOnTimeout(new BatchResult.Unanswered("yet"), 100, TimeUnit.MILLISECONDS)
-				.join()).isEqualTo(new BatchResult.Unanswered("yet"));
+			assertThat(result.copy().completeOnTimeout(new Answer.Unanswered("yet"), 100, TimeUnit.MILLISECONDS).join())
+				.isEqualTo(new Answer.Unanswered("yet"));
 			assertThat(fixture.node.connected()).isTrue();
 			server.resume();
 			assertThat(result.orTimeout(10, TimeUnit.SECONDS).join())
@@ -231,9 +230,9 @@ class LettuceLeaseNodeTests {
 				server.pause();
 				CompletableFuture<BatchResult> result = fixture.submit(OPEN);
 				// Another connection is under way by then
-				assertThat(result.copy()
-					.completeOnTimeout(new BatchResult.NotSent("yet"), 300, TimeUnit.MILLISECONDS)
-					.join()).isEqualTo(new BatchResult.NotSent("yet"));
+				assertThat(
+						result.copy().completeOnTimeout(new Answer.NotSent("yet"), 300, TimeUnit.MILLISECONDS).join())
+					.isEqualTo(new Answer.NotSent("yet"));
 				server.resume();
 				assertThat(result.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOf(BatchResult.Answered.class);
 				Await.until("it is given up",
@@ -254,7 +253,7 @@ class LettuceLeaseNodeTests {
 			fixture.run(OPEN);
 			server.pause();
 			BatchResult batch = fixture.run(acquire(1, "n", 5));
-			assertThat(batch).isInstanceOf(BatchResult.Unanswered.class);
+			assertThat(batch).isInstanceOf(Answer.Unanswered.class);
 			Await.until("connecting fails, too", () -> fixture.node.status().equals("no answer in time"));
 			server.resume();
 			Await.until("the node is connected again", fixture.node::connected);
@@ -343,9 +342,9 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
 			fixture.node.close();
 			assertThat(fixture.node.connected()).isFalse();
-			assertThat(fixture.run(OPEN)).isEqualTo(new BatchResult.NotSent("not connected (closed)"));
+			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (closed)"));
 			fixture.node.start();
-			assertThat(fixture.run(OPEN)).isEqualTo(new BatchResult.NotSent("not connected (closed)"));
+			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (closed)"));
 		}
 	}
 
@@ -354,9 +353,9 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
 			server.pause();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			fixture.submit().completeOnTimeout(new BatchResult.Unanswered(""), 20, TimeUnit.MILLISECONDS).join();
+			fixture.submit().completeOnTimeout(new Answer.Unanswered(""), 20, TimeUnit.MILLISECONDS).join();
 			fixture.node.close();
-			assertThat(result.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOf(BatchResult.Unanswered.class);
+			assertThat(result.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOf(Answer.Unanswered.class);
 		}
 		finally {
 			server.resume();

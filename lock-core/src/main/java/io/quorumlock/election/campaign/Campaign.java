@@ -338,12 +338,12 @@ final class Campaign implements Leadership {
 
 		@Override
 		public void lapses(long number) {
-			Campaign.this.channel.post(new RoleMessage.Leaves(role(), number));
+			Campaign.this.channel.post(new RoleMessage.SteppedDown(role(), number));
 		}
 
 		@Override
 		public void reserved(long number, String successor) {
-			Campaign.this.channel.post(new RoleMessage.Yields(role(), number, successor));
+			Campaign.this.channel.post(new RoleMessage.HandedOver(role(), number, successor));
 		}
 
 		@Override

@@ -118,7 +118,7 @@ final class Candidates {
 
 	private void announce(boolean asks) {
 		if (this.available.getAsBoolean()) {
-			this.channel.post(new RoleMessage.Stands(this.context.role(), self(), asks));
+			this.channel.post(new RoleMessage.CandidateAnnounced(this.context.role(), self(), asks));
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import io.quorumlock.Claim;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.RevokeCause;
@@ -11,7 +12,6 @@ import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
-import io.quorumlock.quorum.acquire.AcquireResult.Holder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,7 @@ final class CommandHandler {
 	/**
 	 * Carries out a forwarded command, unless its term is over.
 	 */
-	void handle(RoleMessage.End request) {
+	void handle(RoleMessage.StepDownRequested request) {
 		TermLifecycle current = this.term.get();
 		String successor = request.successor();
 		boolean possible = successor == null || this.candidates.include(successor);
@@ -67,14 +67,15 @@ final class CommandHandler {
 
 	private CommandResult end(@Nullable Long expected, @Nullable String successor, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) {
-		Holder leader = leader();
+		Claim leader = leader();
 		if (leader == null) {
 			if (expected == null) {
 				return CommandResult.NO_LEADER;
 			}
 			// This instance has only begun to look for the leader, whom the operator has
 			// seen
-			this.channel.post(new RoleMessage.End(this.context.role(), expected, successor, cooldown, drainTimeout));
+			this.channel.post(new RoleMessage.StepDownRequested(this.context.role(), expected, successor, cooldown,
+					drainTimeout));
 			return CommandResult.FORWARDED;
 		}
 		if (expected != null && expected != leader.token()) {
@@ -83,8 +84,8 @@ final class CommandHandler {
 		if (leader.instanceId().equals(successor)) {
 			return CommandResult.DONE;
 		}
-		RoleMessage.End request = new RoleMessage.End(this.context.role(), leader.token(), successor, cooldown,
-				drainTimeout);
+		RoleMessage.StepDownRequested request = new RoleMessage.StepDownRequested(this.context.role(), leader.token(),
+				successor, cooldown, drainTimeout);
 		TermLifecycle current = this.term.get();
 		if (current != null && current.isEnding()) {
 			return CommandResult.NO_LEADER;
@@ -99,12 +100,12 @@ final class CommandHandler {
 
 	// If fences were lost, a term that is over may be higher than the one of this
 	// instance
-	private @Nullable Holder leader() {
+	private @Nullable Claim leader() {
 		TermLifecycle current = this.term.get();
 		if (current != null) {
-			return new Holder(this.context.self(), current.gate().number());
+			return new Claim(this.context.self(), current.gate().number());
 		}
-		return this.leaders.leader().map((leader) -> new Holder(leader.instanceId(), leader.term())).orElse(null);
+		return this.leaders.leader().map((leader) -> new Claim(leader.instanceId(), leader.term())).orElse(null);
 	}
 
 	private StepDownPlan plan(@Nullable String successor, @Nullable Duration cooldown,

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
+import io.quorumlock.Claim;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.term.RoleContext;
-import io.quorumlock.quorum.acquire.AcquireResult.Holder;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +98,7 @@ final class LeaderWatch {
 		return this.context.engine().ticker().nanos() - this.leftAt < longest.toNanos();
 	}
 
-	void saw(@Nullable Holder holder) {
+	void saw(@Nullable Claim holder) {
 		// Nodes may only remember a failed attempt of this instance
 		if (holder != null && !holder.instanceId().equals(this.context.self())) {
 			saw(holder.instanceId(), holder.token());

@@ -1,11 +1,10 @@
 package io.quorumlock.election.campaign;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.List;
 
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,19 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface RoleMessage {
 
-	/** In place of a word that is left out. */
-	String NONE = "-";
-
 	String role();
 
-	/**
-	 * The words of this message.
-	 */
-	List<String> words();
-
-	default String encode() {
-		return String.join(" ", words());
-	}
+	String encode();
 
 	/**
 	 * Reads a message.
@@ -35,36 +24,28 @@ sealed interface RoleMessage {
 	 * @return the message, {@code null} if it cannot be read
 	 */
 	static @Nullable RoleMessage decode(String text) {
-		String[] words = text.split(" ", -1);
-		try {
-			return switch (words[0] + words.length) {
-				case "leads4" -> new Leads(words[1], term(words[2]), words[3]);
-				case "leaves3" -> new Leaves(words[1], term(words[2]));
-				case "vacant3" -> new Vacant(words[1], term(words[2]));
-				case "yields4" -> new Yields(words[1], term(words[2]), words[3]);
-				case "stands4" -> new Stands(words[1], new Candidate(words[2], Integer.parseInt(words[3])), false);
-				case "asks4" -> new Stands(words[1], new Candidate(words[2], Integer.parseInt(words[3])), true);
-				case "withdraws3" -> new Withdraws(words[1], words[2]);
-				case "end6" -> new End(words[1], term(words[2]), words[3].equals(NONE) ? null : words[3],
-						duration(words[4]), duration(words[5]));
-				default -> null;
-			};
-		}
-		catch (IllegalArgumentException | DateTimeParseException ex) {
-			return null;
-		}
+		return Words.read(text, (words) -> switch (words.next()) {
+			case "leads" -> new Leads(words.next(), words.number(), words.next());
+			case "leaves" -> new SteppedDown(words.next(), words.number());
+			case "vacant" -> new Vacant(words.next(), words.number());
+			case "yields" -> new HandedOver(words.next(), words.number(), words.next());
+			case "stands" -> new CandidateAnnounced(words.next(), candidate(words), false);
+			case "asks" -> new CandidateAnnounced(words.next(), candidate(words), true);
+			case "withdraws" -> new Withdraws(words.next(), words.next());
+			case "end" -> new StepDownRequested(words.next(), words.number(), words.optional().orElse(null),
+					duration(words), duration(words));
+			default -> null;
+		});
 	}
 
-	private static long term(String word) {
-		return Long.parseLong(word);
+	private static Candidate candidate(Words words) {
+		return new Candidate(words.next(), Integer.parseInt(words.next()));
 	}
 
-	private static @Nullable Duration duration(String word) {
-		return word.equals(NONE) ? null : LeadershipCommand.requireBounded("duration", Duration.parse(word));
-	}
-
-	private static String word(@Nullable Object value) {
-		return (value != null) ? value.toString() : NONE;
+	private static @Nullable Duration duration(Words words) {
+		return words.optional()
+			.map((word) -> LeadershipCommand.requireBounded("duration", Duration.parse(word)))
+			.orElse(null);
 	}
 
 	/**
@@ -73,8 +54,8 @@ sealed interface RoleMessage {
 	record Leads(String role, long term, String instanceId) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("leads", this.role, word(this.term), this.instanceId);
+		public String encode() {
+			return Words.join("leads", this.role, this.term, this.instanceId);
 		}
 
 	}
@@ -82,11 +63,11 @@ sealed interface RoleMessage {
 	/**
 	 * The leader of a term has stepped down, and lets its lease expire.
 	 */
-	record Leaves(String role, long term) implements RoleMessage {
+	record SteppedDown(String role, long term) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("leaves", this.role, word(this.term));
+		public String encode() {
+			return Words.join("leaves", this.role, this.term);
 		}
 
 	}
@@ -97,8 +78,8 @@ sealed interface RoleMessage {
 	record Vacant(String role, long term) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("vacant", this.role, word(this.term));
+		public String encode() {
+			return Words.join("vacant", this.role, this.term);
 		}
 
 	}
@@ -106,11 +87,11 @@ sealed interface RoleMessage {
 	/**
 	 * The leader of a term hands the role to one instance.
 	 */
-	record Yields(String role, long term, String to) implements RoleMessage {
+	record HandedOver(String role, long term, String to) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("yields", this.role, word(this.term), this.to);
+		public String encode() {
+			return Words.join("yields", this.role, this.term, this.to);
 		}
 
 	}
@@ -118,12 +99,12 @@ sealed interface RoleMessage {
 	/**
 	 * An instance campaigns, and may ask for the other candidates.
 	 */
-	record Stands(String role, Candidate candidate, boolean asks) implements RoleMessage {
+	record CandidateAnnounced(String role, Candidate candidate, boolean asks) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of(this.asks ? "asks" : "stands", this.role, this.candidate.instanceId(),
-					word(this.candidate.priority()));
+		public String encode() {
+			return Words.join(this.asks ? "asks" : "stands", this.role, this.candidate.instanceId(),
+					this.candidate.priority());
 		}
 
 	}
@@ -134,8 +115,8 @@ sealed interface RoleMessage {
 	record Withdraws(String role, String instanceId) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("withdraws", this.role, this.instanceId);
+		public String encode() {
+			return Words.join("withdraws", this.role, this.instanceId);
 		}
 
 	}
@@ -143,13 +124,12 @@ sealed interface RoleMessage {
 	/**
 	 * A command to the leader of a term to step down.
 	 */
-	record End(String role, long term, @Nullable String successor, @Nullable Duration cooldown,
+	record StepDownRequested(String role, long term, @Nullable String successor, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) implements RoleMessage {
 
 		@Override
-		public List<String> words() {
-			return List.of("end", this.role, word(this.term), word(this.successor), word(this.cooldown),
-					word(this.drainTimeout));
+		public String encode() {
+			return Words.join("end", this.role, this.term, this.successor, this.cooldown, this.drainTimeout);
 		}
 
 	}

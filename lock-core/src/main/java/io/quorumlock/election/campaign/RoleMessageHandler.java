@@ -44,7 +44,7 @@ final class RoleMessageHandler {
 		if (message instanceof RoleMessage.Leads leads) {
 			leads(leads.term());
 		}
-		else if (message instanceof RoleMessage.Leaves leaves) {
+		else if (message instanceof RoleMessage.SteppedDown leaves) {
 			left(leaves.term());
 		}
 		else if (message instanceof RoleMessage.Vacant vacant) {
@@ -52,19 +52,19 @@ final class RoleMessageHandler {
 				this.acquirer.tryNow(true);
 			}
 		}
-		else if (message instanceof RoleMessage.Yields yields) {
+		else if (message instanceof RoleMessage.HandedOver yields) {
 			if (left(yields.term()) && yields.to().equals(this.self)) {
 				this.acquirer.tryNow(false);
 			}
 		}
-		else if (message instanceof RoleMessage.Stands stands) {
+		else if (message instanceof RoleMessage.CandidateAnnounced stands) {
 			this.candidates.announced(stands.candidate(), stands.asks());
 			this.preemption.check();
 		}
 		else if (message instanceof RoleMessage.Withdraws withdraws) {
 			this.candidates.withdrew(withdraws.instanceId());
 		}
-		else if (message instanceof RoleMessage.End end) {
+		else if (message instanceof RoleMessage.StepDownRequested end) {
 			this.commands.handle(end);
 		}
 	}

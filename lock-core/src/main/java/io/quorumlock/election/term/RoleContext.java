@@ -6,8 +6,6 @@ import java.util.concurrent.RejectedExecutionException;
 
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.quorum.LockEngine;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The context that a campaign shares with its terms: the role, its settings, and the ways
@@ -21,8 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEvents events,
 		LeaderGate.Factory gates) {
-
-	private static final Logger logger = LoggerFactory.getLogger(RoleContext.class);
 
 	/**
 	 * This instance.
@@ -46,21 +42,12 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	 * @return {@code false} if that thread has ended
 	 */
 	public boolean later(Runnable task) {
-		try {
-			this.engine.timers().execute(task);
-			return true;
-		}
-		catch (RejectedExecutionException ex) {
-			logger.atDebug()
-				.addKeyValue("role", this.role)
-				.log("The campaign for role '{}' has ended, as the lock-watchdog thread has stopped", this.role);
-			return false;
-		}
+		return this.engine.timers().later(task);
 	}
 
 	/**
-	 * Completes a stage of a user on another thread than the protocol's, as it may run
-	 * code of the user.
+	 * Completes a stage of a user on another thread than the engine's, as it may run code
+	 * of the user.
 	 * @param completion completes the stage
 	 */
 	public void complete(Runnable completion) {

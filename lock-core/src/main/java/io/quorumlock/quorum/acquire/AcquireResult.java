@@ -3,6 +3,7 @@ package io.quorumlock.quorum.acquire;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.Claim;
 import io.quorumlock.Lease;
 import io.quorumlock.NodeVote;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public sealed interface AcquireResult {
 	 * @param holder the holder that a quorum of nodes names, {@code null} if they do not
 	 * agree on one
 	 */
-	record Contended(Duration elapsed, Duration remaining, @Nullable Holder holder) implements AcquireResult {
+	record Contended(Duration elapsed, Duration remaining, @Nullable Claim holder) implements AcquireResult {
 	}
 
 	/**
@@ -43,15 +44,6 @@ public sealed interface AcquireResult {
 
 	/** The engine was closed. */
 	record Closed() implements AcquireResult {
-	}
-
-	/**
-	 * The holder of a lock.
-	 *
-	 * @param instanceId the public id of the instance
-	 * @param token the token of its lease
-	 */
-	record Holder(String instanceId, long token) {
 	}
 
 }

@@ -2,6 +2,7 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 
+import io.quorumlock.Claim;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param answered how many nodes had answered
  * @param quorum whether a quorum of nodes had
  */
-public record OwnerReport(AcquireResult.@Nullable Holder holder, Duration remaining, int answered, boolean quorum) {
+public record OwnerReport(@Nullable Claim holder, Duration remaining, int answered, boolean quorum) {
 
 }

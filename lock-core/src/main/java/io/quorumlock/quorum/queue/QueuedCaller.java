@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
@@ -155,7 +156,7 @@ public final class QueuedCaller {
 	/**
 	 * Refuses because another holder of this process has the lock.
 	 */
-	void refuse(Duration remaining, AcquireResult.@Nullable Holder holder) {
+	void refuse(Duration remaining, @Nullable Claim holder) {
 		refuse(new AcquireResult.Contended(waited(), remaining, holder));
 	}
 

@@ -51,7 +51,7 @@ class FalseRoleMessageTests {
 	@ValueSource(longs = { 0, EARLY_TERM, Long.MAX_VALUE })
 	void leaderWronglyReportedAsGoneIsSeenAgain(long term) {
 		long left = (term != 0) ? term : term(this.first);
-		announce(new RoleMessage.Leaves(TestCandidate.ROLE, left));
+		announce(new RoleMessage.SteppedDown(TestCandidate.ROLE, left));
 		this.cluster.pass(Duration.ofSeconds(40));
 		assertLeads(this.first);
 	}
@@ -61,15 +61,16 @@ class FalseRoleMessageTests {
 		long earlier = term(this.first);
 		this.first.command(LeadershipCommand.StepDown.now(), () -> this.cluster.pass(Duration.ofSeconds(2)));
 		assertLeads(this.second);
-		announce(new RoleMessage.Leaves(TestCandidate.ROLE, earlier));
+		announce(new RoleMessage.SteppedDown(TestCandidate.ROLE, earlier));
 		this.cluster.pass(Duration.ofMillis(10));
 		assertLeads(this.second);
 	}
 
 	@Test
 	void commandForAnotherTermIsRefused() {
-		announce(new RoleMessage.End(TestCandidate.ROLE, term(this.first) - 1, null, null, null));
-		announce(new RoleMessage.End(TestCandidate.ROLE, term(this.first) + 1, this.second.id(), null, null));
+		announce(new RoleMessage.StepDownRequested(TestCandidate.ROLE, term(this.first) - 1, null, null, null));
+		announce(new RoleMessage.StepDownRequested(TestCandidate.ROLE, term(this.first) + 1, this.second.id(), null,
+				null));
 		this.cluster.pass(Duration.ofSeconds(2));
 		assertLeads(this.first);
 		assertThat(this.first.seen).doesNotContain("revoking " + this.first.id());

@@ -19,16 +19,17 @@ class RoleMessageTests {
 		return Stream.of(
 				arguments("leads reports 1795273510761000 shop-1",
 						new RoleMessage.Leads("reports", 1795273510761000L, "shop-1")),
-				arguments("leaves reports 5", new RoleMessage.Leaves("reports", 5)),
+				arguments("leaves reports 5", new RoleMessage.SteppedDown("reports", 5)),
 				arguments("vacant reports 5", new RoleMessage.Vacant("reports", 5)),
-				arguments("yields reports 5 shop-2", new RoleMessage.Yields("reports", 5, "shop-2")),
+				arguments("yields reports 5 shop-2", new RoleMessage.HandedOver("reports", 5, "shop-2")),
 				arguments("stands reports shop-1 -3",
-						new RoleMessage.Stands("reports", new Candidate("shop-1", -3), false)),
-				arguments("asks reports shop-1 7", new RoleMessage.Stands("reports", new Candidate("shop-1", 7), true)),
+						new RoleMessage.CandidateAnnounced("reports", new Candidate("shop-1", -3), false)),
+				arguments("asks reports shop-1 7",
+						new RoleMessage.CandidateAnnounced("reports", new Candidate("shop-1", 7), true)),
 				arguments("withdraws reports shop-1", new RoleMessage.Withdraws("reports", "shop-1")),
-				arguments("end reports 5 - - -", new RoleMessage.End("reports", 5, null, null, null)),
-				arguments("end reports 5 shop-2 PT1.5S PT0S",
-						new RoleMessage.End("reports", 5, "shop-2", Duration.ofMillis(1500), Duration.ZERO)));
+				arguments("end reports 5 - - -", new RoleMessage.StepDownRequested("reports", 5, null, null, null)),
+				arguments("end reports 5 shop-2 PT1.5S PT0S", new RoleMessage.StepDownRequested("reports", 5, "shop-2",
+						Duration.ofMillis(1500), Duration.ZERO)));
 	}
 
 	@ParameterizedTest

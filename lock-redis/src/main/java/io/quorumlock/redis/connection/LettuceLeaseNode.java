@@ -13,15 +13,15 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
+import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.NodeStatus;
 import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.BatchCodec;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final RedisServers servers;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private final NodeStatus status;
 
@@ -95,7 +95,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.client = client;
 		this.settings = settings;
 		this.servers = servers;
-		this.thread = new SharedThread(timers);
+		this.thread = timers;
 		this.login = new Login(uris, settings, this.thread);
 		this.status = new NodeStatus(this.name, logger);
 		this.codec = new BatchCodec(settings);
@@ -110,7 +110,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	 * thread; never exceptionally
 	 */
 	public CompletionStage<Void> start() {
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			if (!this.started && !this.closed) {
 				this.started = true;
 				this.status.connecting();
@@ -149,7 +149,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	@Override
 	public void onConnected(Runnable listener) {
-		this.thread.run(() -> {
+		this.thread.runOrQueue(() -> {
 			this.onConnected = listener;
 			if (this.connection != null) {
 				listener.run();
@@ -164,7 +164,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 			current.send(operations, result);
 		}
 		else {
-			BatchResult.NotSent notSent = new BatchResult.NotSent("not connected (" + this.status.text() + ")");
+			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
 			this.thread.later(() -> result.accept(notSent));
 		}
 	}
@@ -180,7 +180,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		try {
 			this.login.prepare()
 				.thenCompose((uri) -> this.client.connectAsync(StringCodec.UTF8, uri))
-				.whenComplete((connected, failure) -> this.thread.run(() -> attempted(connected, failure)));
+				.whenComplete((connected, failure) -> this.thread.runOrQueue(() -> attempted(connected, failure)));
 		}
 		catch (RuntimeException ex) {
 			failed(ConnectionFailure.problem(ex), ex);
@@ -205,7 +205,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
 				this.thread, this::doubt, this::lost);
 		this.candidate = next;
-		next.start(this.name, this.servers).whenComplete((done, failure) -> this.thread.run(() -> {
+		next.start(this.name, this.servers).whenComplete((done, failure) -> this.thread.runOrQueue(() -> {
 			if (failure != null) {
 				lost(next, ConnectionFailure.problem(failure), failure);
 			}
@@ -289,7 +289,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	@Override
 	public void close() {
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		if (this.thread.isCurrent()) {
+		if (this.thread.inThread()) {
 			shut(done);
 			return;
 		}

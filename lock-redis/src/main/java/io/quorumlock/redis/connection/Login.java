@@ -14,7 +14,6 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.StaticCredentialsProvider;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ final class Login {
 
 	private final Duration patience;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private int place;
 
@@ -50,7 +49,7 @@ final class Login {
 	 * @param settings how long to wait
 	 * @param thread the engine's thread
 	 */
-	Login(List<RedisURI> uris, RedisNodeSettings settings, SharedThread thread) {
+	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
 		this.patience = settings.handshakeTimeout();
 		this.thread = thread;
@@ -110,9 +109,8 @@ final class Login {
 		CompletableFuture<@Nullable RedisCredentials> found = uri.getCredentialsProvider()
 			.resolveCredentials()
 			.toFuture();
-		Timers.Timer timeout = this.thread.timers()
-			.schedule(this.patience.toNanos(), () -> found
-				.completeExceptionally(new CredentialException("no credentials: the provider took too long")));
+		Timers.Timer timeout = this.thread.schedule(this.patience.toNanos(), () -> found
+			.completeExceptionally(new CredentialException("no credentials: the provider took too long")));
 		return this.thread.bring(found)
 			.whenComplete((credentials, failure) -> timeout.cancel())
 			.thenApply((credentials) -> with(uri, credentials));

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisConnectionStateListener;
+import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -21,13 +21,12 @@ import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.nodeset.ServerConnection;
 import io.quorumlock.redis.server.BatchCodec;
 import io.quorumlock.redis.server.LeaseScript;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerError;
 import io.quorumlock.time.Timers;
@@ -49,7 +48,7 @@ final class NodeConnection implements ServerConnection {
 
 	private final BatchCodec codec;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private final RedisNodeSettings settings;
 
@@ -87,7 +86,7 @@ final class NodeConnection implements ServerConnection {
 	 * closed
 	 */
 	NodeConnection(StatefulRedisConnection<String, String> connection, String key, long number, BatchCodec codec,
-			RedisNodeSettings settings, SharedThread thread, Consumer<NodeConnection> onDoubt,
+			RedisNodeSettings settings, Timers thread, Consumer<NodeConnection> onDoubt,
 			BiConsumer<NodeConnection, NodeProblem> onLost) {
 		this.connection = connection;
 		this.key = key;
@@ -96,8 +95,8 @@ final class NodeConnection implements ServerConnection {
 		this.thread = thread;
 		this.settings = settings;
 		this.onLost = onLost;
-		this.watch = new AnswerWatch(thread.timers(), settings.nodeTimeout(), () -> onDoubt.accept(this),
-				settings.silence(), () -> end("no answer for too long"));
+		this.watch = new AnswerWatch(thread, settings.nodeTimeout(), () -> onDoubt.accept(this), settings.silence(),
+				() -> end("no answer for too long"));
 	}
 
 	/**
@@ -111,7 +110,7 @@ final class NodeConnection implements ServerConnection {
 
 			@Override
 			public void onRedisDisconnected(RedisChannelHandler<?, ?> lost) {
-				NodeConnection.this.thread.run(() -> end("connection lost"));
+				NodeConnection.this.thread.runOrQueue(() -> end("connection lost"));
 			}
 
 		});
@@ -125,8 +124,8 @@ final class NodeConnection implements ServerConnection {
 			// It was lost before there was a listener
 			this.thread.later(() -> end("connection lost"));
 		}
-		Timers.Timer timeout = this.thread.timers()
-			.schedule(this.settings.handshakeTimeout().toNanos(), () -> end(NodeProblem.silent("no answer in time")));
+		Timers.Timer timeout = this.thread.schedule(this.settings.handshakeTimeout().toNanos(),
+				() -> end(NodeProblem.silent("no answer in time")));
 		return handshake.whenComplete((done, failure) -> timeout.cancel());
 	}
 
@@ -218,7 +217,7 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	private void arrived(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {
-		if (this.thread.isCurrent() && !this.sending) {
+		if (this.thread.inThread() && !this.sending) {
 			conclude(batch, reply, failure);
 		}
 		else {
@@ -233,7 +232,7 @@ final class NodeConnection implements ServerConnection {
 			List<PendingBatch> together = List.copyOf(this.waiting);
 			this.waiting.clear();
 			if (this.ended) {
-				together.forEach((each) -> each.complete(new BatchResult.NotSent("connection closed")));
+				together.forEach((each) -> each.complete(new Answer.NotSent("connection closed")));
 			}
 			else {
 				send(together.stream().flatMap((each) -> each.operations().stream()).toList(),
@@ -246,8 +245,7 @@ final class NodeConnection implements ServerConnection {
 		int first = 0;
 		for (PendingBatch batch : batches) {
 			int next = first + batch.operations().size();
-			batch.complete((result instanceof BatchResult.Answered answered)
-					? new BatchResult.Answered(answered.answers().subList(first, next)) : result);
+			batch.complete(result.part(first, next));
 			first = next;
 		}
 	}
@@ -265,13 +263,13 @@ final class NodeConnection implements ServerConnection {
 			scriptMissing(batch);
 		}
 		else if (failure != null) {
-			batch.complete(new BatchResult.Unanswered(ConnectionFailure.reason(failure)));
+			batch.complete(new Answer.Unanswered(ConnectionFailure.reason(failure)));
 			if (Login.isMoved(failure)) {
 				end(ConnectionFailure.problem(failure));
 			}
 		}
 		else if (this.ended) {
-			batch.complete(new BatchResult.Unanswered("connection closed"));
+			batch.complete(new Answer.Unanswered("connection closed"));
 		}
 		else {
 			BatchResult result = this.codec.decode(batch.operations(), reply);
@@ -304,7 +302,7 @@ final class NodeConnection implements ServerConnection {
 			send(batch);
 		}
 		else {
-			batch.complete(new BatchResult.Unanswered("the server did not have the script"));
+			batch.complete(new Answer.Unanswered("the server did not have the script"));
 		}
 	}
 
@@ -313,7 +311,7 @@ final class NodeConnection implements ServerConnection {
 			this.loading = true;
 			this.connection.async()
 				.scriptLoad(LeaseScript.SOURCE)
-				.whenComplete((digest, failure) -> this.thread.run(() -> this.loading = false));
+				.whenComplete((digest, failure) -> this.thread.runOrQueue(() -> this.loading = false));
 		}
 	}
 

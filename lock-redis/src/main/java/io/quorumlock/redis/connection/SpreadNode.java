@@ -133,13 +133,13 @@ public final class SpreadNode implements LeaseNode {
 							SpreadNode::both);
 				}
 			}
-			else if (share.result instanceof BatchResult.Unanswered unanswered) {
+			else if (share.result instanceof Answer.Unanswered unanswered) {
 				return unanswered;
 			}
-			else if (share.result instanceof BatchResult.NotSent notSent) {
+			else if (share.result instanceof Answer.NotSent notSent) {
 				// Another part may have run its share
-				boolean alone = shares.stream().allMatch((each) -> each.result instanceof BatchResult.NotSent);
-				return alone ? notSent : new BatchResult.Unanswered(notSent.reason());
+				boolean alone = shares.stream().allMatch((each) -> each.result instanceof Answer.NotSent);
+				return alone ? notSent : new Answer.Unanswered(notSent.reason());
 			}
 		}
 		return new BatchResult.Answered(IntStream.range(0, operations.size()).mapToObj(answers::get).toList());

@@ -15,7 +15,6 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
 import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
@@ -45,7 +44,7 @@ final class Subscriptions {
 
 	private final Login login;
 
-	private final SharedThread thread;
+	private final Timers thread;
 
 	private final Reconnect reconnect;
 
@@ -69,15 +68,14 @@ final class Subscriptions {
 
 	private boolean closed;
 
-	Subscriptions(String node, String key, RedisClient client, Login login, RedisNodeSettings settings,
-			SharedThread thread) {
+	Subscriptions(String node, String key, RedisClient client, Login login, RedisNodeSettings settings, Timers thread) {
 		this.node = node;
 		this.prefix = LeaseScript.channels(key);
 		this.client = client;
 		this.login = login;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread.timers(), settings.reconnectPauses(), this::connect);
-		this.watch = new AnswerWatch(thread.timers(), settings.silence(), () -> lost(this.connection));
+		this.reconnect = new Reconnect(thread, settings.reconnectPauses(), this::connect);
+		this.watch = new AnswerWatch(thread, settings.silence(), () -> lost(this.connection));
 		this.pingNanos = SILENCES_PER_PING * settings.silence().toNanos();
 	}
 
@@ -132,7 +130,7 @@ final class Subscriptions {
 		try {
 			this.login.prepare()
 				.thenCompose((uri) -> this.client.connectPubSubAsync(StringCodec.UTF8, uri))
-				.whenComplete((connected, failure) -> this.thread.run(() -> connected(connected, wanted)));
+				.whenComplete((connected, failure) -> this.thread.runOrQueue(() -> connected(connected, wanted)));
 		}
 		catch (RuntimeException ex) {
 			connected(null, wanted);
@@ -160,7 +158,7 @@ final class Subscriptions {
 
 			@Override
 			public void onRedisDisconnected(RedisChannelHandler<?, ?> ignored) {
-				Subscriptions.this.thread.run(() -> lost(connected));
+				Subscriptions.this.thread.runOrQueue(() -> lost(connected));
 			}
 
 		});
@@ -168,7 +166,7 @@ final class Subscriptions {
 
 			@Override
 			public void message(String channel, String message) {
-				Subscriptions.this.thread.run(() -> deliver(channel, message));
+				Subscriptions.this.thread.runOrQueue(() -> deliver(channel, message));
 			}
 
 		});
@@ -201,7 +199,7 @@ final class Subscriptions {
 	 * A connection that only listens would not notice that it is dead.
 	 */
 	private void schedulePing(StatefulRedisPubSubConnection<String, String> connected) {
-		this.ping = this.thread.timers().schedule(this.pingNanos, () -> {
+		this.ping = this.thread.schedule(this.pingNanos, () -> {
 			schedulePing(connected);
 			ping(connected);
 		});

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.Claim;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -130,16 +131,16 @@ public final class BatchCodec {
 	 */
 	public BatchResult decode(List<Operation> operations, @Nullable Object reply) {
 		if (!(reply instanceof List<?> values)) {
-			return new BatchResult.Unanswered("reply is not a list");
+			return new Answer.Unanswered("reply is not a list");
 		}
 		if (values.size() != operations.size()) {
-			return new BatchResult.Unanswered("reply does not have one answer for each operation");
+			return new Answer.Unanswered("reply does not have one answer for each operation");
 		}
 		List<Answer> answers = new ArrayList<>(values.size());
 		for (int i = 0; i < values.size(); i++) {
 			Answer answer = (values.get(i) instanceof String text) ? readAnswer(text) : null;
 			if (answer == null || !isPossible(operations.get(i), answer)) {
-				return new BatchResult.Unanswered("reply is malformed");
+				return new Answer.Unanswered("reply is malformed");
 			}
 			answers.add(answer);
 		}
@@ -244,9 +245,9 @@ public final class BatchCodec {
 		try {
 			for (int i = 1; i < lines.length; i++) {
 				String[] words = lines[i].split(" ", -1);
-				List<HeldName.Waiting> queue = new ArrayList<>();
+				List<Claim> queue = new ArrayList<>();
 				for (int j = 4; j < words.length; j += 2) {
-					queue.add(new HeldName.Waiting(unescape(words[j]), requireNumber(words[j + 1])));
+					queue.add(new Claim(unescape(words[j]), requireNumber(words[j + 1])));
 				}
 				names.add(new HeldName(unescape(words[0]), unescape(words[1]), requireNumber(words[2]),
 						requireNumber(words[3]), List.copyOf(queue)));

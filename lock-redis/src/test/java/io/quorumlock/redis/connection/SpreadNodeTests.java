@@ -82,13 +82,13 @@ class SpreadNodeTests {
 	@Test
 	void batchThatOnePartMayHaveRunIsUnanswered() {
 		this.node.submit(List.of(RENEW), this.results::add);
-		this.parts.get(0).result.accept(new BatchResult.NotSent("not connected"));
+		this.parts.get(0).result.accept(new Answer.NotSent("not connected"));
 		this.parts.get(1).answer(new Answer.Ok());
 		this.parts.get(2).answer(new Answer.Ok());
 		this.node.submit(List.of(RENEW), this.results::add);
-		this.parts.forEach((part) -> part.result.accept(new BatchResult.NotSent("not connected")));
-		assertThat(this.results).containsExactly(new BatchResult.Unanswered("not connected"),
-				new BatchResult.NotSent("not connected"));
+		this.parts.forEach((part) -> part.result.accept(new Answer.NotSent("not connected")));
+		assertThat(this.results).containsExactly(new Answer.Unanswered("not connected"),
+				new Answer.NotSent("not connected"));
 	}
 
 	private static final class Part implements LeaseNode {

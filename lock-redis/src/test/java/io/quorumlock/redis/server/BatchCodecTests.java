@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.Claim;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.HeldName;
@@ -97,8 +98,7 @@ class BatchCodecTests {
 				arguments(READ, "M 5 2 60 page 17 ", new Answer.Saved(new SavedText(5, 2, "page 17 "), 60)),
 				arguments(LIST, "L 0", new Answer.Held(List.of(), "0")),
 				arguments(LIST, "L 18446744073709551615\na%20b%0A+ h 5 60 i 7",
-						new Answer.Held(
-								List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new HeldName.Waiting("i", 7)))),
+						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new Claim("i", 7)))),
 								"18446744073709551615")),
 				arguments(ANNOUNCE, "O", new Answer.Ok()), arguments(RELEASE, "E OOM",
 						new Answer.Failed("refused: OOM, the server's memory is full; raise its maxmemory")));
@@ -117,7 +117,7 @@ class BatchCodecTests {
 			"T 1", "T 1 2", "T 1 2 3", "T -1 2 3 h", "T 1 -2 3 h", "T 1 2 -3 h", "T x 2 3 h", "T 1 y 3 h", "T 1 2 z h",
 			"T  1 2 h", "T 1 2 9007199254740992 h", "T 1 2 03 h", "E", "E ", "E lower", "E A B" })
 	void garbageIsNoAnswerToAcquire(String text) {
-		assertThat(this.codec.decode(List.of(ACQUIRE), List.of(text))).isInstanceOf(BatchResult.Unanswered.class);
+		assertThat(this.codec.decode(List.of(ACQUIRE), List.of(text))).isInstanceOf(Answer.Unanswered.class);
 	}
 
 	static Stream<Arguments> impossible() {
@@ -137,7 +137,7 @@ class BatchCodecTests {
 	@ParameterizedTest
 	@MethodSource("impossible")
 	void answerToAnotherOperationIsNoAnswer(Operation operation, String text) {
-		assertThat(this.codec.decode(List.of(operation), List.of(text))).isInstanceOf(BatchResult.Unanswered.class);
+		assertThat(this.codec.decode(List.of(operation), List.of(text))).isInstanceOf(Answer.Unanswered.class);
 	}
 
 	static Stream<Object> replies() {
@@ -148,18 +148,18 @@ class BatchCodecTests {
 	@ParameterizedTest
 	@MethodSource("replies")
 	void replyOfAnotherShapeIsNoAnswer(Object reply) {
-		assertThat(this.codec.decode(List.of(ACQUIRE), reply)).isInstanceOf(BatchResult.Unanswered.class);
+		assertThat(this.codec.decode(List.of(ACQUIRE), reply)).isInstanceOf(Answer.Unanswered.class);
 	}
 
 	@Test
 	void noReplyIsNoAnswer() {
-		assertThat(this.codec.decode(List.of(), null)).isInstanceOf(BatchResult.Unanswered.class);
+		assertThat(this.codec.decode(List.of(), null)).isInstanceOf(Answer.Unanswered.class);
 	}
 
 	@Test
 	void oneBadAnswerSpoilsTheBatch() {
 		assertThat(this.codec.decode(List.of(ACQUIRE, ACQUIRE), List.of("+", "?")))
-			.isInstanceOf(BatchResult.Unanswered.class);
+			.isInstanceOf(Answer.Unanswered.class);
 	}
 
 }

@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
-import io.quorumlock.QuorumHealth;
 import io.quorumlock.QuarantineCause;
+import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.LockEngine;
-import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.SimulatedHost;
@@ -168,7 +168,7 @@ class ReplyFuzzTests {
 		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 			this.honest.submit(operations, (batch) -> {
 				BatchResult answer = (this.random.nextInt(4) == 0) ? batch : this.garbler.answer(operations);
-				result.accept(grants(answer) ? new BatchResult.Unanswered("it was a grant, by chance") : answer);
+				result.accept(grants(answer) ? new Answer.Unanswered("it was a grant, by chance") : answer);
 			});
 		}
 

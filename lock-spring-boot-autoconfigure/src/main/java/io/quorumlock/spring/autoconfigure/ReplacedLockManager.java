@@ -6,18 +6,19 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 
 import io.quorumlock.LockManager;
-import io.quorumlock.jdbc.WatchdogThread;
+import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.connection.SharedThread;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.time.Entropy;
+import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,20 +54,20 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 	}
 
 	private static QuorumLockManager withoutStore(LockSettings settings) {
-		WatchdogThread thread = new WatchdogThread();
+		ExecutorTimers thread = ExecutorTimers.onOwnThread();
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);
-		return new QuorumLockManager(List.of(new NoNode("none", new SharedThread(thread.timers()))), any,
-				Ticker.system(), thread.timers(), Entropy.system(), ForkJoinPool.commonPool())
+		return new QuorumLockManager(List.of(new NoNode("none", thread)), any, Ticker.system(), thread,
+				Entropy.system(), ForkJoinPool.commonPool())
 			.onClose(thread::close);
 	}
 
-	private record NoNode(String name, SharedThread thread) implements LeaseNode {
+	private record NoNode(String name, Timers thread) implements LeaseNode {
 
 		@Override
 		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-			this.thread.later(() -> result.accept(new BatchResult.NotSent("the LockManager was replaced")));
+			this.thread.later(() -> result.accept(new Answer.NotSent("the LockManager was replaced")));
 		}
 
 		@Override

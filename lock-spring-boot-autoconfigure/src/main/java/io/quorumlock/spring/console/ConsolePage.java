@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.Claim;
 import io.quorumlock.HeldLock;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
@@ -56,8 +57,7 @@ final class ConsolePage {
 		Stream<String> holders = overview.locks()
 			.locks()
 			.stream()
-			.flatMap((lock) -> Stream.concat(Stream.of(lock.holder()),
-					lock.waiting().stream().map(HeldLock.Waiting::instance)));
+			.flatMap((lock) -> Stream.concat(Stream.of(lock.holder()), lock.waiting().stream().map(Claim::instanceId)));
 		Stream<String> candidates = overview.roles()
 			.stream()
 			.flatMap((role) -> Stream.concat(Stream.ofNullable(role.leader()).map(Leader::instanceId),
@@ -238,7 +238,7 @@ final class ConsolePage {
 				? " <small>on " + lock.nodes() + " of " + needed + " nodes that it needs</small>" : "";
 		String waiting = lock.waiting()
 			.stream()
-			.map((each) -> badge(each.instance())
+			.map((each) -> badge(each.instanceId())
 					+ (this.isOfJob.test(lock.lock()) ? " stands by" : " for " + since(each.askedAt())))
 			.collect(Collectors.joining(", "));
 		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.escape(name) + global + missing,

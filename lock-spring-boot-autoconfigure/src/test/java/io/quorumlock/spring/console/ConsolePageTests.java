@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import io.quorumlock.Claim;
 import io.quorumlock.FencingToken;
 import io.quorumlock.HeldLock;
 import io.quorumlock.HeldLocks;
@@ -96,7 +97,7 @@ class ConsolePageTests {
 	@Test
 	void instanceThatStandsByForAJobIsNoBlockedCaller() {
 		this.locks.add(new HeldLock(LockName.of("nightly"), "a", new FencingToken(1), Duration.ofSeconds(20), 3,
-				List.of(new HeldLock.Waiting("b", new FencingToken(2)))));
+				List.of(new Claim("b", 2))));
 		assertThat(html()).contains("b</span> stands by", "nobody waits");
 	}
 

@@ -1,0 +1,74 @@
+package io.quorumlock.node;
+
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The codec of messages between nodes and instances: words with one blank in between, of
+ * which the first says what the others mean.
+ */
+public final class Words {
+
+	/** More than any name has, with a few words before it. */
+	private static final int MAX_LENGTH = 4096;
+
+	private static final String NONE = "-";
+
+	private final String text;
+
+	private int position;
+
+	private Words(String text) {
+		this.text = text;
+	}
+
+	public static String join(@Nullable Object... words) {
+		return Stream.of(words).map((word) -> Objects.toString(word, NONE)).collect(Collectors.joining(" "));
+	}
+
+	/**
+	 * Anybody may publish on a channel, so a text with too few, too many or wrong words
+	 * gives {@code null}.
+	 */
+	public static <T> @Nullable T read(String text, Function<Words, @Nullable T> reader) {
+		try {
+			Words words = new Words(text);
+			T message = (text.length() <= MAX_LENGTH) ? reader.apply(words) : null;
+			return (words.position > text.length()) ? message : null;
+		}
+		catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException ex) {
+			return null;
+		}
+	}
+
+	public String next() {
+		int blank = this.text.indexOf(' ', this.position);
+		return (blank >= 0) ? until(blank) : rest();
+	}
+
+	/** All that is left, such as a name, which may have blanks. */
+	public String rest() {
+		return until(this.text.length());
+	}
+
+	private String until(int end) {
+		String word = this.text.substring(this.position, end);
+		this.position = end + 1;
+		return word;
+	}
+
+	public long number() {
+		return Long.parseLong(next());
+	}
+
+	public Optional<String> optional() {
+		return Optional.of(next()).filter((word) -> !word.equals(NONE));
+	}
+
+}
