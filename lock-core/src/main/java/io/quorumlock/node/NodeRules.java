@@ -88,8 +88,7 @@ public class NodeRules {
 			return open(open, connection, node);
 		}
 		if (operation instanceof Operation.Close close) {
-			SessionRecord session = node.session(close.session());
-			return (session != null) ? Decision.of(new Answer.Ok(), session.until(0)) : Decision.of(new Answer.Ok());
+			return close(close, node);
 		}
 		if (operation instanceof Operation.Regrant regrant) {
 			return (isNumber(regrant.token()) && isNumber(regrant.fence()))
@@ -106,13 +105,13 @@ public class NodeRules {
 			return yieldName(given, node);
 		}
 		if (operation instanceof Operation.SaveText save) {
-			return noting(connection, save.session(), save(save, connection, node), node);
+			return noting(connection, save.session(), saveText(save, connection, node), node);
 		}
 		if (operation instanceof Operation.ReadText read) {
-			return noting(connection, read.session(), read(read, connection, node), node);
+			return noting(connection, read.session(), readText(read, connection, node), node);
 		}
 		if (operation instanceof Operation.Announce announce) {
-			return Decision.of(new Answer.Ok(), new Message(announce.channel(), announce.text()));
+			return announce(announce);
 		}
 		return queryStatus((Operation.QueryStatus) operation, node);
 	}
@@ -164,48 +163,9 @@ public class NodeRules {
 		return alive ? session : null;
 	}
 
-	private Decision acquire(Operation.Acquire acquire, long connection, NodeState node) {
-		if (!node.votes()) {
-			return Decision.of(quarantined(node));
-		}
-		SessionRecord session = living(acquire.session(), node);
-		if (!mayAsk(session, connection)) {
-			return Decision.of(new Answer.NoSession());
-		}
-		NameRecord name = record(acquire.name(), node);
-		Grant grant = name.grant();
-		if (grant != null && grant.isOf(acquire.session(), acquire.lease())) {
-			if (grant.token() == acquire.token()) {
-				return Decision.of(new Answer.Granted());
-			}
-		}
-		else if (grant != null && (session == null || !session.holder().equals(grant.successor()))) {
-			SessionRecord owner = living(grant.session(), node);
-			if (owner != null) {
-				NameRecord queued = acquire.enqueue() ? enqueue(acquire, name, node) : null;
-				Answer taken = taken(name, grant, owner, node);
-				return (queued != null)
-						? Decision.of(taken, queued,
-								List.of(message(owner, new NodeMessage.Wanted(grant.lease(), acquire.name()))))
-						: Decision.of(taken);
-			}
-		}
-		long fence = fence(name, node);
-		if (isStale(acquire, fence)) {
-			return Decision.of(new Answer.Stale(fence));
-		}
-		if (isAhead(acquire, fence, node)) {
-			return Decision.of(new Answer.Ahead(node.nowMicros()));
-		}
-		NameRecord rest = acquire.enqueue() ? name.without(acquire.session(), acquire.lease()) : name;
-		Grant next = new Grant(acquire.session(), acquire.lease(), acquire.token(), null);
-		return Decision.of(new Answer.Granted(), rest.grantedTo(next, lastReserved(acquire), heldUntil(node)),
-				List.of());
-	}
-
 	/** Null if the token could not be granted, or if there is no room. */
 	private @Nullable NameRecord enqueue(Operation.Acquire acquire, NameRecord name, NodeState node) {
-		long fence = fence(name, node);
+		long fence = fenceOf(name, node);
 		if (acquire.token() <= fence || isAhead(acquire, fence, node)) {
 			return null;
 		}
@@ -216,15 +176,6 @@ public class NodeRules {
 		Waiter waiter = new Waiter(acquire.session(), acquire.lease(), acquire.token(), lastReserved(acquire));
 		return (others.queue().size() < LONGEST_QUEUE)
 				? others.with(waiter, node.nowMillis() + this.fenceRetentionMillis) : null;
-	}
-
-	private Decision release(Operation.Release release, NodeState node) {
-		NameRecord found = record(release.name(), node);
-		NameRecord name = found.without(release.session(), release.lease());
-		if (mayRelease(release, name.grant())) {
-			return grantToNext(name.released(node.nowMillis() + this.fenceRetentionMillis), node);
-		}
-		return (name != found) ? Decision.of(new Answer.Ok(), name, List.of()) : Decision.of(new Answer.Ok());
 	}
 
 	/**
@@ -252,29 +203,6 @@ public class NodeRules {
 		return Decision.of(new Answer.Ok(), name.withQueue(List.of()), messages);
 	}
 
-	/**
-	 * Neither the fence nor a quarantine is in the way: a lease that a quorum holds has
-	 * no rival. A higher fence was left by a lease that got too few votes. An owner with
-	 * the same token is the same lease, under a session that its instance has replaced,
-	 * or got too few votes as well.
-	 */
-	private Decision regrant(Operation.Regrant regrant, long connection, NodeState node) {
-		if (!mayAsk(living(regrant.session(), node), connection)) {
-			return Decision.of(node.votes() ? new Answer.NoSession() : quarantined(node));
-		}
-		NameRecord name = record(regrant.name(), node);
-		Grant grant = name.grant();
-		if (grant != null && !grant.isOf(regrant.session(), regrant.lease()) && grant.token() != regrant.token()) {
-			SessionRecord owner = living(grant.session(), node);
-			if (owner != null) {
-				return Decision.of(taken(name, grant, owner, node));
-			}
-		}
-		Grant next = new Grant(regrant.session(), regrant.lease(), regrant.token(), null);
-		return Decision.of(new Answer.Granted(),
-				name.grantedTo(next, Math.max(name.fence(), regrant.fence()), heldUntil(node)), List.of());
-	}
-
 	private Decision open(Operation.Open open, long connection, NodeState node) {
 		SessionRecord found = living(open.session(), node);
 		if (found != null && found.connection() > connection) {
@@ -295,14 +223,99 @@ public class NodeRules {
 		return Decision.of(new Answer.Ok(), session.usedOn(connection).until(node.nowMillis() + renew.leaseMillis()));
 	}
 
+	private Decision acquire(Operation.Acquire acquire, long connection, NodeState node) {
+		if (!node.votes()) {
+			return Decision.of(quarantined(node));
+		}
+		SessionRecord session = living(acquire.session(), node);
+		if (!mayAsk(session, connection)) {
+			return Decision.of(new Answer.NoSession());
+		}
+		NameRecord name = recordOf(acquire.name(), node);
+		Grant grant = name.grant();
+		if (grant != null && grant.isOf(acquire.session(), acquire.lease())) {
+			if (grant.token() == acquire.token()) {
+				return Decision.of(new Answer.Granted());
+			}
+		}
+		else if (grant != null && (session == null || !session.holder().equals(grant.successor()))) {
+			SessionRecord owner = living(grant.session(), node);
+			if (owner != null) {
+				NameRecord queued = acquire.enqueue() ? enqueue(acquire, name, node) : null;
+				Answer taken = taken(name, grant, owner, node);
+				return (queued != null)
+						? Decision.of(taken, queued,
+								List.of(message(owner, new NodeMessage.Wanted(grant.lease(), acquire.name()))))
+						: Decision.of(taken);
+			}
+		}
+		long fence = fenceOf(name, node);
+		if (isStale(acquire, fence)) {
+			return Decision.of(new Answer.Stale(fence));
+		}
+		if (isAhead(acquire, fence, node)) {
+			return Decision.of(new Answer.Ahead(node.nowMicros()));
+		}
+		NameRecord rest = acquire.enqueue() ? name.without(acquire.session(), acquire.lease()) : name;
+		Grant next = new Grant(acquire.session(), acquire.lease(), acquire.token(), null);
+		return Decision.of(new Answer.Granted(), rest.grantedTo(next, lastReserved(acquire), heldUntil(node)),
+				List.of());
+	}
+
+	private Decision release(Operation.Release release, NodeState node) {
+		NameRecord found = recordOf(release.name(), node);
+		NameRecord name = found.without(release.session(), release.lease());
+		if (mayRelease(release, name.grant())) {
+			return grantToNext(name.released(node.nowMillis() + this.fenceRetentionMillis), node);
+		}
+		return (name != found) ? Decision.of(new Answer.Ok(), name, List.of()) : Decision.of(new Answer.Ok());
+	}
+
+	private Decision queryStatus(Operation.QueryStatus query, NodeState node) {
+		long now = node.nowMicros();
+		Incarnation told = node.incarnation().told(query.guardMillis(), now);
+		long remaining = told.votes(now) ? 0 : (told.quarantineEnd() - now + 999) / 1000;
+		return Decision.of(
+				new Answer.VotingStatus(told.startedAt(), now, remaining, told.longestLeaseMillis(), told.cause()),
+				told);
+	}
+
+	private Decision close(Operation.Close close, NodeState node) {
+		SessionRecord session = node.session(close.session());
+		return (session != null) ? Decision.of(new Answer.Ok(), session.until(0)) : Decision.of(new Answer.Ok());
+	}
+
+	/**
+	 * Neither the fence nor a quarantine is in the way: a lease that a quorum holds has
+	 * no rival. A higher fence was left by a lease that got too few votes. An owner with
+	 * the same token is the same lease, under a session that its instance has replaced,
+	 * or got too few votes as well.
+	 */
+	private Decision regrant(Operation.Regrant regrant, long connection, NodeState node) {
+		if (!mayAsk(living(regrant.session(), node), connection)) {
+			return Decision.of(node.votes() ? new Answer.NoSession() : quarantined(node));
+		}
+		NameRecord name = recordOf(regrant.name(), node);
+		Grant grant = name.grant();
+		if (grant != null && !grant.isOf(regrant.session(), regrant.lease()) && grant.token() != regrant.token()) {
+			SessionRecord owner = living(grant.session(), node);
+			if (owner != null) {
+				return Decision.of(taken(name, grant, owner, node));
+			}
+		}
+		Grant next = new Grant(regrant.session(), regrant.lease(), regrant.token(), null);
+		return Decision.of(new Answer.Granted(),
+				name.grantedTo(next, Math.max(name.fence(), regrant.fence()), heldUntil(node)), List.of());
+	}
+
 	private Decision queryOwner(Operation.QueryOwner query, NodeState node) {
-		NameRecord name = record(query.name(), node);
+		NameRecord name = recordOf(query.name(), node);
 		Grant grant = name.grant();
 		SessionRecord owner = (grant != null) ? living(grant.session(), node) : null;
 		if (grant != null && owner != null) {
 			return Decision.of(taken(name, grant, owner, node));
 		}
-		return Decision.of(node.votes() ? new Answer.Free(fence(name, node)) : quarantined(node));
+		return Decision.of(node.votes() ? new Answer.Free(fenceOf(name, node)) : quarantined(node));
 	}
 
 	private Decision listHeld(Operation.ListHeld list, NodeState node) {
@@ -332,7 +345,7 @@ public class NodeRules {
 	}
 
 	private Decision yieldName(Operation.Yield given, NodeState node) {
-		NameRecord name = record(given.name(), node);
+		NameRecord name = recordOf(given.name(), node);
 		Grant grant = name.grant();
 		if (grant == null || !grant.isOf(given.session(), given.lease())) {
 			return Decision.of(new Answer.Ok());
@@ -341,8 +354,8 @@ public class NodeRules {
 		return Decision.of(new Answer.Ok(), name.grantedTo(left, name.fence(), name.keptUntil()), List.of());
 	}
 
-	private Decision save(Operation.SaveText save, long connection, NodeState node) {
-		NameRecord name = record(save.name(), node);
+	private Decision saveText(Operation.SaveText save, long connection, NodeState node) {
+		NameRecord name = recordOf(save.name(), node);
 		if (!isAskingOwner(save.session(), save.lease(), connection, name, node)) {
 			return Decision.of(new Answer.NotOwner());
 		}
@@ -353,8 +366,8 @@ public class NodeRules {
 				: Decision.of(new Answer.Ok());
 	}
 
-	private Decision read(Operation.ReadText read, long connection, NodeState node) {
-		NameRecord name = record(read.name(), node);
+	private Decision readText(Operation.ReadText read, long connection, NodeState node) {
+		NameRecord name = recordOf(read.name(), node);
 		if (!isAskingOwner(read.session(), read.lease(), connection, name, node)) {
 			return Decision.of(new Answer.NotOwner());
 		}
@@ -362,13 +375,8 @@ public class NodeRules {
 		return Decision.of(new Answer.Saved(found.saved(), found.keptUntil() - node.nowMillis()));
 	}
 
-	private Decision queryStatus(Operation.QueryStatus query, NodeState node) {
-		long now = node.nowMicros();
-		Incarnation told = node.incarnation().told(query.guardMillis(), now);
-		long remaining = told.votes(now) ? 0 : (told.quarantineEnd() - now + 999) / 1000;
-		return Decision.of(
-				new Answer.VotingStatus(told.startedAt(), now, remaining, told.longestLeaseMillis(), told.cause()),
-				told);
+	private Decision announce(Operation.Announce announce) {
+		return Decision.of(new Answer.Ok(), new Message(announce.channel(), announce.text()));
 	}
 
 	/**
@@ -435,7 +443,8 @@ public class NodeRules {
 	}
 
 	private static Answer taken(NameRecord name, Grant grant, SessionRecord owner, NodeState node) {
-		return new Answer.Taken(owner.expiresAt() - node.nowMillis(), grant.token(), fence(name, node), owner.holder());
+		return new Answer.Taken(owner.expiresAt() - node.nowMillis(), grant.token(), fenceOf(name, node),
+				owner.holder());
 	}
 
 	private static Answer quarantined(NodeState node) {
@@ -446,7 +455,7 @@ public class NodeRules {
 		return new Message(session.replyChannel(), message.text());
 	}
 
-	private static NameRecord record(String name, NodeState node) {
+	private static NameRecord recordOf(String name, NodeState node) {
 		return node.name(name).at(node.nowMillis());
 	}
 
@@ -454,7 +463,7 @@ public class NodeRules {
 	 * The node may have forgotten what it granted before it began to vote, so all later
 	 * tokens lie above that time.
 	 */
-	private static long fence(NameRecord name, NodeState node) {
+	private static long fenceOf(NameRecord name, NodeState node) {
 		return Math.max(name.fence(), node.votes() ? node.incarnation().votesFrom() : 0);
 	}
 

@@ -220,7 +220,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public boolean bury(SessionId id, Incarnation incarnation) throws SQLException {
+	public boolean removeIfExpired(SessionId id, Incarnation incarnation) throws SQLException {
 		requireWritable();
 		if (session(id) == null || this.rules.living(id, this) != null) {
 			return false;
@@ -265,12 +265,12 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> grantFree(List<Operation.Acquire> requests, long connection) throws SQLException {
+	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
 		return decide(requests, connection);
 	}
 
 	@Override
-	public Set<String> releaseUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
+	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
 		return decide(requests, connection);
 	}
 

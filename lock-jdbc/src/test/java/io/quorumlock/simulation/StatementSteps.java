@@ -120,8 +120,8 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public boolean bury(SessionId id, Incarnation incarnation) throws SQLException {
-		return step(() -> this.database.bury(id, incarnation));
+	public boolean removeIfExpired(SessionId id, Incarnation incarnation) throws SQLException {
+		return step(() -> this.database.removeIfExpired(id, incarnation));
 	}
 
 	@Override
@@ -139,13 +139,13 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> grantFree(List<Operation.Acquire> requests, long connection) throws SQLException {
-		return step(() -> this.database.grantFree(requests, connection));
+	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
+		return step(() -> this.database.acquireIfFree(requests, connection));
 	}
 
 	@Override
-	public Set<String> releaseUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
-		return step(() -> this.database.releaseUnwanted(requests, connection));
+	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
+		return step(() -> this.database.releaseIfUnwanted(requests, connection));
 	}
 
 	@Override

@@ -85,10 +85,10 @@ public class LeaseStore {
 		if (acquires.size() + releases.size() == operations.size() && areDistinct(operations)) {
 			releases = releases.stream().filter((each) -> !this.wanted.remove(each.name())).toList();
 			if (!releases.isEmpty()) {
-				done.addAll(this.tables.releaseUnwanted(releases, connection));
+				done.addAll(this.tables.releaseIfUnwanted(releases, connection));
 			}
 			if (!acquires.isEmpty()) {
-				done.addAll(this.tables.grantFree(acquires, connection));
+				done.addAll(this.tables.acquireIfFree(acquires, connection));
 			}
 		}
 		List<Answer> answers = new ArrayList<>(operations.size());
@@ -184,7 +184,7 @@ public class LeaseStore {
 			}
 			return this.tables.change(node.incarnation(), incarnation);
 		}
-		if ((decision.session() != null || decision.name() != null) && !buryTheDead(node)) {
+		if ((decision.session() != null || decision.name() != null) && !removeExpiredSessions(node)) {
 			return false;
 		}
 		SessionId asking = operation.session();
@@ -201,10 +201,10 @@ public class LeaseStore {
 	/**
 	 * Removes the sessions that have expired, so that no renewal brings them back.
 	 */
-	boolean buryTheDead(Snapshot node) throws SQLException {
+	boolean removeExpiredSessions(Snapshot node) throws SQLException {
 		for (Map.Entry<SessionId, @Nullable SessionRecord> each : node.sessions().entrySet()) {
 			if (each.getValue() != null && this.rules.living(each.getKey(), node) == null
-					&& !this.tables.bury(each.getKey(), node.incarnation())
+					&& !this.tables.removeIfExpired(each.getKey(), node.incarnation())
 					&& this.tables.session(each.getKey()) != null) {
 				return false;
 			}

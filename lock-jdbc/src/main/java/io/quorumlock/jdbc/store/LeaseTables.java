@@ -168,7 +168,7 @@ public interface LeaseTables {
 	 * @param incarnation the present incarnation
 	 * @return {@code false} if there is none, or if it was prolonged after all
 	 */
-	boolean bury(SessionId id, Incarnation incarnation) throws SQLException;
+	boolean removeIfExpired(SessionId id, Incarnation incarnation) throws SQLException;
 
 	/**
 	 * Adds a row for a name that has none, without an owner.
@@ -196,7 +196,7 @@ public interface LeaseTables {
 	 * @param connection the connection on which it is asked for
 	 * @return the names that were granted; the rows of the others have to be looked at
 	 */
-	default Set<String> grantFree(List<Operation.Acquire> requests, long connection) throws SQLException {
+	default Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
 		return Set.of();
 	}
 
@@ -207,7 +207,7 @@ public interface LeaseTables {
 	 * @param connection the connection on which it is released
 	 * @return the names that were released; the rows of the others have to be looked at
 	 */
-	default Set<String> releaseUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
+	default Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
 		return Set.of();
 	}
 

@@ -27,7 +27,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private static final String NOW = Dialect.POSTGRESQL.clockMicros();
 
-	private static final String GRANT = """
+	private static final String ACQUIRE = """
 			insert into lock_name as l (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
 			select ?, s.holder, r.token, current_timestamp, s.id, ?, ?, %1$s / 1000 + ?, 0, %1$s / 1000 + ?, %1$s
@@ -207,15 +207,15 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> grantFree(List<Operation.Acquire> requests, long connection) throws SQLException {
+	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
 		return run(requests,
-				(each) -> prepare(GRANT, column(each.name()), each.lease(), each.token() + each.block() - 1,
+				(each) -> prepare(ACQUIRE, column(each.name()), each.lease(), each.token() + each.block() - 1,
 						NodeRules.HELD_RETENTION_MILLIS, NodeRules.HELD_RETENTION_MILLIS, each.token(),
 						each.session().reveal(), connection, this.rules.maxSkewMicros()));
 	}
 
 	@Override
-	public Set<String> releaseUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
+	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
 		return run(requests,
 				(each) -> prepare(RELEASE, this.rules.fenceRetentionMillis(), this.rules.fenceRetentionMillis(),
 						column(each.name()), each.session().reveal(), each.lease(), connection));

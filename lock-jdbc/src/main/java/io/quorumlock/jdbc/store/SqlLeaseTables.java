@@ -192,7 +192,7 @@ public class SqlLeaseTables implements LeaseTables {
 		boolean isFirst = cursor.equals(Operation.ListHeld.BEGINNING);
 		Map<String, NameRecord> names = new HashMap<>();
 		String last = "";
-		try (ResultSet rows = prepare(this.sql.held, isFirst ? "" : cursor).executeQuery()) {
+		try (ResultSet rows = prepare(this.sql.listHeld, isFirst ? "" : cursor).executeQuery()) {
 			while (rows.next()) {
 				last = rows.getString("name");
 				names.put(last, readName(rows).record());
@@ -314,24 +314,24 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
-		return change(this.sql.addSession, id.reveal(), session.holder(), session.replyChannel(), session.connection(),
+		return change(this.sql.openSession, id.reveal(), session.holder(), session.replyChannel(), session.connection(),
 				session.expiresAt(), session.incarnation());
 	}
 
 	@Override
 	public boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException {
-		return change(this.sql.changeSession, next.holder(), next.replyChannel(), next.connection(), next.expiresAt(),
+		return change(this.sql.renewSession, next.holder(), next.replyChannel(), next.connection(), next.expiresAt(),
 				id.reveal(), former.connection(), former.expiresAt());
 	}
 
 	@Override
 	public void remove(SessionId id) throws SQLException {
-		change(this.sql.removeSession, id.reveal());
+		change(this.sql.closeSession, id.reveal());
 	}
 
 	@Override
-	public boolean bury(SessionId id, Incarnation incarnation) throws SQLException {
-		return change(this.sql.burySession, id.reveal(), incarnation.startedAt());
+	public boolean removeIfExpired(SessionId id, Incarnation incarnation) throws SQLException {
+		return change(this.sql.removeSessionIfExpired, id.reveal(), incarnation.startedAt());
 	}
 
 	@Override

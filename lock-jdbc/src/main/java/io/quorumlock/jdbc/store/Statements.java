@@ -27,7 +27,7 @@ final class Statements {
 	final String session;
 
 	/** A page of the names that have an owner. */
-	final String held;
+	final String listHeld;
 
 	final String longestLease;
 
@@ -59,14 +59,14 @@ final class Statements {
 	/** Writes these marks. */
 	final List<String> addMarks;
 
-	final String addSession;
+	final String openSession;
 
 	/** Only one that is alive: a renewal that comes too late must find nothing. */
-	final String changeSession;
+	final String renewSession;
 
-	final String removeSession;
+	final String closeSession;
 
-	final String burySession;
+	final String removeSessionIfExpired;
 
 	final String addName;
 
@@ -111,7 +111,7 @@ final class Statements {
 		this.readUnmarked = this.read.replace(dialect.origin("m", "name", prefix) + " as", "m.next_session_id as")
 			.replace(dialect.origin("g", "session", prefix) + " as", "g.holder as");
 		this.session = "select " + session("s", "one") + " from lock_session s where s.id = ?";
-		this.held = "select name, session_id, lease, token, successor, fence, fence_kept_until, queue, "
+		this.listHeld = "select name, session_id, lease, token, successor, fence, fence_kept_until, queue, "
 				+ "queue_kept_until, texts, version from lock_name where session_id is not null and name > ? "
 				+ "order by name limit " + PAGE;
 		this.longestLease = "select longest_lease from lock_usage";
@@ -136,14 +136,14 @@ final class Statements {
 						+ "kept_until, version) values ('', ?, ?, ?, 0, 0, " + Long.MAX_VALUE + ", 0)",
 				"insert into lock_session (id, incarnation, reply_channel, holder, expires_at, connection_number) "
 						+ "values ('', ?, ?, ?, " + Long.MAX_VALUE + ", 0)");
-		this.addSession = "insert into lock_session (id, holder, reply_channel, connection_number, expires_at, "
+		this.openSession = "insert into lock_session (id, holder, reply_channel, connection_number, expires_at, "
 				+ "incarnation) values (?, ?, ?, ?, ?, (select n.started_at from lock_node n where n.started_at = ?"
 				+ " and " + isPresent + "))" + dialect.unlessPresent();
-		this.changeSession = "update lock_session set holder = ?, reply_channel = ?, connection_number = ?, "
+		this.renewSession = "update lock_session set holder = ?, reply_channel = ?, connection_number = ?, "
 				+ "expires_at = ? where id = ? and connection_number = ? and expires_at = ? and expires_at > "
 				+ nowMillis + " and incarnation = " + incarnation;
-		this.removeSession = "delete from lock_session where id = ?";
-		this.burySession = "delete from lock_session where id = ? and (expires_at <= " + nowMillis
+		this.closeSession = "delete from lock_session where id = ?";
+		this.removeSessionIfExpired = "delete from lock_session where id = ? and (expires_at <= " + nowMillis
 				+ " or incarnation <> ?)";
 		this.addName = "insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, version) "
 				+ "values (?, 0, 0, 0, 0, " + dialect.clockMicros() + ")" + dialect.unlessPresent();

@@ -19,7 +19,7 @@ public final class StoreMutants {
 		return new LeaseStore(tables, new NodeRules()) {
 
 			@Override
-			boolean buryTheDead(Snapshot node) {
+			boolean removeExpiredSessions(Snapshot node) {
 				return true;
 			}
 

@@ -25,7 +25,7 @@
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
 -- L names that are held, X not the owner, M a saved text, E failed without effect.
 --
--- The rules are those of NodeRules in Java, which gives the same answers to random operations.
+-- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 --
 -- Lua's numbers are doubles, and tostring rounds them, so numbers are passed as text and stay below 2^53.
 --
@@ -352,7 +352,7 @@ local function queue_rules()
 		return one.session .. ' ' .. one.lease < other.session .. ' ' .. other.lease
 	end
 
-	local function enter(id, lease, name, token, fence, record, owner)
+	local function enqueue(id, lease, name, token, fence, record, owner)
 		token = tonumber(token)
 		if token <= fence_of(record) or is_ahead(token, fence_of(record)) then
 			return
@@ -391,7 +391,7 @@ local function queue_rules()
 		put('n:' .. name, record.fence)
 	end
 
-	return { enter = enter, grant_to_next = grant_to_next, leave = leave, without = without, others = others,
+	return { enqueue = enqueue, grant_to_next = grant_to_next, leave = leave, without = without, others = others,
 		living = living }
 end
 
@@ -464,7 +464,7 @@ local function renew(id, lease_time)
 	return 'O'
 end
 
-local function acquire(id, lease, name, token, fence, enqueue)
+local function acquire(id, lease, name, token, fence, waits)
 	local asker = asking(id)
 	local refusal = quarantined() or (not asker and 'N')
 	if refusal then
@@ -478,8 +478,8 @@ local function acquire(id, lease, name, token, fence, enqueue)
 	elseif record.session and record.successor ~= asker.holder then
 		local answer, owner = taken(record)
 		if answer then
-			if enqueue == '1' then
-				queue_rules().enter(id, lease, name, token, fence, record, owner)
+			if waits == '1' then
+				queue_rules().enqueue(id, lease, name, token, fence, record, owner)
 			end
 			return answer
 		end
@@ -493,7 +493,7 @@ local function acquire(id, lease, name, token, fence, enqueue)
 		return 'A ' .. text(now)
 	end
 	local waiters = record.waiters
-	if enqueue == '1' and waiters ~= '' then
+	if waits == '1' and waiters ~= '' then
 		waiters = queue_rules().without(waiters, id, lease)
 	end
 	local new = redis.call('HSET', key, 'n:' .. name, granted(fence, token, lease, id, waiters)) == 1
@@ -599,7 +599,7 @@ local function rare_operations()
 		return table.concat(lines, '\n')
 	end
 
-	local function yield(id, lease, name, to)
+	local function yield_name(id, lease, name, to)
 		local record = known(name)
 		if is_owner(record, id, lease) then
 			put('n:' .. name, granted(record.fence, record.token, lease, id .. ' ' .. to, record.waiters))
@@ -624,7 +624,7 @@ local function rare_operations()
 		return number(token), number(revision), tonumber(last) - millis, saved
 	end
 
-	local function save(id, lease, name, text_key, token, revision, saved, retention)
+	local function save_text(id, lease, name, text_key, token, revision, saved, retention)
 		if not is_asking_owner(id, lease, name) then
 			return 'X'
 		end
@@ -649,7 +649,7 @@ local function rare_operations()
 		return 'O'
 	end
 
-	return { h = query_status, c = close, g = regrant, l = query_owner, n = list_held, y = yield, s = save,
+	return { h = query_status, c = close, g = regrant, l = query_owner, n = list_held, y = yield_name, s = save_text,
 		m = read_text, p = announce }
 end
 

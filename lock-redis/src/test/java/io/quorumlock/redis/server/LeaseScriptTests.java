@@ -1,6 +1,11 @@
 package io.quorumlock.redis.server;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
@@ -243,6 +248,18 @@ class LeaseScriptTests extends OnVotingServer {
 	@Test
 	void digestIsTheServersOwn() {
 		assertThat(redis.scriptLoad(LeaseScript.SOURCE)).isEqualTo(LeaseScript.DIGEST);
+	}
+
+	@Test
+	void hasTheNamesAndTheOrderOfTheRulesInJava() throws IOException {
+		String java = Files.readString(Path.of("../lock-core/src/main/java/io/quorumlock/node/NodeRules.java"));
+		List<String> functions = Pattern.compile("private Decision (?!noting)(\\w+)\\(")
+			.matcher(java)
+			.results()
+			.map((rule) -> "function " + rule.group(1).replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT) + "(")
+			.toList();
+		assertThat(functions).hasSizeGreaterThan(Operation.class.getPermittedSubclasses().length);
+		assertThat(LeaseScript.SOURCE).containsSubsequence(functions);
 	}
 
 }
