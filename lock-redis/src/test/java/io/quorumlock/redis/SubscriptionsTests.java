@@ -1,9 +1,12 @@
 package io.quorumlock.redis;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.lettuce.core.ClientListArgs;
@@ -12,6 +15,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +96,30 @@ class SubscriptionsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "RESP3, 1", "RESP2, 2" })
+	void scriptsAndMessagesShareAConnectionWhereTheyCan(ProtocolVersion version, int connections) {
+		try (RedisServer own = RedisServer.start();
+				NodeFixture fixture = new NodeFixture(own.uri() + "?clientName=node")) {
+			fixture.client.setOptions(NodeOptions.apply(ClientOptions.builder().protocolVersion(version)).build());
+			subscribe(fixture.connected());
+			awaitMessage(own);
+			own.execute("CLIENT KILL TYPE pubsub");
+			awaitMessage(own);
+			// Its own messages come between its replies, and are longer than one read
+			String text = "x".repeat(3000);
+			List<CompletableFuture<BatchResult>> results = IntStream.range(0, 500)
+				.mapToObj((i) -> fixture.submit(new Operation.Announce("c", text), new Operation.QueryOwner("n")))
+				.toList();
+			assertThat(results).map(CompletableFuture::join)
+				.containsOnly(new BatchResult.Answered(List.of(new Answer.Ok(), new Answer.Free(0))));
+			Await.until("all arrive", () -> Collections.frequency(this.messages, text) == 500);
+			assertThat(fixture.client.connect(RedisURI.create(own.uri())).sync().clientList().lines())
+				.filteredOn((line) -> line.contains("name=node"))
+				.hasSize(connections);
+		}
+	}
+
 	@Test
 	void closedNodeListensNoMore() {
 		NodeFixture fixture = new NodeFixture(server.uri()).connected();
@@ -103,7 +132,10 @@ class SubscriptionsTests {
 	@Test
 	void subscriptionSurvivesACutConnectionInSilence() {
 		try (FaultProxy proxy = FaultProxy.start(server.port());
-				NodeFixture fixture = new NodeFixture("redis://127.0.0.1:" + proxy.port()).connected()) {
+				NodeFixture fixture = new NodeFixture("redis://127.0.0.1:" + proxy.port())) {
+			fixture.client
+				.setOptions(NodeOptions.apply(ClientOptions.builder().protocolVersion(ProtocolVersion.RESP2)).build());
+			fixture.connected();
 			subscribe(fixture);
 			awaitMessage(server);
 			proxy.reset();

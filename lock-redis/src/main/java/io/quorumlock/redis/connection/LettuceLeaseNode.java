@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A voting node that is a standalone Redis server, version 6.2 or later. It has one
- * connection, on which batches keep their order, and a second one for messages once there
- * is a subscription. A batch that a lost connection leaves unanswered is never sent
- * again. A server that is down is tried again in the background.
+ * connection, on which batches keep their order and messages arrive; a server without
+ * RESP3 needs a second one for these. A batch that a lost connection leaves unanswered is
+ * never sent again. A server that is down is tried again in the background.
  */
 public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
@@ -179,7 +179,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.connecting = true;
 		try {
 			this.login.prepare()
-				.thenCompose((uri) -> this.client.connectAsync(StringCodec.UTF8, uri))
+				.thenCompose((uri) -> this.client.connectPubSubAsync(StringCodec.UTF8, uri))
 				.whenComplete((connected, failure) -> this.thread.runOrQueue(() -> attempted(connected, failure)));
 		}
 		catch (RuntimeException ex) {
@@ -188,7 +188,8 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void attempted(@Nullable StatefulRedisConnection<String, String> connected, @Nullable Throwable failure) {
+	private void attempted(@Nullable StatefulRedisPubSubConnection<String, String> connected,
+			@Nullable Throwable failure) {
 		if (connected == null) {
 			failed(ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
 		}
@@ -201,7 +202,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		}
 	}
 
-	private void shakeHands(StatefulRedisConnection<String, String> connected) {
+	private void shakeHands(StatefulRedisPubSubConnection<String, String> connected) {
 		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
 				this.thread, this::doubt, this::lost);
 		this.candidate = next;
@@ -228,7 +229,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 			former.close();
 		}
 		this.onConnected.run();
-		this.subscriptions.serverFound(next.run());
+		this.subscriptions.serverFound(next.run(), next.forMessages());
 	}
 
 	private void doubt(NodeConnection doubtful) {

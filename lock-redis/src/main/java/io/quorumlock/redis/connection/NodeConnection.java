@@ -14,11 +14,13 @@ import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
-import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.NestedMultiOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
@@ -40,7 +42,7 @@ final class NodeConnection implements ServerConnection {
 
 	private static final byte[] DIGEST = bytes(LeaseScript.DIGEST);
 
-	private final StatefulRedisConnection<String, String> connection;
+	private final StatefulRedisPubSubConnection<String, String> connection;
 
 	private final String key;
 
@@ -85,7 +87,7 @@ final class NodeConnection implements ServerConnection {
 	 * @param onLost called once with the reason if the connection ends without being
 	 * closed
 	 */
-	NodeConnection(StatefulRedisConnection<String, String> connection, String key, long number, BatchCodec codec,
+	NodeConnection(StatefulRedisPubSubConnection<String, String> connection, String key, long number, BatchCodec codec,
 			RedisNodeSettings settings, Timers thread, Consumer<NodeConnection> onDoubt,
 			BiConsumer<NodeConnection, NodeProblem> onLost) {
 		this.connection = connection;
@@ -357,6 +359,13 @@ final class NodeConnection implements ServerConnection {
 			close();
 			this.onLost.accept(this, reason);
 		}
+	}
+
+	/** The connection itself, if it can run commands while it listens. */
+	@Nullable StatefulRedisPubSubConnection<String, String> forMessages() {
+		boolean hasPushes = this.connection instanceof StatefulRedisConnectionImpl<?, ?> known
+				&& known.getConnectionState().getNegotiatedProtocolVersion() == ProtocolVersion.RESP3;
+		return hasPushes ? this.connection : null;
 	}
 
 }

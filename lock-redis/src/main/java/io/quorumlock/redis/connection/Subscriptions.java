@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives the messages of channels of a node, on a connection that exists only if there
- * is a subscription. Messages are only hints, so a lost connection is not reported, but
- * replaced. Used on the engine's thread only.
+ * Receives the messages of channels of a node, on the connection of the node with RESP3,
+ * and otherwise on one of its own. Messages are only hints, so a lost connection is not
+ * reported, but replaced. Used on the engine's thread only.
  */
 final class Subscriptions {
 
@@ -56,6 +56,9 @@ final class Subscriptions {
 
 	private @Nullable StatefulRedisPubSubConnection<String, String> connection;
 
+	/** The connection of the node, if that can listen. */
+	private @Nullable StatefulRedisPubSubConnection<String, String> shared;
+
 	private Timers.@Nullable Timer ping;
 
 	private String server = "";
@@ -75,7 +78,7 @@ final class Subscriptions {
 		this.login = login;
 		this.thread = thread;
 		this.reconnect = new Reconnect(thread, settings.reconnectPauses(), this::connect);
-		this.watch = new AnswerWatch(thread, settings.silence(), () -> lost(this.connection));
+		this.watch = new AnswerWatch(thread, settings.silence(), this::silent);
 		this.pingNanos = SILENCES_PER_PING * settings.silence().toNanos();
 	}
 
@@ -92,15 +95,18 @@ final class Subscriptions {
 	}
 
 	/**
-	 * The server answers and can vote, so connecting makes sense. It grants nothing to
-	 * who listens elsewhere, such as to its predecessor, which may be a replica now.
-	 * @param run the run of the server
+	 * The server can vote. It grants nothing to instances subscribed elsewhere, such as
+	 * to its predecessor.
 	 */
-	void serverFound(String run) {
+	void serverFound(String run, @Nullable StatefulRedisPubSubConnection<String, String> ofNode) {
 		this.allowed = true;
-		if (!run.equals(this.server)) {
-			this.server = run;
+		if (!run.equals(this.server) || ofNode != this.shared) {
 			drop();
+			this.server = run;
+			this.shared = ofNode;
+			if (ofNode != null) {
+				addListeners(ofNode);
+			}
 		}
 		if (this.connection != null) {
 			// Another connection was lost, so this one may be
@@ -123,6 +129,10 @@ final class Subscriptions {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void connect() {
 		if (this.closed || !this.allowed || this.connecting || this.connection != null || this.channels.isEmpty()) {
+			return;
+		}
+		if (this.shared != null) {
+			begin(this.shared);
 			return;
 		}
 		this.connecting = true;
@@ -148,12 +158,12 @@ final class Subscriptions {
 			connect();
 		}
 		else {
-			this.connection = connected;
+			addListeners(connected);
 			begin(connected);
 		}
 	}
 
-	private void begin(StatefulRedisPubSubConnection<String, String> connected) {
+	private void addListeners(StatefulRedisPubSubConnection<String, String> connected) {
 		connected.addListener(new RedisConnectionStateListener() {
 
 			@Override
@@ -170,12 +180,18 @@ final class Subscriptions {
 			}
 
 		});
+	}
+
+	private void begin(StatefulRedisPubSubConnection<String, String> connected) {
+		this.connection = connected;
 		if (!connected.isOpen()) {
 			// It was lost before there was a listener
 			this.thread.later(() -> lost(connected));
 		}
 		schedulePing(connected);
-		send(connected, (commands) -> commands.subscribe(this.channels.keySet().toArray(new String[0])));
+		// One by one, as each channel is confirmed, and the client counts one reply for a
+		// command
+		this.channels.keySet().forEach((channel) -> send(connected, (commands) -> commands.subscribe(channel)));
 	}
 
 	private void deliver(String channel, String message) {
@@ -242,6 +258,15 @@ final class Subscriptions {
 		lost(connected);
 	}
 
+	private void silent() {
+		if (this.shared != null) {
+			// The node finds its connection closed, and comes back with another one
+			this.shared = null;
+			this.allowed = false;
+		}
+		lost(this.connection);
+	}
+
 	private void lost(@Nullable StatefulRedisPubSubConnection<String, String> former) {
 		if (former != null && former == this.connection) {
 			drop();
@@ -259,7 +284,8 @@ final class Subscriptions {
 		StatefulRedisPubSubConnection<String, String> former = this.connection;
 		this.connection = null;
 		// Also when it is lost, or the client would keep it for ever
-		if (former != null && !(former instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
+		if (former != null && former != this.shared
+				&& !(former instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
 			former.closeAsync();
 		}
 	}
