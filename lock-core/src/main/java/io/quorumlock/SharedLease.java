@@ -7,6 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A lease that several invocations use; the last one to end releases it. For code that
  * takes locks around invocations. Thread-safe.
@@ -123,6 +125,26 @@ public final class SharedLease {
 		}
 		// Each in its own task, so that no callback delays or breaks another
 		due.forEach((watch) -> this.lease.onLost(watch::tell));
+	}
+
+	/**
+	 * Runs the work of an invocation on this thread, where {@link Lease#current()} finds
+	 * the lease.
+	 */
+	public <T extends @Nullable Object, E extends Throwable> T run(Work<T, E> work) throws E {
+		LeaseScope scope = LeaseScope.open(this);
+		try (scope) {
+			return work.run();
+		}
+	}
+
+	/** What is done under a lease. */
+	@FunctionalInterface
+	public interface Work<T extends @Nullable Object, E extends Throwable> {
+
+		/** Does it. */
+		T run() throws E;
+
 	}
 
 	/**

@@ -7,13 +7,13 @@ import java.util.Collection;
  */
 final class LeaderCounts {
 
-	private final Collection<Campaign> campaigns;
+	private final Collection<CampaignLeadership> campaigns;
 
 	/**
 	 * Counts the leaders of campaigns.
 	 * @param campaigns a view of all campaigns of this instance
 	 */
-	LeaderCounts(Collection<Campaign> campaigns) {
+	LeaderCounts(Collection<CampaignLeadership> campaigns) {
 		this.campaigns = campaigns;
 	}
 
@@ -26,7 +26,7 @@ final class LeaderCounts {
 	 * to move, so that the counts can be relied on.
 	 */
 	boolean areSettled() {
-		return this.campaigns.stream().allMatch(Campaign::isSettled);
+		return this.campaigns.stream().allMatch(CampaignLeadership::isSettled);
 	}
 
 }

@@ -33,7 +33,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	private final LeaderGate.Factory gates;
 
-	private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();
+	private final Map<String, CampaignLeadership> campaigns = new ConcurrentHashMap<>();
 
 	private final RoleChannel channel;
 
@@ -91,7 +91,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	@Override
 	public void quiesce() {
 		this.stopped = true;
-		this.campaigns.values().forEach(Campaign::quiesce);
+		this.campaigns.values().forEach((each) -> each.campaign.quiesce());
 	}
 
 	@Override
@@ -99,20 +99,22 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 		if (this.stopped) {
 			throw new IllegalStateException("This instance no longer campaigns, as it was stopped");
 		}
-		Campaign campaign = view(role);
-		campaign.start();
+		CampaignLeadership leadership = view(role);
+		leadership.campaign.start();
 		if (this.stopped) {
 			// Stopped meanwhile, perhaps without having seen this one
-			campaign.quiesce();
+			leadership.campaign.quiesce();
 		}
-		return campaign;
+		return leadership;
 	}
 
 	@Override
 	public CompletionStage<Void> stop() {
 		this.stopped = true;
-		return CompletableFuture
-			.allOf(this.campaigns.values().stream().map(Campaign::stop).toArray(CompletableFuture<?>[]::new));
+		return CompletableFuture.allOf(this.campaigns.values()
+			.stream()
+			.map((each) -> each.campaign.stop())
+			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/**
@@ -123,23 +125,23 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	@Override
 	public void close() {
 		this.stopped = true;
-		this.campaigns.values().forEach(Campaign::abandon);
+		this.campaigns.values().forEach((each) -> each.campaign.abandon());
 	}
 
-	private Campaign view(String role) {
-		Campaign known = this.campaigns.get(role);
+	private CampaignLeadership view(String role) {
+		CampaignLeadership known = this.campaigns.get(role);
 		return (known != null) ? known
 				: this.campaigns.computeIfAbsent(LockName.requireLegal("role", role), this::newCampaign);
 	}
 
-	private Campaign newCampaign(String role) {
+	private CampaignLeadership newCampaign(String role) {
 		RoleContext context = new RoleContext(role, this.engine, this.settings.apply(role), this.events.apply(role),
 				this.gates);
-		return new Campaign(context, this.channel, new LeaderCounts(this.campaigns.values()));
+		return new CampaignLeadership(new Campaign(context, this.channel, new LeaderCounts(this.campaigns.values())));
 	}
 
 	private void receive(RoleMessage message) {
-		Campaign campaign = this.campaigns.get(message.role());
+		CampaignLeadership campaign = this.campaigns.get(message.role());
 		if (campaign != null) {
 			campaign.receive(message);
 		}

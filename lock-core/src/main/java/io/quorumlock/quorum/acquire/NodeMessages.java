@@ -26,7 +26,7 @@ public final class NodeMessages {
 
 	private final long timeoutNanos;
 
-	private final Map<Long, Attempt> attempts = new HashMap<>();
+	private final Map<Long, QueuedAttempt> attempts = new HashMap<>();
 
 	private final Queue<Settled> settled = new ArrayDeque<>();
 
@@ -72,7 +72,7 @@ public final class NodeMessages {
 	/**
 	 * Delivers messages about a lease to an attempt from now on.
 	 */
-	void expect(long lease, Attempt attempt) {
+	void expect(long lease, QueuedAttempt attempt) {
 		this.attempts.put(lease, attempt);
 	}
 
@@ -110,7 +110,7 @@ public final class NodeMessages {
 			this.wanted.accept(wanted);
 			return;
 		}
-		Attempt attempt = (message != null) ? this.attempts.get(message.lease()) : null;
+		QueuedAttempt attempt = (message != null) ? this.attempts.get(message.lease()) : null;
 		if (attempt != null && message instanceof NodeMessage.Granted granted) {
 			attempt.grantedLater(node, granted);
 		}

@@ -50,7 +50,7 @@ public final class ElectionAccess {
 	 * @return the lease, {@code null} if there is no term
 	 */
 	public static @Nullable Lease lease(Leadership leadership) {
-		LeaderGate gate = ((Campaign) leadership).gate();
+		LeaderGate gate = ((CampaignLeadership) leadership).gate();
 		return (gate != null) ? gate.lease() : null;
 	}
 
@@ -61,7 +61,7 @@ public final class ElectionAccess {
 	 * @return what it would say
 	 */
 	public static boolean isOpen(Leadership leadership, Ticker ticker) {
-		LeaderGate gate = ((Campaign) leadership).gate();
+		LeaderGate gate = ((CampaignLeadership) leadership).gate();
 		return gate != null && gate.isMarkedOpen() && EngineAccess.wouldBeHeld(gate.lease(), ticker);
 	}
 
@@ -71,7 +71,7 @@ public final class ElectionAccess {
 	 * @return nanoseconds of its ticker
 	 */
 	public static long activeAt(Leadership leadership) {
-		return ((Campaign) leadership).acquirer().activeAt();
+		return ((CampaignLeadership) leadership).campaign.acquirer.activeAt();
 	}
 
 	/**
@@ -80,7 +80,7 @@ public final class ElectionAccess {
 	 * @return its state
 	 */
 	public static LeadershipState state(Leadership leadership) {
-		return ((Campaign) leadership).state();
+		return ((CampaignLeadership) leadership).campaign.transitions.state();
 	}
 
 }

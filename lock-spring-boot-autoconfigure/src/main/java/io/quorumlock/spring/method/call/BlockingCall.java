@@ -13,8 +13,9 @@ import io.quorumlock.spring.observation.CallObservations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call whose lease is taken by the calling thread, and released when the method or the
- * stage that it returned has ended.
+ * A locked call on the thread of its caller: acquire, run, release. A stage that the
+ * method returns keeps the lease until it is complete. How the nodes grant a lease stands
+ * in {@code Attempt}.
  */
 final class BlockingCall {
 
@@ -70,6 +71,37 @@ final class BlockingCall {
 
 	// The caller of the method gets the stage
 	@SuppressWarnings("FutureReturnValueIgnored")
+	private @Nullable Object runUnder(LeaseUse use, boolean checked) throws Throwable {
+		Object result;
+		try {
+			if (!checked) {
+				use.lease().ensureHeld();
+			}
+			result = use.shared().run(() -> proceed(use));
+			if (this.style.isStage() && result instanceof CompletionStage<?> stage) {
+				return LeasedStage.of(use, stage, this.style.onLeaseLost() == OnLeaseLost.CANCEL);
+			}
+			use.lease().ensureHeld();
+		}
+		catch (Throwable ex) {
+			use.endAfter(ex);
+			throw ex;
+		}
+		use.end();
+		return result;
+	}
+
+	private @Nullable Object proceed(LeaseUse use) throws Throwable {
+		CallObservation.Scope observed = use.observation().openScope();
+		LossInterrupt interrupt = (this.style.onLeaseLost() == OnLeaseLost.INTERRUPT) ? new LossInterrupt(use.shared())
+				: null;
+		try (observed; interrupt) {
+			return this.call.invocation().proceed();
+		}
+	}
+
+	// The caller of the method gets the stage
+	@SuppressWarnings("FutureReturnValueIgnored")
 	private @Nullable Object withoutLease(RuntimeException refusal) throws Throwable {
 		if (this.source.runsWithoutLease(refusal)) {
 			return runUnder(LeaseUse.withoutLease(), true);
@@ -92,48 +124,6 @@ final class BlockingCall {
 		catch (RuntimeException ex) {
 			new LeaseUse(shared, null, observation).endAfter(ex);
 			throw ex;
-		}
-	}
-
-	// The caller of the method gets the stage
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private @Nullable Object runUnder(LeaseUse use, boolean checked) throws Throwable {
-		Object result;
-		try {
-			if (!checked) {
-				use.lease().ensureHeld();
-			}
-			result = proceed(use);
-			if (this.style.isStage() && result instanceof CompletionStage<?> stage) {
-				return LeasedStage.of(use, stage, this.style.onLeaseLost() == OnLeaseLost.CANCEL);
-			}
-			use.lease().ensureHeld();
-		}
-		catch (Throwable ex) {
-			use.endAfter(ex);
-			throw ex;
-		}
-		use.end();
-		return result;
-	}
-
-	private @Nullable Object proceed(LeaseUse use) throws Throwable {
-		LeaseScope scope = LeaseScope.open(use.shared());
-		try (scope) {
-			CallObservation.Scope observed = use.observation().openScope();
-			try (observed) {
-				return proceedInScope(use.shared());
-			}
-		}
-	}
-
-	private @Nullable Object proceedInScope(SharedLease shared) throws Throwable {
-		if (this.style.onLeaseLost() != OnLeaseLost.INTERRUPT) {
-			return this.call.invocation().proceed();
-		}
-		LossInterrupt interrupt = new LossInterrupt(shared);
-		try (interrupt) {
-			return this.call.invocation().proceed();
 		}
 	}
 

@@ -1,0 +1,150 @@
+package io.quorumlock.election.campaign;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.election.CommandResult;
+import io.quorumlock.election.Leader;
+import io.quorumlock.election.Leadership;
+import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.election.RoleStatus;
+import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.term.TermLifecycle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What users and other instances see of a {@link Campaign}, and what they may tell it.
+ */
+final class CampaignLeadership implements Leadership {
+
+	final Campaign campaign;
+
+	private final CommandHandler commands;
+
+	private final RoleMessageHandler messages;
+
+	private volatile boolean watching;
+
+	CampaignLeadership(Campaign campaign) {
+		this.campaign = campaign;
+		this.commands = new CommandHandler(campaign.context, campaign.channel, campaign.leaders, campaign.candidates,
+				() -> campaign.term);
+		this.messages = new RoleMessageHandler(campaign.context.self(), campaign.leaders, campaign.candidates,
+				campaign.acquirer, campaign.preemption, this.commands, () -> campaign.term == null);
+	}
+
+	@Override
+	public String role() {
+		return this.campaign.context.role();
+	}
+
+	@Override
+	public boolean isLeader() {
+		LeaderGate gate = gate();
+		return gate != null && gate.isOpen();
+	}
+
+	@Override
+	public Optional<FencingToken> term() {
+		LeaderGate gate = gate();
+		return (gate != null && gate.isOpen()) ? Optional.of(gate.lease().fencingToken()) : Optional.empty();
+	}
+
+	@Override
+	public Optional<Lease> enter() {
+		LeaderGate gate = gate();
+		return (gate != null) ? Optional.ofNullable(gate.enter()) : Optional.empty();
+	}
+
+	@Override
+	public Optional<Leader> leader() {
+		if (!this.watching && !this.campaign.started) {
+			this.watching = true;
+			this.campaign.context.later(this::watch);
+		}
+		return this.campaign.leaders.leader();
+	}
+
+	private void watch() {
+		if (!this.campaign.ended) {
+			this.campaign.channel.listen();
+			this.campaign.acquirer.watch();
+		}
+	}
+
+	@Override
+	public RoleStatus status() {
+		LeaderGate gate = gate();
+		Duration trust = (gate != null && gate.isOpen()) ? gate.lease().remaining() : Duration.ZERO;
+		return new RoleStatus(role(), this.campaign.transitions.state(),
+				this.campaign.started && this.campaign.acquirer.isAlive(), this.campaign.pauses.reasons(),
+				leader().orElse(null), trust, (gate != null) ? gate.inFlight() : 0, this.campaign.candidates.all(),
+				this.campaign.transitions.recent(), this.campaign.context.events().busy());
+	}
+
+	@Override
+	public CompletionStage<CommandResult> command(LeadershipCommand command) {
+		CompletableFuture<CommandResult> result = new CompletableFuture<>();
+		boolean accepted = this.campaign.context.later(() -> {
+			CommandResult outcome = this.campaign.quiesced ? CommandResult.NOT_CAMPAIGNING : handle(command);
+			this.campaign.context.complete(() -> result.complete(outcome));
+		});
+		if (!accepted) {
+			result.complete(CommandResult.NOT_CAMPAIGNING);
+		}
+		return result.minimalCompletionStage();
+	}
+
+	private CommandResult handle(LeadershipCommand command) {
+		if (command instanceof LeadershipCommand.Pause pause) {
+			return this.campaign.pause(pause.reason());
+		}
+		return (command instanceof LeadershipCommand.Resume resume) ? this.campaign.resume(resume.reason())
+				: this.commands.handle(command);
+	}
+
+	/**
+	 * Receives a message that another instance or this one has announced.
+	 */
+	void receive(RoleMessage message) {
+		if (!this.campaign.ended) {
+			this.messages.handle(message);
+		}
+	}
+
+	/**
+	 * The gate of the current term of this instance, {@code null} if it has none.
+	 */
+	@Nullable LeaderGate gate() {
+		TermLifecycle current = this.campaign.term;
+		return (current != null) ? current.gate() : null;
+	}
+
+	/**
+	 * The public id of the instance that leads, as last seen, {@code null} if none was.
+	 */
+	@Nullable String leaderId() {
+		return (this.campaign.term != null) ? this.campaign.context.self()
+				: this.campaign.leaders.leader().map(Leader::instanceId).orElse(null);
+	}
+
+	/**
+	 * Whether the role has a known leader that is not giving it up. Also {@code true} if
+	 * this instance does not campaign for the role.
+	 */
+	boolean isSettled() {
+		TermLifecycle current = this.campaign.term;
+		return !this.campaign.started || ((current != null) ? !current.isEnding()
+				: this.campaign.leaders.leader().filter((leader) -> !leader.stale()).isPresent());
+	}
+
+	@Override
+	public String toString() {
+		return "Leadership[" + role() + "]";
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.quorumlock.election.campaign;
+
+import java.time.Duration;
+
+import io.quorumlock.election.term.TermLifecycle;
+
+/**
+ * Informs the other instances of the end of a term, and lets the campaign continue.
+ */
+record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
+
+	@Override
+	public void lapses(long number) {
+		this.campaign.channel.post(new RoleMessage.SteppedDown(this.campaign.context.role(), number));
+	}
+
+	@Override
+	public void reserved(long number, String successor) {
+		this.campaign.channel.post(new RoleMessage.HandedOver(this.campaign.context.role(), number, successor));
+	}
+
+	@Override
+	public void vacated(long number) {
+		this.campaign.channel.post(new RoleMessage.Vacant(this.campaign.context.role(), number));
+	}
+
+	@Override
+	public void ended(boolean planned) {
+		this.campaign.termEnded(planned);
+	}
+
+	@Override
+	public void announced(Duration cooldown) {
+		this.campaign.campaignAgain(cooldown);
+	}
+
+	@Override
+	public void reservationEnded(long number, String successor) {
+		if (this.campaign.leaders.lastTerm() == number) {
+			this.campaign.candidates.withdrew(successor);
+		}
+	}
+
+	@Override
+	public boolean isFollower() {
+		return this.campaign.term == null;
+	}
+
+}

@@ -1,0 +1,61 @@
+package io.quorumlock.quorum.acquire;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+
+import io.quorumlock.event.NodeEvent;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.lease.LeaseGroup;
+import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.quorum.link.CombinedAnswer;
+import io.quorumlock.quorum.session.Session;
+
+/**
+ * Asks each node for all names of a lease, and notes where it may be granted, so that it
+ * is released there whatever happens.
+ */
+final class VoteRequests {
+
+	private VoteRequests() {
+	}
+
+	static void send(QuorumLease lease, LeaseGroup group, boolean enqueue, Listener listener) {
+		for (int i = 0; i < group.nodes().size(); i++) {
+			int node = i;
+			Session session = group.sessions().use(node);
+			lease.asked(node, session);
+			CombinedAnswer whole = new CombinedAnswer(lease.names().size(), (answer, holdsNothing) -> {
+				// In the queue of the node, it may be granted later what others hold
+				if (holdsNothing && !(enqueue && answer instanceof Answer.Taken)) {
+					lease.refused(node, session);
+				}
+				learnAboutNode(group, node, session, answer);
+				listener.voted(node, session, answer);
+			});
+			lease.ask(node, whole, (name) -> new Operation.Acquire(session.id(), lease.number(), name, lease.token(),
+					lease.block(), enqueue));
+		}
+	}
+
+	private static void learnAboutNode(LeaseGroup group, int node, Session session, Answer answer) {
+		if (answer instanceof Answer.NoSession) {
+			group.sessions().gone(node, session);
+		}
+		if (answer instanceof Answer.Quarantined quarantined) {
+			group.nodes().guard().refusedBy(node, quarantined.incarnation());
+		}
+		if (answer instanceof Answer.Ahead ahead) {
+			long micros = group.thread().ticker().wallMicros() - ahead.nodeMicros();
+			group.events()
+				.onEvent(new NodeEvent.ClockAhead(group.nodes().name(node), Duration.of(micros, ChronoUnit.MICROS)));
+		}
+	}
+
+	interface Listener {
+
+		void voted(int node, Session session, Answer answer);
+
+	}
+
+}
