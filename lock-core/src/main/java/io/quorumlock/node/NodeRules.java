@@ -22,7 +22,7 @@ public class NodeRules {
 	/** Redis counts in doubles, which skip numbers from here on. */
 	static final long LIMIT = 1L << 53;
 
-	private static final int LONGEST_QUEUE = 32;
+	private static final int MAX_QUEUE_LENGTH = 32;
 
 	/** How long a node keeps a name that is held: far longer than any lease time. */
 	public static final long HELD_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -170,11 +170,11 @@ public class NodeRules {
 			return null;
 		}
 		NameRecord others = name.without(acquire.session(), acquire.lease());
-		if (others.queue().size() >= LONGEST_QUEUE) {
+		if (others.queue().size() >= MAX_QUEUE_LENGTH) {
 			others = others.withQueue(others.queue().stream().filter((waiter) -> isAlive(waiter, node)).toList());
 		}
 		Waiter waiter = new Waiter(acquire.session(), acquire.lease(), acquire.token(), lastReserved(acquire));
-		return (others.queue().size() < LONGEST_QUEUE)
+		return (others.queue().size() < MAX_QUEUE_LENGTH)
 				? others.with(waiter, node.nowMillis() + this.fenceRetentionMillis) : null;
 	}
 
@@ -286,10 +286,10 @@ public class NodeRules {
 	}
 
 	/**
-	 * Neither the fence nor a quarantine is in the way: a lease that a quorum holds has
-	 * no rival. A higher fence was left by a lease that got too few votes. An owner with
-	 * the same token is the same lease, under a session that its instance has replaced,
-	 * or got too few votes as well.
+	 * Fence and quarantine are ignored here: a lease that a quorum holds has no rival. A
+	 * higher fence was left by a lease that got too few votes. An owner with the same
+	 * token is the same lease, under a session that its instance has replaced, or got too
+	 * few votes as well.
 	 */
 	private Decision regrant(Operation.Regrant regrant, long connection, NodeState node) {
 		if (!mayAsk(living(regrant.session(), node), connection)) {

@@ -36,7 +36,7 @@ final class LockListeners implements LockListener {
 				listener.onEvent(event);
 			}
 			catch (RuntimeException ex) {
-				logger.error("A listener failed on {}", event, ex);
+				logger.error("A listener threw an exception for {}", event, ex);
 			}
 		}
 	}

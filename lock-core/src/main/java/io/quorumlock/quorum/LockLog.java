@@ -73,7 +73,7 @@ final class LockLog implements LockListener {
 	/**
 	 * Logs a lock that is still held when the lock manager is closed.
 	 */
-	void leftBehind(CallerLease callerLease) {
+	void heldAtShutdown(CallerLease callerLease) {
 		about(logger.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} still held lock '{}' with token {} when the lock manager was closed: the lock is no "

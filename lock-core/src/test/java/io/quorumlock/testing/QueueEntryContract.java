@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  */
 public abstract class QueueEntryContract extends CheckpointContract {
 
-	private static final int LONGEST_QUEUE = 32;
+	private static final int MAX_QUEUE_LENGTH = 32;
 
 	@Test
 	void takenReportsTheFence() {
@@ -171,8 +171,8 @@ public abstract class QueueEntryContract extends CheckpointContract {
 	void queueIsLimited() {
 		openAll();
 		acquire(ANN, 1, "n", 5);
-		fillTheQueue(LONGEST_QUEUE);
-		assertThat(heard()).hasSize(LONGEST_QUEUE);
+		fillTheQueue(MAX_QUEUE_LENGTH);
+		assertThat(heard()).hasSize(MAX_QUEUE_LENGTH);
 		assertThat(enqueue(CAT, 1, "n", 6)).isInstanceOf(Answer.Taken.class);
 		assertThat(heard()).isEmpty();
 		enqueue(BOB, 5, "n", 200);
@@ -186,7 +186,7 @@ public abstract class QueueEntryContract extends CheckpointContract {
 		openAll();
 		acquire(ANN, 1, "n", 5);
 		enqueue(CAT, 1, "n", 6);
-		fillTheQueue(LONGEST_QUEUE - 1);
+		fillTheQueue(MAX_QUEUE_LENGTH - 1);
 		one(new Operation.Close(CAT));
 		heard();
 		enqueue(ANN, 2, "n", 7);

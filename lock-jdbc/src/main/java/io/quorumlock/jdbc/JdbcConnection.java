@@ -34,7 +34,7 @@ final class JdbcConnection implements AutoCloseable {
 	/** Deadlocks and conflicts: the statement was rolled back, and can be repeated. */
 	private static final String ROLLED_BACK = "40";
 
-	private static final int MOST_TRIES = 10;
+	private static final int MAX_TRIES = 10;
 
 	/** Servers and firewalls cut connections that are idle for long. */
 	private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -84,7 +84,7 @@ final class JdbcConnection implements AutoCloseable {
 	 */
 	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Ticker ticker)
 			throws SQLException {
-		Connection opened = Opening.open(dataSource, settings.silence());
+		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
 		try {
 			JdbcConnection result = new JdbcConnection(opened, number, settings, ticker);
 			result.requireTables(settings);
@@ -215,7 +215,7 @@ final class JdbcConnection implements AutoCloseable {
 				return question.ask(this);
 			}
 			catch (SQLException ex) {
-				if (tries == MOST_TRIES || !String.valueOf(ex.getSQLState()).startsWith(ROLLED_BACK)) {
+				if (tries == MAX_TRIES || !String.valueOf(ex.getSQLState()).startsWith(ROLLED_BACK)) {
 					throw ex;
 				}
 			}
@@ -228,7 +228,7 @@ final class JdbcConnection implements AutoCloseable {
 		}
 		catch (SQLException ex) {
 			String state = String.valueOf(ex.getSQLState());
-			if (tries < MOST_TRIES && state.startsWith(ROLLED_BACK)) {
+			if (tries < MAX_TRIES && state.startsWith(ROLLED_BACK)) {
 				return run(operations, tries + 1);
 			}
 			if (DatabaseFailure.isReadOnly(ex) || Schema.isMissing(ex) || !this.connection.isValid(1)) {

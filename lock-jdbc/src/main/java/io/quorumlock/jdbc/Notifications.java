@@ -32,7 +32,7 @@ final class Notifications {
 
 	private final DataSource dataSource;
 
-	private final Duration silence;
+	private final Duration readTimeout;
 
 	private final Timers thread;
 
@@ -50,9 +50,9 @@ final class Notifications {
 
 	private volatile boolean closed;
 
-	Notifications(DataSource dataSource, Duration silence, Timers thread) {
+	Notifications(DataSource dataSource, Duration readTimeout, Timers thread) {
 		this.dataSource = dataSource;
-		this.silence = silence;
+		this.readTimeout = readTimeout;
 		this.thread = thread;
 		this.reconnect = new Reconnect(thread, JdbcLeaseNode.PAUSES, this::receive);
 	}
@@ -87,7 +87,7 @@ final class Notifications {
 	}
 
 	private void run() {
-		try (Connection opened = Opening.open(this.dataSource, this.silence)) {
+		try (Connection opened = ConnectionOpener.open(this.dataSource, this.readTimeout)) {
 			this.connection = opened;
 			Map<String, String> listening = new HashMap<>();
 			listen(opened, WAKE_UP);
@@ -117,7 +117,7 @@ final class Notifications {
 
 	private void deliver(Connection opened, Map<String, String> listening) throws SQLException {
 		PGNotification[] notifications = opened.unwrap(PGConnection.class)
-			.getNotifications((int) this.silence.multipliedBy(3).toMillis());
+			.getNotifications((int) this.readTimeout.multipliedBy(3).toMillis());
 		if ((notifications == null || notifications.length == 0) && this.used.getAndSet(false) && !opened.isValid(1)) {
 			throw new SQLException("The connection is lost");
 		}

@@ -12,7 +12,7 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.connection.SpreadNode;
+import io.quorumlock.redis.connection.ShardedNode;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -81,7 +81,7 @@ public final class RedisNodes implements AutoCloseable {
 					LeaseScript.key(i), client, settings, (i > 0) ? new RedisServers() : servers, timers()));
 		}
 		this.connections.addAll(parts);
-		this.nodes.add((parts.size() > 1) ? new SpreadNode(address.name(), parts) : parts.get(0));
+		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), parts) : parts.get(0));
 	}
 
 	private void start(Duration handshakeTimeout) {
@@ -89,8 +89,8 @@ public final class RedisNodes implements AutoCloseable {
 			.map((node) -> node.start().toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);
 		// An attempt ends with its own timeout, which reports the reason
-		Duration patience = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
-		CompletableFuture.allOf(attempts).completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS).join();
+		Duration timeout = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
+		CompletableFuture.allOf(attempts).completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 	}
 
 	/**

@@ -13,7 +13,7 @@ final class Cause {
 	 * Tasks that still run then will not end by themselves, such as the work of a leader
 	 * that continues until it no longer leads.
 	 */
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
+	private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -32,7 +32,7 @@ final class Cause {
 	void await() {
 		this.lock.lock();
 		try {
-			long left = PATIENCE;
+			long left = TIMEOUT;
 			while (this.underWay > 0 && left > 0) {
 				left = this.over.awaitNanos(left);
 			}

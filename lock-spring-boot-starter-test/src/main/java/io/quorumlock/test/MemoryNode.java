@@ -66,7 +66,7 @@ final class MemoryNode implements LeaseNode, NodeState {
 
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-		BatchResult batch = this.down ? new Answer.NotSent("down, as the test wants it")
+		BatchResult batch = this.down ? new Answer.NotSent("stopped by the test")
 				: new BatchResult.Answered(operations.stream().map(this::run).toList());
 		this.time.execute(() -> result.accept(batch));
 	}

@@ -312,7 +312,7 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	private void takeAway(LockName lock) {
-		leases().stream().filter((lease) -> VirtualWaiter.bars(lease.lock(), lock)).forEach(this::revoke);
+		leases().stream().filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock)).forEach(this::revoke);
 		this.others.take(lock);
 	}
 

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.Waiter;
+import io.quorumlock.quorum.acquire.AcquireResult;
 
 /**
  * Advances virtual time while a thread waits, so that the wait ends at once. If another
@@ -42,12 +42,12 @@ final class VirtualWaiter implements Waiter {
 		}
 		this.time.lock();
 		try {
-			long patience = awaitThreads(lock, wait.toNanos(), () -> false);
+			long timeout = awaitThreads(lock, wait.toNanos(), () -> false);
 			Future<AcquireResult> result = start.get();
 			while (!result.isDone()) {
 				passTime(lock);
 				// May be granted while another thread advances time
-				patience = awaitThreads(lock, patience, result::isDone);
+				timeout = awaitThreads(lock, timeout, result::isDone);
 			}
 			AcquireResult outcome = result.get();
 			if (outcome instanceof AcquireResult.Acquired acquired) {
@@ -60,8 +60,8 @@ final class VirtualWaiter implements Waiter {
 		}
 	}
 
-	private long awaitThreads(LockName lock, long patience, BooleanSupplier over) throws InterruptedException {
-		return this.time.awaitWhile(() -> !over.getAsBoolean() && isHeldByAnotherThread(lock), patience);
+	private long awaitThreads(LockName lock, long timeout, BooleanSupplier over) throws InterruptedException {
+		return this.time.awaitWhile(() -> !over.getAsBoolean() && isHeldByAnotherThread(lock), timeout);
 	}
 
 	private void passTime(LockName lock) {
@@ -71,7 +71,10 @@ final class VirtualWaiter implements Waiter {
 	}
 
 	private boolean isHeldByAnotherThread(LockName lock) {
-		List<Lease> barring = this.engine.leases().stream().filter((lease) -> bars(lease.lock(), lock)).toList();
+		List<Lease> barring = this.engine.leases()
+			.stream()
+			.filter((lease) -> conflictsWith(lease.lock(), lock))
+			.toList();
 		return !barring.isEmpty()
 				&& barring.stream().noneMatch((lease) -> this.holders.get(lease) == Thread.currentThread());
 	}
@@ -79,7 +82,7 @@ final class VirtualWaiter implements Waiter {
 	/**
 	 * Whether a holder of one lock blocks another one.
 	 */
-	static boolean bars(LockName held, LockName wanted) {
+	static boolean conflictsWith(LockName held, LockName wanted) {
 		return held.name().equals(wanted.name()) && held.scope() == wanted.scope() && (held.keys().isEmpty()
 				? wanted.keys().isEmpty() : held.keys().stream().anyMatch(wanted.keys()::contains));
 	}

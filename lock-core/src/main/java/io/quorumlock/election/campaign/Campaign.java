@@ -126,7 +126,7 @@ final class Campaign {
 		this.candidates.withdraw();
 		if (this.term != null) {
 			RevokeCause cause = (reason == PauseReason.UNHEALTHY) ? RevokeCause.UNHEALTHY : RevokeCause.STEP_DOWN;
-			this.term.giveUp(StepDownPlan.planned(cause, null, this.context.settings()));
+			this.term.stepDown(StepDownPlan.planned(cause, null, this.context.settings()));
 		}
 		return CommandResult.DONE;
 	}
@@ -158,7 +158,7 @@ final class Campaign {
 				this.candidates.withdraw();
 			}
 			if (this.term != null) {
-				this.term.giveUp(StepDownPlan.shutdown(this.context.settings()));
+				this.term.stepDown(StepDownPlan.shutdown(this.context.settings()));
 			}
 		}
 	}

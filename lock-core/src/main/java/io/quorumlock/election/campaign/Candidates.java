@@ -258,7 +258,7 @@ final class Candidates {
 	/**
 	 * Whether roles are spread more evenly if a candidate takes this one. Only the
 	 * instance that leads most gives one away, and only while nothing else changes, so
-	 * that no role goes to and fro.
+	 * that roles do not flap.
 	 */
 	private boolean spreadsRoles(Candidate best) {
 		int own = this.counts.ledBy(this.context.self());

@@ -61,7 +61,7 @@ final class CommandHandler {
 		String successor = request.successor();
 		boolean possible = successor == null || this.candidates.include(successor);
 		if (current != null && current.gate().number() == request.term() && possible) {
-			current.giveUp(plan(request.successor(), request.cooldown(), request.drainTimeout()));
+			current.stepDown(plan(request.successor(), request.cooldown(), request.drainTimeout()));
 		}
 	}
 

@@ -42,7 +42,7 @@ final class PreemptionCheck {
 		}
 		StepDownPlan plan = this.candidates.preemption(current.led());
 		if (plan != null) {
-			current.giveUp(plan);
+			current.stepDown(plan);
 			return;
 		}
 		Duration interval = this.context.settings().retryInterval();

@@ -10,7 +10,7 @@ import io.quorumlock.election.term.TermLifecycle;
 record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
 
 	@Override
-	public void lapses(long number) {
+	public void expires(long number) {
 		this.campaign.channel.post(new RoleMessage.SteppedDown(this.campaign.context.role(), number));
 	}
 

@@ -100,7 +100,7 @@ public final class RoleEvents {
 					.addKeyValue("role", this.role)
 					.addKeyValue("term", term)
 					.setCause(ex)
-					.log("A listener failed on {}", stamped);
+					.log("A listener threw an exception for {}", stamped);
 				failed.accept(ex);
 				if (ex instanceof Error error) {
 					throw error;

@@ -129,7 +129,7 @@ public final class TermLifecycle {
 
 	private void grantFailed() {
 		if (this.context.settings().onGrantedFailure() == OnGrantedFailure.STEP_DOWN) {
-			giveUp(StepDownPlan.planned(RevokeCause.STEP_DOWN, null, this.context.settings()));
+			stepDown(StepDownPlan.planned(RevokeCause.STEP_DOWN, null, this.context.settings()));
 		}
 	}
 
@@ -157,7 +157,7 @@ public final class TermLifecycle {
 	 * Closes the gate, and gives the role up once the work under way is done.
 	 * @param plan how to step down
 	 */
-	public void giveUp(StepDownPlan plan) {
+	public void stepDown(StepDownPlan plan) {
 		if (isEnding()) {
 			return;
 		}
@@ -198,7 +198,7 @@ public final class TermLifecycle {
 	 */
 	public void abandon() {
 		this.stopping = true;
-		giveUp(StepDownPlan.shutdown(this.context.settings()));
+		stepDown(StepDownPlan.shutdown(this.context.settings()));
 		StepDownPlan plan = this.plan;
 		if (plan != null) {
 			drainedTooLong(plan.permitted(Duration.ZERO));
@@ -240,7 +240,7 @@ public final class TermLifecycle {
 			release(plan);
 		}
 		else {
-			lapse(plan);
+			letExpire(plan);
 		}
 	}
 
@@ -249,7 +249,7 @@ public final class TermLifecycle {
 	 * process ends. If the process is shutting down, the lease is renewed until the work
 	 * has ended, which is at the end of the process at the latest.
 	 */
-	private void lapse(StepDownPlan plan) {
+	private void letExpire(StepDownPlan plan) {
 		this.released = true;
 		to(LeadershipState.RELEASING, "lapses");
 		// Work may go on although its future was cancelled
@@ -259,7 +259,7 @@ public final class TermLifecycle {
 			this.gate.lease().release();
 			this.context.engine().timers().schedule(this.context.leaseTime().toNanos(), this::vacate);
 		}
-		this.listener.lapses(this.gate.number());
+		this.listener.expires(this.gate.number());
 		// No other instance can lead before the lease has expired
 		end(plan.cause(), false, plan.cooldown().plus(this.context.leaseTime()));
 	}
@@ -282,17 +282,17 @@ public final class TermLifecycle {
 	}
 
 	private void handOver(StepDownPlan plan, String successor) {
-		Duration patience = this.context.settings().retryInterval().multipliedBy(2);
+		Duration timeout = this.context.settings().retryInterval().multipliedBy(2);
 		// If it is lost by now, the loss is about to be reported
 		if (this.context.engine()
-			.handOver(this.gate.lease(), successor, patience,
+			.handOver(this.gate.lease(), successor, timeout,
 					() -> this.listener.reserved(this.gate.number(), successor))) {
-			this.context.engine().timers().schedule(patience.toNanos(), () -> {
+			this.context.engine().timers().schedule(timeout.toNanos(), () -> {
 				// Without effect if the successor has taken it
 				vacate();
 				this.listener.reservationEnded(this.gate.number(), successor);
 			});
-			end(plan.cause(), true, plan.cooldown().plus(patience));
+			end(plan.cause(), true, plan.cooldown().plus(timeout));
 		}
 	}
 
@@ -340,7 +340,7 @@ public final class TermLifecycle {
 		 * The role becomes free once the lease has expired.
 		 * @param number the number of the term
 		 */
-		void lapses(long number);
+		void expires(long number);
 
 		/**
 		 * The role is free for one instance only.

@@ -35,8 +35,7 @@ record TermLog(String role, long term, String instanceId) {
 	}
 
 	void abandoned(int inFlight, Duration after) {
-		line(logger.atWarn()).log(
-				"Role '{}' in term {} still has {} pieces of work under way after the drain timeout of {} ms",
+		line(logger.atWarn()).log("Role '{}' in term {} still has {} tasks running after the drain timeout of {} ms",
 				this.role, this.term, inFlight, after.toMillis());
 	}
 

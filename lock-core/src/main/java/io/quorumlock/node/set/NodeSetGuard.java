@@ -31,9 +31,9 @@ public final class NodeSetGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
 
-	private static final int FEWEST_TICKS = 3;
+	private static final int MIN_TICKS = 3;
 
-	private static final int MOST_WARNINGS = 100;
+	private static final int MAX_WARNINGS = 100;
 
 	private final NodeSetGuardSettings settings;
 
@@ -66,7 +66,7 @@ public final class NodeSetGuard {
 	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
 		this.timers = timers;
-		this.ticksPerLifetime = Math.max(FEWEST_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
+		this.ticksPerLifetime = Math.max(MIN_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
 		this.registered = self();
 	}
 
@@ -152,8 +152,8 @@ public final class NodeSetGuard {
 	}
 
 	/**
-	 * An instance that cannot hold much yet drops nodes that others do not use for one
-	 * that they do, or two sets of instances could go on side by side.
+	 * An instance that is new, or has no quorum yet, drops nodes that others do not use
+	 * for one that they do, or two sets of instances could go on side by side.
 	 * @return the instance that still conflicts, {@code null} if there is none
 	 */
 	private @Nullable PeerNodeSet giveWay(String node, String identity, PeerNodeSet other) {
@@ -270,7 +270,7 @@ public final class NodeSetGuard {
 	}
 
 	private void warnOfConflict() {
-		if (this.warned.size() >= MOST_WARNINGS) {
+		if (this.warned.size() >= MAX_WARNINGS) {
 			this.warned.clear();
 		}
 		PeerNodeSet self = self();

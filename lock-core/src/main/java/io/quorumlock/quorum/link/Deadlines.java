@@ -92,7 +92,7 @@ final class Deadlines {
 	 * The oldest exchange that is neither answered nor expired.
 	 */
 	private @Nullable Exchange nextOpen() {
-		while (!this.open.isEmpty() && this.open.element().isSettled()) {
+		while (!this.open.isEmpty() && this.open.element().isComplete()) {
 			this.open.remove();
 		}
 		return this.open.peek();

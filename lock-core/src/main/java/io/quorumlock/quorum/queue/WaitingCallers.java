@@ -17,7 +17,7 @@ final class WaitingCallers {
 
 	private final EngineThread thread;
 
-	private final HandOffPolicy rules;
+	private final HandOverPolicy rules;
 
 	private final Runnable due;
 
@@ -33,7 +33,7 @@ final class WaitingCallers {
 	 * @param rules decide which callers no longer wait
 	 * @param due run when a wait may be over
 	 */
-	WaitingCallers(EngineThread thread, HandOffPolicy rules, Runnable due) {
+	WaitingCallers(EngineThread thread, HandOverPolicy rules, Runnable due) {
 		this.thread = thread;
 		this.rules = rules;
 		this.due = due;

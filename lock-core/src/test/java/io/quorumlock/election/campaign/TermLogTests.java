@@ -86,8 +86,8 @@ class TermLogTests {
 		this.candidate.leadership().enter();
 		this.candidate.election.stop();
 		this.cluster.pass(Duration.ofMinutes(5));
-		assertThat(this.log.lines()).anyMatch((line) -> line
-			.startsWith("WARN Role 'reports' in term " + this.term + " still has 1 pieces of work under way"));
+		assertThat(this.log.lines()).anyMatch(
+				(line) -> line.startsWith("WARN Role 'reports' in term " + this.term + " still has 1 tasks running"));
 	}
 
 	private void stopQuorum() {

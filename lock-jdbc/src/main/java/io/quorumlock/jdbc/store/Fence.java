@@ -28,11 +28,11 @@ public final class Fence {
 
 	private static final String MARK = "savepoint " + BEGINNING;
 
-	private static final int MOST_REMEMBERED = 1000;
+	private static final int MAX_REMEMBERED = 1000;
 
-	private static final int MOST_TRIES = 10;
+	private static final int MAX_TRIES = 10;
 
-	private static final int MOST_FORGOTTEN = 10_000;
+	private static final int MAX_FORGOTTEN = 10_000;
 
 	private final String prefix;
 
@@ -43,7 +43,7 @@ public final class Fence {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-			return size() > MOST_REMEMBERED;
+			return size() > MAX_REMEMBERED;
 		}
 
 	};
@@ -103,7 +103,7 @@ public final class Fence {
 					.prepareStatement(named("delete from lock_fence where name = ? and raised_at < ?"))) {
 			delete.setQueryTimeout(1);
 			delete.setTimestamp(2, Timestamp.from(oldest));
-			old.setMaxRows(MOST_FORGOTTEN);
+			old.setMaxRows(MAX_FORGOTTEN);
 			old.setTimestamp(1, Timestamp.from(oldest));
 			try (ResultSet rows = old.executeQuery()) {
 				while (rows.next()) {
@@ -130,7 +130,7 @@ public final class Fence {
 		String key = NameColumn.of(name, connection);
 		String read = "select token from lock_fence where name = ?"
 				+ ((state == State.ONE_OF_SEVERAL) ? entry.dialect.shared() : entry.dialect.sharedRow());
-		for (int i = 0; i < MOST_TRIES; i++) {
+		for (int i = 0; i < MAX_TRIES; i++) {
 			if (i > 0 || isRaised(key, token)) {
 				Long present = token(entry, read, key);
 				if (present != null && present > token) {
@@ -156,7 +156,7 @@ public final class Fence {
 				return Outcome.ENTERED;
 			}
 		}
-		throw new SQLException("The fence of lock '" + name + "' was changed each time");
+		throw new SQLException("The fence of lock '" + name + "' could not be raised: too many concurrent changes");
 	}
 
 	/**

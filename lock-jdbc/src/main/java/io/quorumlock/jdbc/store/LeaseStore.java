@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * {@link NodeRules} decide, and stores the decision if the rows are still the same.
  * Otherwise another instance was faster, and it begins again.
  * <p>
- * A grant lives as long as its session. Whoever takes a name from a session that has
- * expired removes that session first, so that a renewal which is still on its way finds
- * nothing to prolong.
+ * A grant lives as long as its session. Taking a name from an expired session removes
+ * that session first, so that a renewal which is still on its way finds nothing to
+ * prolong.
  */
 public class LeaseStore {
 
@@ -38,10 +38,10 @@ public class LeaseStore {
 	private static final long NEVER_USED = -1;
 
 	/** Even many instances that want the same name need only a few. */
-	private static final int MOST_TRIES = 100;
+	private static final int MAX_TRIES = 100;
 
 	/** A name that was released before its message came is not removed. */
-	private static final int MOST_WANTED = 1000;
+	private static final int MAX_WANTED = 1000;
 
 	private final LeaseTables tables;
 
@@ -65,7 +65,7 @@ public class LeaseStore {
 	 * @param name the name
 	 */
 	public final void expectWaiter(String name) {
-		if (this.wanted.size() < MOST_WANTED) {
+		if (this.wanted.size() < MAX_WANTED) {
 			this.wanted.add(name);
 		}
 	}
@@ -120,7 +120,7 @@ public class LeaseStore {
 			return new Answer.Ok();
 		}
 		try {
-			for (int i = 0; i < MOST_TRIES; i++) {
+			for (int i = 0; i < MAX_TRIES; i++) {
 				StoredState state = (operation instanceof Operation.Release release)
 						? this.tables.readForRelease(release.name(), release.session())
 						: this.tables.read(operation.name(), operation.session());
@@ -144,7 +144,7 @@ public class LeaseStore {
 		catch (Snapshot.ReadFailedException ex) {
 			throw ex.failure();
 		}
-		return new Answer.Failed("other instances changed the same rows each time");
+		return new Answer.Failed("gave up after repeated conflicts with other instances");
 	}
 
 	/** After a crash, nothing is left in some databases. */
@@ -233,8 +233,8 @@ public class LeaseStore {
 	}
 
 	/**
-	 * If an acquire arrived after its release, nobody would return what it is granted. A
-	 * release may come at any time.
+	 * If an acquire arrived after its release, a late acquire would leave a grant that
+	 * nobody releases. A release may come at any time.
 	 */
 	private static LeaseTables.@Nullable Asker asker(Operation operation, long connection) {
 		boolean mustLive = operation instanceof Operation.Acquire || operation instanceof Operation.Regrant;

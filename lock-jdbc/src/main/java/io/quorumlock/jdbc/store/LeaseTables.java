@@ -218,7 +218,7 @@ public interface LeaseTables {
 	void publish(List<Decision.Message> messages) throws SQLException;
 
 	/**
-	 * A session that asks for something that nobody would return if it came too late.
+	 * The requesting session, which must still be alive.
 	 *
 	 * @param session the id of the session
 	 * @param connection the connection on which it asks; a later one must not have been

@@ -20,7 +20,7 @@ import org.postgresql.PGConnection;
 public final class NameColumn {
 
 	/** What the index of any database can hold. */
-	private static final int LONGEST = 600;
+	private static final int MAX_LENGTH = 600;
 
 	private static final int DIGEST = 40;
 
@@ -35,10 +35,11 @@ public final class NameColumn {
 	 */
 	static String of(String name, Connection connection) throws SQLException {
 		String storable = replaceForeign(name, connection, (mark) -> "?");
-		if (name.length() <= LONGEST && name.indexOf('\0') < 0 && !name.endsWith(" ") && storable.equals(name)) {
+		if (name.length() <= MAX_LENGTH && name.indexOf('\0') < 0 && !name.endsWith(" ") && storable.equals(name)) {
 			return name;
 		}
-		return storable.substring(0, Math.min(name.length(), LONGEST - DIGEST)).replace("\0", "") + "#" + digest(name);
+		return storable.substring(0, Math.min(name.length(), MAX_LENGTH - DIGEST)).replace("\0", "") + "#"
+				+ digest(name);
 	}
 
 	/** A message as PostgreSQL can send it. It may contain a name. */

@@ -32,7 +32,7 @@ public final class Schema {
 
 	private static final Pattern TABLE = Pattern.compile("\\block_");
 
-	private static final int MOST_TRIES = 10;
+	private static final int MAX_TRIES = 10;
 
 	private Schema() {
 	}
@@ -155,7 +155,7 @@ public final class Schema {
 				return;
 			}
 			catch (SQLException ex) {
-				if (tries == MOST_TRIES || !CREATED_BY_OTHERS.contains(String.valueOf(ex.getSQLState()))) {
+				if (tries == MAX_TRIES || !CREATED_BY_OTHERS.contains(String.valueOf(ex.getSQLState()))) {
 					throw ex;
 				}
 			}

@@ -386,7 +386,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public void publish(List<Decision.Message> messages) throws SQLException {
-		// Those who wait ask again from time to time
+		// No notifications here: waiting callers poll
 	}
 
 	/**

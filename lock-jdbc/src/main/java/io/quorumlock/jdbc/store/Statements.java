@@ -61,7 +61,7 @@ final class Statements {
 
 	final String openSession;
 
-	/** Only one that is alive: a renewal that comes too late must find nothing. */
+	/** Updates live sessions only: a renewal that comes too late must find nothing. */
 	final String renewSession;
 
 	final String closeSession;

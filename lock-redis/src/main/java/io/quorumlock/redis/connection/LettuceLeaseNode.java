@@ -106,7 +106,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	/**
 	 * Starts to connect, in the background, and returns at once. Once started, or closed,
 	 * it does nothing.
-	 * @return completes once the first attempt has succeeded or failed, on the protocol's
+	 * @return completes once the first attempt has succeeded or failed, on the engine's
 	 * thread; never exceptionally
 	 */
 	public CompletionStage<Void> start() {
@@ -259,7 +259,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	private void failed(NodeProblem reason, @Nullable Throwable failure) {
 		this.connecting = false;
 		boolean isSilent = this.connection == null || !this.connection.isAnswering();
-		if (isSilent && this.login.goesOn(failure)) {
+		if (isSilent && this.login.tryNextTarget(failure)) {
 			if (this.connection == null) {
 				this.servers.release(this.name);
 			}

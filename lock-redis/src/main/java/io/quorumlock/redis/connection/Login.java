@@ -29,11 +29,11 @@ final class Login {
 	/** How a member of a Redis Cluster names the one that has the locks. */
 	private static final Pattern MOVED = Pattern.compile("MOVED \\d+ (.*):(\\d+)");
 
-	private static final int MOST_REDIRECTIONS = 5;
+	private static final int MAX_REDIRECTIONS = 5;
 
 	private final List<RedisURI> uris;
 
-	private final Duration patience;
+	private final Duration timeout;
 
 	private final Timers thread;
 
@@ -51,7 +51,7 @@ final class Login {
 	 */
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
-		this.patience = settings.handshakeTimeout();
+		this.timeout = settings.handshakeTimeout();
 		this.thread = thread;
 	}
 
@@ -72,9 +72,9 @@ final class Login {
 	 * @param failure the failure, {@code null} if the connection ended by itself
 	 * @return {@code true} if it is another place, which can be tried at once
 	 */
-	boolean goesOn(@Nullable Throwable failure) {
+	boolean tryNextTarget(@Nullable Throwable failure) {
 		Matcher moved = MOVED.matcher(answer(failure));
-		if (moved.matches() && ++this.redirections <= MOST_REDIRECTIONS) {
+		if (moved.matches() && ++this.redirections <= MAX_REDIRECTIONS) {
 			RedisURI from = uri();
 			// A member that does not know its own name means the one that was asked
 			String host = (moved.group(1).length() > 1) ? moved.group(1) : from.getHost();
@@ -109,7 +109,7 @@ final class Login {
 		CompletableFuture<@Nullable RedisCredentials> found = uri.getCredentialsProvider()
 			.resolveCredentials()
 			.toFuture();
-		Timers.Timer timeout = this.thread.schedule(this.patience.toNanos(), () -> found
+		Timers.Timer timeout = this.thread.schedule(this.timeout.toNanos(), () -> found
 			.completeExceptionally(new CredentialException("no credentials: the provider took too long")));
 		return this.thread.bring(found)
 			.whenComplete((credentials, failure) -> timeout.cancel())
@@ -119,7 +119,7 @@ final class Login {
 	private RedisURI with(RedisURI uri, @Nullable RedisCredentials credentials) {
 		StaticCredentialsProvider known = (credentials != null) ? new StaticCredentialsProvider(credentials)
 				: new StaticCredentialsProvider(null, null);
-		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(this.patience);
+		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(this.timeout);
 		// Or the client would send CLIENT SETINFO, and each refusal of it is logged by
 		// the server
 		builder.withLibraryName("").withLibraryVersion("");
@@ -131,7 +131,7 @@ final class Login {
 	}
 
 	private RedisURI patient(RedisURI sentinel) {
-		return RedisURI.builder(sentinel).withTimeout(this.patience).build();
+		return RedisURI.builder(sentinel).withTimeout(this.timeout).build();
 	}
 
 }

@@ -29,12 +29,12 @@ public final class BatchCodec {
 	 */
 	private static final String SWEPT_AFTER_MICROS = Long.toString(TimeUnit.MINUTES.toMicros(1));
 
-	private static final int LONGEST_OPERATION = 7;
+	private static final int MAX_OPERATION_LENGTH = 7;
 
 	/** From here on, a double cannot distinguish a token from the next one. */
 	private static final long LIMIT = 1L << 53;
 
-	private static final int MOST_DIGITS = 16;
+	private static final int MAX_DIGITS = 16;
 
 	private static final long NOT_A_NUMBER = -1;
 
@@ -56,7 +56,7 @@ public final class BatchCodec {
 	 * @return the arguments of the script
 	 */
 	public String[] encode(long connection, String run, List<Operation> operations) {
-		List<String> arguments = new ArrayList<>(SETTINGS + operations.size() * LONGEST_OPERATION);
+		List<String> arguments = new ArrayList<>(SETTINGS + operations.size() * MAX_OPERATION_LENGTH);
 		arguments.add(Long.toString(connection));
 		arguments.add(this.skewMicros);
 		arguments.add(SWEPT_AFTER_MICROS);
@@ -302,7 +302,7 @@ public final class BatchCodec {
 	}
 
 	private static long readNumber(String text) {
-		if (text.isEmpty() || text.length() > MOST_DIGITS || !text.chars().allMatch((c) -> c >= '0' && c <= '9')) {
+		if (text.isEmpty() || text.length() > MAX_DIGITS || !text.chars().allMatch((c) -> c >= '0' && c <= '9')) {
 			return NOT_A_NUMBER;
 		}
 		if (text.length() > 1 && text.charAt(0) == '0') {

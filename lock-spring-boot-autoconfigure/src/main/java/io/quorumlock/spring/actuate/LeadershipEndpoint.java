@@ -20,7 +20,7 @@ import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the roles of this instance and, where access is
- * unrestricted, moves them.
+ * unrestricted, transfers them.
  */
 @Endpoint(id = "leadership", defaultAccess = Access.READ_ONLY)
 @SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable

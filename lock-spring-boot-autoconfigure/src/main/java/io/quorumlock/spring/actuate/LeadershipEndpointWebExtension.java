@@ -11,8 +11,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.lang.Nullable;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} that also tells the outcome of a
- * command by the status of the response.
+ * {@link EndpointWebExtension @EndpointWebExtension} that also maps the outcome of a
+ * command to an HTTP status.
  */
 @EndpointWebExtension(endpoint = LeadershipEndpoint.class)
 @SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable

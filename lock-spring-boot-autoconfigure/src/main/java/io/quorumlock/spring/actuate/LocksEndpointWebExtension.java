@@ -9,8 +9,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.lang.Nullable;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} that also tells the outcome of a
- * forced release by the status of the response.
+ * {@link EndpointWebExtension @EndpointWebExtension} that also maps the outcome of a
+ * forced release to an HTTP status.
  */
 @EndpointWebExtension(endpoint = LocksEndpoint.class)
 @SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable

@@ -13,10 +13,10 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BootLine;
-import io.quorumlock.spring.leader.GrantedRuns;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
-import io.quorumlock.spring.leader.PermitSources;
+import io.quorumlock.spring.leader.PermitSourceResolver;
+import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
 import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.CachedValueInterceptor;
@@ -24,7 +24,7 @@ import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.LeaseTimes;
 import io.quorumlock.spring.lock.LockMode;
-import io.quorumlock.spring.lock.LockSources;
+import io.quorumlock.spring.lock.LockSourceResolver;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.DeclaredNames;
@@ -32,7 +32,7 @@ import io.quorumlock.spring.method.EarlyBeans;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
 import io.quorumlock.spring.method.call.AmbientTransaction;
-import io.quorumlock.spring.method.call.LeaseSources;
+import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.observation.CallObservations;
@@ -74,8 +74,8 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names,
 			ObjectProvider<BlockReports> reports, ObjectProvider<ScheduledRuns> runs, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		LockSources sources = new LockSources(locks::getObject, isObserving(environment) ? reports::getObject : null,
-				runs::getObject);
+		LockSourceResolver sources = new LockSourceResolver(locks::getObject,
+				isObserving(environment) ? reports::getObject : null, runs::getObject);
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
 						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));
@@ -89,7 +89,7 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<CallObservations> observations, ObjectProvider<ScheduledRuns> runs, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
 		int order = order(environment);
-		PermitSources sources = new PermitSources(election::getObject,
+		PermitSourceResolver sources = new PermitSourceResolver(election::getObject,
 				() -> skips.getIfAvailable(() -> SkipListener.NONE), runs::getObject);
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
@@ -132,9 +132,10 @@ class AnnotatedMethodConfiguration {
 	}
 
 	@Bean
-	GrantedRuns lockGrantedRuns(ObjectProvider<LeaderElection> election, ObjectProvider<LeaderInspection> inspection,
-			ObjectProvider<ScheduledRuns> runs, BeanFactory beanFactory, Environment environment) {
-		return new GrantedRuns(election::getObject, inspection::getObject, runs::getObject, beanFactory,
+	RunOnGrantListener lockGrantedRuns(ObjectProvider<LeaderElection> election,
+			ObjectProvider<LeaderInspection> inspection, ObjectProvider<ScheduledRuns> runs, BeanFactory beanFactory,
+			Environment environment) {
+		return new RunOnGrantListener(election::getObject, inspection::getObject, runs::getObject, beanFactory,
 				BootLine.hasVirtualThreads(environment));
 	}
 
@@ -182,7 +183,7 @@ class AnnotatedMethodConfiguration {
 		return new ScheduledJobReader(new EmbeddedValueResolver(beanFactory));
 	}
 
-	private static <D> MethodInterceptor leased(AnnotationReader<D> reader, LeaseSources<D> sources,
+	private static <D> MethodInterceptor leased(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations) {
 		return new LeasedMethodInterceptor<>(reader, sources,
 				() -> transaction.getIfAvailable(() -> AmbientTransaction.NONE), observations::getObject);

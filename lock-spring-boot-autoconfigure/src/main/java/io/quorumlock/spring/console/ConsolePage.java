@@ -27,12 +27,12 @@ import io.quorumlock.election.Leader;
  */
 final class ConsolePage {
 
-	private static final int MOST_LOCKS = 200;
+	private static final int MAX_LOCKS = 200;
 
-	private static final int MOST_NOTES = 10;
+	private static final int MAX_NOTES = 10;
 
 	/** Instances tell each other of the latest losses only. */
-	private static final int MOST_LOSSES = 50;
+	private static final int MAX_LOSSES = 50;
 
 	private static final int COLORS = 6;
 
@@ -120,13 +120,13 @@ final class ConsolePage {
 						(voting < needed) ? "no lock can be acquired" : needed + " are needed for a lock")
 				+ tile("", "Locks", isComplete() ? held + " held" : held + " or more held",
 						!isComplete() ? "some nodes have not answered in full"
-								: (waiting == 0) ? "nobody waits" : "others wait for " + waiting)
+								: (waiting == 0) ? "nobody waits" : waiting + " contended")
 				+ tile((led == roles) ? "good" : "bad", "Roles", led + " of " + roles + " led",
 						(led == roles) ? ""
 								: (isComplete() ? "no leader: " : "unknown: ")
 										+ Html.escape(String.join(", ", leaderless)))
 				+ tile((losses == 0) ? "good" : "bad", "Lost leases",
-						(losses == 0) ? "none" : (losses > MOST_LOSSES) ? "more than " + MOST_LOSSES : "" + losses,
+						(losses == 0) ? "none" : (losses > MAX_LOSSES) ? "more than " + MAX_LOSSES : "" + losses,
 						"in the last hour")
 				+ "</dl>";
 	}
@@ -204,7 +204,7 @@ final class ConsolePage {
 		for (int i = 0; i < terms.size(); i++) {
 			Note term = terms.get(i);
 			boolean last = i + 1 == terms.size();
-			// The nodes do not tell when the last leader has died
+			// Nodes do not record when the last leader has died
 			timeline.add(term.instance(), color(term.instance()) + ((last && leader == null) ? " former" : ""),
 					term.at(), last ? this.overview.at() : terms.get(i + 1).at());
 		}
@@ -223,10 +223,10 @@ final class ConsolePage {
 
 	private String locks() {
 		List<HeldLock> locks = this.overview.locks().locks();
-		String more = (locks.size() > MOST_LOCKS) ? "<p>… and " + (locks.size() - MOST_LOCKS) + " more</p>" : "";
+		String more = (locks.size() > MAX_LOCKS) ? "<p>… and " + (locks.size() - MAX_LOCKS) + " more</p>" : "";
 		return Html.section("locks", "Locks that are held",
 				Html.table(List.of("Lock", "Holder", "Asked the nodes", "Waiting", ""),
-						locks.stream().limit(MOST_LOCKS).map(this::row),
+						locks.stream().limit(MAX_LOCKS).map(this::row),
 						isComplete() ? "No lock is held now." : "Too few nodes have answered to know.") + more);
 	}
 
@@ -264,7 +264,7 @@ final class ConsolePage {
 						this.overview.waits()
 							.stream()
 							.filter((note) -> shown.add(note.subject()))
-							.limit(MOST_NOTES)
+							.limit(MAX_NOTES)
 							.map((note) -> Html.row("", Html.escape(note.subject()), Times.text(note.duration()),
 									badge(note.instance()) + " at " + this.clock.format(note.at()),
 									holders.html(note.subject(), this::color))),
@@ -277,7 +277,7 @@ final class ConsolePage {
 					Html.table(List.of("Lock", "Instance", "At", "Why"),
 							this.overview.losses()
 								.stream()
-								.limit(MOST_NOTES)
+								.limit(MAX_NOTES)
 								.map((note) -> Html.row("", Html.escape(note.subject()), badge(note.instance()),
 										this.clock.format(note.at()), Html.escape(note.detail()))),
 							"No lease was lost."));

@@ -46,7 +46,7 @@ public class LockConsoleEndpoint {
 	/** How much longer than reading it a page is used. */
 	private static final int SHARE = 3;
 
-	private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(5);
+	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	/** The engine answers within the timeouts of the nodes, unless its thread hangs. */
 	private static final long LIMIT_SECONDS = 10;
@@ -92,7 +92,7 @@ public class LockConsoleEndpoint {
 	@ReadOperation(produces = "text/html")
 	public synchronized WebEndpointResponse<String> page() throws InterruptedException {
 		long begun = this.engine.ticker().nanos();
-		if (this.page.isEmpty() || begun - this.readAt > Math.min(SHARE * this.readFor, LONGEST_NANOS)) {
+		if (this.page.isEmpty() || begun - this.readAt > Math.min(SHARE * this.readFor, MAX_NANOS)) {
 			this.page = read();
 			this.readAt = this.engine.ticker().nanos();
 			this.readFor = this.readAt - begun;

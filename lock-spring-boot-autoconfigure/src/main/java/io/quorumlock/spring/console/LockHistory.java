@@ -21,10 +21,10 @@ import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.springframework.context.event.EventListener;
 
 /**
- * Remembers the longest waits, the lost leases and the leaders of the last time.
- * Instances tell each other what they remember when one of them asks, through the nodes.
- * A database other than PostgreSQL passes no messages on; there, each instance knows its
- * own part only. Thread-safe.
+ * Remembers the longest waits, the lost leases and recent leaders. Instances tell each
+ * other what they remember when one of them asks, through the nodes. A database other
+ * than PostgreSQL passes no messages on; there, each instance knows its own part only.
+ * Thread-safe.
  */
 public final class LockHistory {
 
@@ -34,7 +34,7 @@ public final class LockHistory {
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	/** PostgreSQL passes on messages of less than 8000 bytes. */
-	private static final int LONGEST_ANSWER = 6000;
+	private static final int MAX_ANSWER_LENGTH = 6000;
 
 	private static final String QUESTION = "tell";
 
@@ -172,12 +172,12 @@ public final class LockHistory {
 		int length = 0;
 		for (Note.Kind kind : Note.Kind.values()) {
 			for (Note note : latest(kind)) {
-				// Who has asked before knows the rest
+				// Instances that asked before have the older notes
 				boolean isNews = kind != Note.Kind.HELD || note.end().isAfter(lastAnswer);
 				if (isNews && note.instance().equals(self())) {
 					String line = note.text() + "\n";
 					length += line.getBytes(StandardCharsets.UTF_8).length;
-					if (length >= LONGEST_ANSWER) {
+					if (length >= MAX_ANSWER_LENGTH) {
 						return lines.toString();
 					}
 					lines.append(line);

@@ -28,7 +28,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 
 	private static final String SEPARATOR = "\t";
 
-	private static final int LONGEST_NAME = 120;
+	private static final int MAX_NAME_LENGTH = 120;
 
 	Note {
 		subject = shortened(subject);
@@ -42,7 +42,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 		return new Note(Kind.LED, leader, Instant.ofEpochMilli(term / 1000), Duration.ZERO, role, Long.toString(term));
 	}
 
-	/** Notes with the same key are about the same. */
+	/** Notes with the same key describe the same event. */
 	String key() {
 		return switch (this.kind) {
 			case WAITED -> this.kind + this.instance + SEPARATOR + this.subject;
@@ -86,7 +86,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 
 	/** Of a long key, its beginning is enough. */
 	static String shortened(String name) {
-		return (name.length() > LONGEST_NAME) ? name.substring(0, LONGEST_NAME) + "…" : name;
+		return (name.length() > MAX_NAME_LENGTH) ? name.substring(0, MAX_NAME_LENGTH) + "…" : name;
 	}
 
 	/** The most important first. */

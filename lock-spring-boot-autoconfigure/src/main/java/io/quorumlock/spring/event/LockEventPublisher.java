@@ -140,7 +140,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			if (!this.closed) {
-				logger.error("A listener failed on {}", event, ex);
+				logger.error("A listener threw an exception for {}", event, ex);
 			}
 		}
 	}

@@ -66,7 +66,7 @@ public final class FencingTokenFilter extends OncePerRequestFilter {
 		}
 		for (String each : header.locks()) {
 			if (!this.highest.test(each, header.token())) {
-				response.sendError(HttpStatus.CONFLICT.value(), "A later holder of the lock has been here");
+				response.sendError(HttpStatus.CONFLICT.value(), "The lock has a newer holder");
 				return;
 			}
 		}

@@ -10,8 +10,8 @@ import io.quorumlock.FencingToken;
 import org.springframework.web.util.UriUtils;
 
 /**
- * The header with which a request tells its lock: the token, and behind it the encoded
- * names by which nodes know the lock, one for each key.
+ * The header with which a request identifies its lock: the token, and behind it the
+ * encoded names by which nodes know the lock, one for each key.
  *
  * @param token the fencing token
  * @param locks the names

@@ -22,7 +22,7 @@ import io.quorumlock.spring.health.HealthReport.Status;
  */
 public final class LeadershipHealthIndicator implements Callable<HealthReport> {
 
-	private static final Duration LEAST_PATIENCE = Duration.ofMinutes(1);
+	private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
 
 	private final LeaderElection election;
 
@@ -67,8 +67,8 @@ public final class LeadershipHealthIndicator implements Callable<HealthReport> {
 			return "The campaign has ended";
 		}
 		Duration drainTimeout = this.settings.apply(status.role()).drainTimeout();
-		Duration patience = (drainTimeout.compareTo(LEAST_PATIENCE) > 0) ? drainTimeout : LEAST_PATIENCE;
-		if (status.listenersBusy().compareTo(patience) > 0) {
+		Duration timeout = (drainTimeout.compareTo(MIN_TIMEOUT) > 0) ? drainTimeout : MIN_TIMEOUT;
+		if (status.listenersBusy().compareTo(timeout) > 0) {
 			return "Listeners have been busy with one event for " + status.listenersBusy().toSeconds()
 					+ " s, and the campaign waits for them";
 		}

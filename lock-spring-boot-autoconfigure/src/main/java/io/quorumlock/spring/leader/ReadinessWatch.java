@@ -27,7 +27,7 @@ public final class ReadinessWatch
 
 	private final LeaderElection election;
 
-	private final Duration patience;
+	private final Duration timeout;
 
 	private final Timers timers;
 
@@ -43,12 +43,12 @@ public final class ReadinessWatch
 	/**
 	 * A new watch.
 	 * @param election whose roles to give up
-	 * @param patience how long readiness must have changed to matter, zero to ignore it
+	 * @param timeout how long readiness must have changed to matter, zero to ignore it
 	 * @param timers the timers that measure that time
 	 */
-	public ReadinessWatch(LeaderElection election, Duration patience, Timers timers) {
+	public ReadinessWatch(LeaderElection election, Duration timeout, Timers timers) {
 		this.election = election;
-		this.patience = patience;
+		this.timeout = timeout;
 		this.timers = timers;
 	}
 
@@ -60,7 +60,7 @@ public final class ReadinessWatch
 		}
 		else if (this.running && this.timer == null) {
 			int expected = this.generation;
-			this.timer = this.timers.schedule(this.patience.toNanos(), () -> change(unready, expected));
+			this.timer = this.timers.schedule(this.timeout.toNanos(), () -> change(unready, expected));
 		}
 	}
 
@@ -73,12 +73,12 @@ public final class ReadinessWatch
 		if (pause) {
 			logger.atWarn()
 				.addKeyValue("instance", this.election.instanceId())
-				.log("This instance has refused traffic for {} ms: it gives up its roles", this.patience.toMillis());
+				.log("This instance has refused traffic for {} ms: it gives up its roles", this.timeout.toMillis());
 		}
 		else {
 			logger.atInfo()
 				.addKeyValue("instance", this.election.instanceId())
-				.log("This instance has accepted traffic for {} ms: it campaigns again", this.patience.toMillis());
+				.log("This instance has accepted traffic for {} ms: it campaigns again", this.timeout.toMillis());
 		}
 		LeadershipCommand command = pause ? new LeadershipCommand.Pause(PauseReason.UNHEALTHY)
 				: new LeadershipCommand.Resume(PauseReason.UNHEALTHY);
@@ -95,7 +95,7 @@ public final class ReadinessWatch
 
 	@Override
 	public synchronized void start() {
-		this.running = !this.patience.isZero();
+		this.running = !this.timeout.isZero();
 	}
 
 	/**

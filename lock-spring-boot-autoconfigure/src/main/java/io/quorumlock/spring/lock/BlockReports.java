@@ -69,7 +69,10 @@ public final class BlockReports {
 			this.publisher.accept(block);
 		}
 		catch (RuntimeException ex) {
-			logger.atWarn().addKeyValue("lock", block.lock().name()).setCause(ex).log("A listener failed on {}", block);
+			logger.atWarn()
+				.addKeyValue("lock", block.lock().name())
+				.setCause(ex)
+				.log("A listener threw an exception for {}", block);
 		}
 	}
 

@@ -83,7 +83,7 @@ public final class CachedValueInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * A call that fails where the method would run, as its value is not cached.
+	 * Fails instead of running the method, as its value is not cached.
 	 *
 	 * @param invocation the call
 	 */

@@ -72,7 +72,7 @@ public enum LockMeters implements MeterDocumentation {
 
 	NODES_QUORUM("lock.nodes.quorum", "How many votes a lease needs", Type.GAUGE),
 
-	AUDIT_BROKEN("lock.audit.broken", "Places where the audit log was changed, when it was last checked", Type.GAUGE),
+	AUDIT_BROKEN("lock.audit.broken", "Tampered entries of the audit log, when it was last checked", Type.GAUGE),
 
 	JOB_SUCCESS_AGE("lock.job.success.age", "Time since a scheduled method last succeeded on any instance", Type.GAUGE,
 			Tag.JOB),
@@ -86,7 +86,7 @@ public enum LockMeters implements MeterDocumentation {
 	LEADER_TRUST("lock.leader.trust", "How long this instance still leads if no renewal succeeds", Type.GAUGE,
 			Tag.ROLE),
 
-	LEADER_IN_FLIGHT("lock.leader.in.flight", "How many pieces of work run as the leader", Type.GAUGE, Tag.ROLE),
+	LEADER_IN_FLIGHT("lock.leader.in.flight", "How many tasks run as the leader", Type.GAUGE, Tag.ROLE),
 
 	LEADER_TRANSITIONS("lock.leader.transitions", "How often this instance became the leader, or stopped " + "leading",
 			Type.COUNTER, Tag.ROLE, Tag.TRANSITION, Tag.CAUSE),

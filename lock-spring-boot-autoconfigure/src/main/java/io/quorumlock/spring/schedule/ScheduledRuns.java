@@ -110,7 +110,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		}
 	}
 
-	/** To call a method of a prototype would create, and schedule, one more object. */
+	/** Calling it would create, and schedule, another instance of the prototype. */
 	private boolean isPrototype(String bean) {
 		String target = ScopedProxyUtils.getTargetBeanName(bean);
 		return this.beans.containsBean(target) ? this.beans.isPrototype(target)

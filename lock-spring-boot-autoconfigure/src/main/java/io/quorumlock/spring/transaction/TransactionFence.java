@@ -57,7 +57,7 @@ public final class TransactionFence {
 
 	private final Delay later;
 
-	private final Passages passages = new Passages();
+	private final FencedTransactions fenced = new FencedTransactions();
 
 	/** When old rows were last removed. */
 	private final Map<DataSource, Long> tidied = new ConcurrentHashMap<>();
@@ -100,8 +100,8 @@ public final class TransactionFence {
 	}
 
 	/**
-	 * Creates the table on the connection of a new transaction: another one of the pool
-	 * may never come.
+	 * Creates the table on the connection of a new transaction: the pool may have no
+	 * second connection.
 	 */
 	private void prepare(DataSource dataSource, Connection connection) throws SQLException {
 		if (this.only == null && !this.tidied.containsKey(dataSource)) {
@@ -122,7 +122,7 @@ public final class TransactionFence {
 			prepare(dataSource);
 		}
 		catch (SQLException ex) {
-			logger.debug("Old rows are removed next time", ex);
+			logger.debug("Could not delete old rows; will retry", ex);
 		}
 	}
 
@@ -139,9 +139,7 @@ public final class TransactionFence {
 			.sorted(Comparator.comparing((lease) -> lease.lock().toString()))
 			.toList();
 		fenced().filter((dataSource) -> isOf(transaction, dataSource)).forEach((dataSource) -> {
-			List<Lease> entering = leases.stream()
-				.filter((lease) -> !this.passages.contains(lease, dataSource))
-				.toList();
+			List<Lease> entering = leases.stream().filter((lease) -> !this.fenced.contains(lease, dataSource)).toList();
 			boolean entered;
 			do {
 				entered = true;
@@ -151,7 +149,7 @@ public final class TransactionFence {
 				}
 			}
 			while (!entered);
-			entering.forEach((lease) -> this.passages.add(lease, dataSource));
+			entering.forEach((lease) -> this.fenced.add(lease, dataSource));
 		});
 	}
 
@@ -165,9 +163,9 @@ public final class TransactionFence {
 	void join(Lease lease) {
 		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				&& !LeaseTransactionListener.isCommitting() && !lease.lock().isRole()) {
-			fenced().filter((dataSource) -> !this.passages.contains(lease, dataSource)).forEach((dataSource) -> {
+			fenced().filter((dataSource) -> !this.fenced.contains(lease, dataSource)).forEach((dataSource) -> {
 				enter(lease, Fence.State.RUNNING, dataSource);
-				this.passages.add(lease, dataSource);
+				this.fenced.add(lease, dataSource);
 			});
 		}
 	}
@@ -176,13 +174,13 @@ public final class TransactionFence {
 	 * Keeps what a transaction has raised, although it is rolled back.
 	 */
 	void keepRaised(TransactionExecution transaction) {
-		fenced().filter((dataSource) -> isOf(transaction, dataSource) && this.passages.contains(dataSource))
+		fenced().filter((dataSource) -> isOf(transaction, dataSource) && this.fenced.contains(dataSource))
 			.forEach((dataSource) -> use(dataSource, Fence::rollBackTheRest));
 	}
 
 	/**
-	 * Makes a new transaction usable again after it was refused, as its work will begin
-	 * all the same.
+	 * Makes a new transaction usable again after it was refused, because the caller
+	 * continues with it.
 	 */
 	void rollBack(TransactionExecution transaction) {
 		fenced().filter((dataSource) -> isOf(transaction, dataSource))
@@ -293,7 +291,7 @@ public final class TransactionFence {
 			logger.debug("The database does not tell what a transaction waits for", ex);
 		}
 		logger.warn(
-				"A transaction under lock '{}' waits for one that a former holder has not ended yet{}. It goes on when "
+				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
 						+ "that is committed or rolled back, or when its session is terminated",
 				lease.lock(), blockers.isEmpty() ? "" : ": " + blockers);
 	}

@@ -43,7 +43,7 @@ final class LeaderProxies {
 				new LeasedMethodInterceptor<>(
 						new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
 								new ScheduledJobReader((value) -> value)),
-						new PermitSources(() -> election, () -> skips, NoScheduledRuns::create),
+						new PermitSourceResolver(() -> election, () -> skips, NoScheduledRuns::create),
 						() -> AmbientTransaction.NONE, () -> observations)));
 		return (T) factory.getProxy();
 	}

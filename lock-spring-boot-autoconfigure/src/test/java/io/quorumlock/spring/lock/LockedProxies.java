@@ -34,17 +34,17 @@ final class LockedProxies {
 	}
 
 	static <T> T of(Supplier<LockManager> locks, T target) {
-		return proxy(target, true, new LockSources(locks, null, NoScheduledRuns::create), AmbientTransaction.NONE,
-				UNOBSERVED);
+		return proxy(target, true, new LockSourceResolver(locks, null, NoScheduledRuns::create),
+				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T of(LockManager locks, T target, boolean classProxy) {
-		return proxy(target, classProxy, new LockSources(() -> locks, null, NoScheduledRuns::create),
+		return proxy(target, classProxy, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T observed(LockManager locks, T target, AmbientTransaction transaction, CallObservations observations) {
-		return proxy(target, true, new LockSources(() -> locks, null, NoScheduledRuns::create), transaction,
+		return proxy(target, true, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create), transaction,
 				observations);
 	}
 
@@ -58,8 +58,8 @@ final class LockedProxies {
 
 	static <T> T observeMode(LockManager locks, T target, BlockReports reports, AmbientTransaction transaction,
 			CallObservations observations) {
-		return proxy(target, true, new LockSources(() -> locks, () -> reports, NoScheduledRuns::create), transaction,
-				observations);
+		return proxy(target, true, new LockSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create),
+				transaction, observations);
 	}
 
 	private static LockDefinitionReader reader() {
@@ -70,7 +70,7 @@ final class LockedProxies {
 	}
 
 	@SuppressWarnings("unchecked")
-	private static <T> T proxy(T target, boolean classProxy, LockSources sources, AmbientTransaction transaction,
+	private static <T> T proxy(T target, boolean classProxy, LockSourceResolver sources, AmbientTransaction transaction,
 			CallObservations observations) {
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);

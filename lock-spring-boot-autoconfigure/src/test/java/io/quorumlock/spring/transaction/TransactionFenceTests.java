@@ -358,7 +358,7 @@ class TransactionFenceTests {
 			paused(() -> !warnings.messages().isEmpty());
 			assertThat(warnings.messages()).singleElement()
 				.asString()
-				.containsPattern("under lock 'account' waits for one that a former holder has not ended yet: session "
+				.containsPattern("under lock 'account' is blocked by an open transaction of a former holder: session "
 						+ "\\d+ of .+, in a transaction since 20");
 		}
 	}

@@ -25,7 +25,7 @@ final class LeasedLock implements DistributedLock {
 	private static final Logger logger = LoggerFactory.getLogger(LeasedLock.class);
 
 	/** The time that an outage may last before {@code lock} throws. */
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private final LockName name;
 
@@ -99,7 +99,7 @@ final class LeasedLock implements DistributedLock {
 	private Lease acquire(LeaseRequest request) throws InterruptedException {
 		Lease acquired = null;
 		while (acquired == null) {
-			acquired = acquire(request, PATIENCE);
+			acquired = acquire(request, TIMEOUT);
 		}
 		return acquired;
 	}

@@ -21,7 +21,7 @@ class OnTransactionsFenced extends AnyNestedCondition {
 	}
 
 	@ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
-	static class Wished {
+	static class Enabled {
 
 	}
 

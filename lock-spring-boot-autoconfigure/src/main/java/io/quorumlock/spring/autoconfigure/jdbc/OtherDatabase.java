@@ -115,7 +115,7 @@ final class OtherDatabase implements OtherStore {
 	}
 
 	private Connection connect() throws SQLException {
-		return Objects.requireNonNullElse(OwnConnections.like(this.dataSource), this.dataSource).getConnection();
+		return Objects.requireNonNullElse(UnpooledDataSource.like(this.dataSource), this.dataSource).getConnection();
 	}
 
 }

@@ -11,9 +11,9 @@ import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.transaction.TransactionFence;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -42,7 +42,7 @@ public final class TransactionFenceAutoConfiguration {
 	private static final Logger logger = LoggerFactory.getLogger(TransactionFenceAutoConfiguration.class);
 
 	/** Longer than most transactions. */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	@Bean
 	Fence lockFence(LockProperties properties) {
@@ -64,7 +64,7 @@ public final class TransactionFenceAutoConfiguration {
 				(task) -> manager.getObject()
 					.engine()
 					.timers()
-					.schedule(PATIENCE.toNanos(), () -> threads.execute(task))::cancel);
+					.schedule(TIMEOUT.toNanos(), () -> threads.execute(task))::cancel);
 	}
 
 	/** Now, so that a missing permission is noticed at the start. */

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
-import io.quorumlock.node.Operation;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class NodeInspection {
 
 	private static final NodeProblem SILENT = new NodeProblem(Kind.SILENT, "no answer in time");
 
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	private final Duration maxClockSkew;
 
@@ -67,7 +67,7 @@ final class NodeInspection {
 		CompletableFuture<@Nullable NodeProblem> result = new CompletableFuture<>();
 		this.timers
 			.execute(() -> node.submit(List.of(this.greeting), (batch) -> result.complete(problem(node, batch))));
-		return result.completeOnTimeout(SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		return result.completeOnTimeout(SILENT, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	private @Nullable NodeProblem problem(LeaseNode node, BatchResult batch) {
@@ -83,7 +83,7 @@ final class NodeInspection {
 		if (answered.answers().get(0) instanceof Answer.Failed failed) {
 			return new NodeProblem(Kind.REFUSED, failed.reason());
 		}
-		return new NodeProblem(Kind.OTHER, "it does not answer like a voting node");
+		return new NodeProblem(Kind.OTHER, "it sent an unexpected reply");
 	}
 
 }

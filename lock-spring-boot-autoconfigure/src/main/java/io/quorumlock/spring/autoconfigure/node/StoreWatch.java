@@ -38,8 +38,8 @@ public final class StoreWatch implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(StoreWatch.class);
 
-	/** For how long a store that says nothing delays the start. */
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	/** For how long a store that does not respond delays the start. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * Instances that start together have not seen each other, so the first pauses are
@@ -69,15 +69,15 @@ public final class StoreWatch implements AutoCloseable {
 		// With an id of its own, as another store may be the same as one that votes
 		this.member = settings.member(quorum).forAtLeast(Duration.ofMinutes(3));
 		this.stores = finders.flatMap((finder) -> finder.stores().stream()).map(Watched::new).toList();
-		inAll((store) -> store.look(null), PATIENCE);
+		inAll((store) -> store.look(null), TIMEOUT);
 		this.stores.stream().filter((store) -> store.seen == null).forEach((store) -> store.skip("no answer in time"));
 	}
 
-	private void inAll(Consumer<Watched> task, Duration patience) {
+	private void inAll(Consumer<Watched> task, Duration timeout) {
 		CompletableFuture<?>[] tasks = this.stores.stream()
 			.map((store) -> CompletableFuture.runAsync(() -> task.accept(store), store.thread))
 			.toArray(CompletableFuture<?>[]::new);
-		CompletableFuture.allOf(tasks).completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS).join();
+		CompletableFuture.allOf(tasks).completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 	}
 
 	/**

@@ -60,7 +60,7 @@ final class KeyText {
 		.withZone(ZoneOffset.UTC);
 
 	/** More than a key has room for. */
-	private static final int MOST_PARTS = 2000;
+	private static final int MAX_PARTS = 2000;
 
 	private KeyText() {
 	}
@@ -132,7 +132,7 @@ final class KeyText {
 		Queue<Object> open = new ArrayDeque<>();
 		Consumer<Collection<?>> add = (found) -> found.stream()
 			.filter(Objects::nonNull)
-			.takeWhile((each) -> parts.size() < MOST_PARTS)
+			.takeWhile((each) -> parts.size() < MAX_PARTS)
 			.filter(parts::add)
 			.forEach(open::add);
 		add.accept(sources);
@@ -170,7 +170,7 @@ final class KeyText {
 
 	private static List<?> elements(Object part) {
 		try {
-			return (part instanceof Collection<?> all) ? all.stream().limit(MOST_PARTS).toList() : List.of();
+			return (part instanceof Collection<?> all) ? all.stream().limit(MAX_PARTS).toList() : List.of();
 		}
 		catch (RuntimeException ex) {
 			// Changed by another thread, or not loaded: so it is no part of the text

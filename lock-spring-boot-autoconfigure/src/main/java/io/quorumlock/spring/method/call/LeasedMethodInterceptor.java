@@ -30,7 +30,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 
 	private final AnnotationReader<D> reader;
 
-	private final LeaseSources<D> sources;
+	private final LeaseSourceResolver<D> sources;
 
 	private final Supplier<AmbientTransaction> transaction;
 
@@ -45,7 +45,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 	 * @param transaction the transaction within which methods are called
 	 * @param observations observes the calls
 	 */
-	public LeasedMethodInterceptor(AnnotationReader<D> reader, LeaseSources<D> sources,
+	public LeasedMethodInterceptor(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			Supplier<AmbientTransaction> transaction, Supplier<CallObservations> observations) {
 		this.reader = reader;
 		this.sources = sources;

@@ -23,10 +23,10 @@ import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
  * Calls methods at the beginning of each term, each on its own thread: the thread that
  * publishes the grant must return before work of the leader may begin.
  */
-public final class GrantedRuns
+public final class RunOnGrantListener
 		implements ApplicationListener<PayloadApplicationEvent<LeadershipGranted>>, DisposableBean {
 
-	private static final Logger logger = LoggerFactory.getLogger(GrantedRuns.class);
+	private static final Logger logger = LoggerFactory.getLogger(RunOnGrantListener.class);
 
 	private static final Duration WARM_UP_POLL = Duration.ofMillis(20);
 
@@ -48,7 +48,7 @@ public final class GrantedRuns
 	 * @param beans the beans
 	 * @param virtualThreads whether to call the methods on virtual threads
 	 */
-	public GrantedRuns(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,
+	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,
 			Supplier<ScheduledRuns> scheduled, BeanFactory beans, boolean virtualThreads) {
 		this.election = election;
 		this.inspection = inspection;

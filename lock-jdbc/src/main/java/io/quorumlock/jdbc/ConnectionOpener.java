@@ -13,27 +13,27 @@ import javax.sql.DataSource;
 
 /**
  * Opens connections, and gives up after a while. Most drivers wait for ever if a server
- * or a pooler accepts a connection and then says nothing.
+ * or a pooler accepts a connection and then does not respond.
  */
-final class Opening {
+final class ConnectionOpener {
 
 	private static final String NO_CONNECTION = "08001";
 
-	private Opening() {
+	private ConnectionOpener() {
 	}
 
 	/**
 	 * Opens a connection that commits each statement.
 	 * @param dataSource where connections come from
-	 * @param silence how long to wait for it, and later for each answer
+	 * @param readTimeout how long to wait for it, and later for each answer
 	 * @return the connection
 	 * @throws SQLException whatever the reason is that there is none
 	 */
-	static Connection open(DataSource dataSource, Duration silence) throws SQLException {
+	static Connection open(DataSource dataSource, Duration readTimeout) throws SQLException {
 		CompletableFuture<Connection> result = new CompletableFuture<>();
 		JdbcLeaseNode.daemon(() -> {
 			try {
-				Connection opened = prepare(dataSource.getConnection(), silence);
+				Connection opened = prepare(dataSource.getConnection(), readTimeout);
 				if (!result.complete(opened)) {
 					opened.close();
 				}
@@ -42,12 +42,12 @@ final class Opening {
 				result.completeExceptionally(ex);
 			}
 		}, "lock-connect").start();
-		return await(result, silence);
+		return await(result, readTimeout);
 	}
 
-	private static Connection prepare(Connection opened, Duration silence) throws SQLException {
+	private static Connection prepare(Connection opened, Duration readTimeout) throws SQLException {
 		try {
-			opened.setNetworkTimeout(Runnable::run, (int) silence.toMillis());
+			opened.setNetworkTimeout(Runnable::run, (int) readTimeout.toMillis());
 			if (!opened.getAutoCommit()) {
 				opened.setAutoCommit(true);
 			}
@@ -59,9 +59,9 @@ final class Opening {
 		}
 	}
 
-	private static Connection await(CompletableFuture<Connection> result, Duration silence) throws SQLException {
+	private static Connection await(CompletableFuture<Connection> result, Duration readTimeout) throws SQLException {
 		try {
-			return result.get(silence.toMillis(), TimeUnit.MILLISECONDS);
+			return result.get(readTimeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException ex) {
 			throw (ex.getCause() instanceof SQLException failure) ? failure : new SQLException(ex.getCause());

@@ -7,7 +7,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.LeaseSource;
-import io.quorumlock.spring.method.call.LeaseSources;
+import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
@@ -21,7 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Takes the locks of annotated methods from the lock manager.
  */
-public final class LockSources implements LeaseSources<LockDefinition> {
+public final class LockSourceResolver implements LeaseSourceResolver<LockDefinition> {
 
 	private final Supplier<LockManager> locks;
 
@@ -36,7 +36,7 @@ public final class LockSources implements LeaseSources<LockDefinition> {
 	 * blocked; {@code null} to block them
 	 * @param runs the runs of scheduled methods, asked for at the first one
 	 */
-	public LockSources(Supplier<LockManager> locks, @Nullable Supplier<BlockReports> observed,
+	public LockSourceResolver(Supplier<LockManager> locks, @Nullable Supplier<BlockReports> observed,
 			Supplier<ScheduledRuns> runs) {
 		this.locks = SingletonSupplier.of(locks);
 		this.observed = (observed != null) ? SingletonSupplier.of(observed) : null;

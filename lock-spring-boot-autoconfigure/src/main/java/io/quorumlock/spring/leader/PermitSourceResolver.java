@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.LeaseSource;
-import io.quorumlock.spring.method.call.LeaseSources;
+import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
@@ -17,7 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Takes the permits of annotated methods from the leader election.
  */
-public final class PermitSources implements LeaseSources<LeaderDefinition> {
+public final class PermitSourceResolver implements LeaseSourceResolver<LeaderDefinition> {
 
 	private final Supplier<LeaderElection> election;
 
@@ -32,7 +32,7 @@ public final class PermitSources implements LeaseSources<LeaderDefinition> {
 	 * call
 	 * @param runs the runs of scheduled methods, asked for at the first one
 	 */
-	public PermitSources(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
+	public PermitSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
 			Supplier<ScheduledRuns> runs) {
 		this.election = SingletonSupplier.of(election);
 		this.skips = SingletonSupplier.of(skips);

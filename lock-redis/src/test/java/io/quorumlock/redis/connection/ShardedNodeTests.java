@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Which part gets what, and what the node says if they disagree.
  */
-class SpreadNodeTests {
+class ShardedNodeTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
@@ -26,7 +26,7 @@ class SpreadNodeTests {
 
 	private final List<Part> parts = IntStream.range(0, 3).mapToObj((i) -> new Part()).toList();
 
-	private final SpreadNode node = new SpreadNode("cluster", this.parts);
+	private final ShardedNode node = new ShardedNode("cluster", this.parts);
 
 	private final List<BatchResult> results = new ArrayList<>();
 

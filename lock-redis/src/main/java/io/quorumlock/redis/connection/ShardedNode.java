@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * parts, so the node answers for them only if each part does. Used on the engine's thread
  * only.
  */
-public final class SpreadNode implements LeaseNode {
+public final class ShardedNode implements LeaseNode {
 
 	private final String name;
 
@@ -31,7 +31,7 @@ public final class SpreadNode implements LeaseNode {
 	 * @param name the name of the node
 	 * @param parts the parts, in the same order on all instances
 	 */
-	public SpreadNode(String name, List<? extends LeaseNode> parts) {
+	public ShardedNode(String name, List<? extends LeaseNode> parts) {
 		this.name = name;
 		this.parts = List.copyOf(parts);
 	}
@@ -79,7 +79,7 @@ public final class SpreadNode implements LeaseNode {
 			}
 		}
 		for (Share share : shares) {
-			List<Operation> own = share.positions.stream().map(operations::get).map(SpreadNode::withinPart).toList();
+			List<Operation> own = share.positions.stream().map(operations::get).map(ShardedNode::withinPart).toList();
 			share.part.submit(own, (answer) -> {
 				share.result = answer;
 				if (shares.stream().allMatch((each) -> each.result != null)) {
@@ -130,7 +130,7 @@ public final class SpreadNode implements LeaseNode {
 				for (int i = 0; i < share.positions.size(); i++) {
 					int position = share.positions.get(i);
 					answers.merge(position, overall(operations.get(position), answered.answers().get(i)),
-							SpreadNode::both);
+							ShardedNode::both);
 				}
 			}
 			else if (share.result instanceof Answer.Unanswered unanswered) {

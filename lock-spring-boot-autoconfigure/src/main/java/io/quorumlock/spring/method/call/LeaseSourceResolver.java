@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param <D> the annotation as it was read
  */
 @FunctionalInterface
-public interface LeaseSources<D> {
+public interface LeaseSourceResolver<D> {
 
 	/**
 	 * The source for one call.

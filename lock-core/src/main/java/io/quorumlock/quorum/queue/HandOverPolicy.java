@@ -10,7 +10,7 @@ import io.quorumlock.quorum.lease.QuorumLease;
  * lock cohorting: Dice, Marathe, Shavit, "Lock Cohorting: A General Technique for
  * Designing NUMA Locks" (PPoPP 2012).
  */
-public class HandOffPolicy {
+public class HandOverPolicy {
 
 	/**
 	 * How many tokens to reserve if no caller is known to wait: no more than the

@@ -6,9 +6,9 @@ import io.quorumlock.quorum.lease.QuorumLease;
 /**
  * Rules by which a lease is handed on when it should not be, or wrongly.
  */
-public final class HandOffMutants {
+public final class HandOverMutants {
 
-	public static final HandOffPolicy ANY_REMAINDER = new HandOffPolicy() {
+	public static final HandOverPolicy ANY_REMAINDER = new HandOverPolicy() {
 
 		@Override
 		boolean isLongEnough(QuorumLease lease) {
@@ -17,7 +17,7 @@ public final class HandOffMutants {
 
 	};
 
-	public static final HandOffPolicy SAME_TOKEN = new HandOffPolicy() {
+	public static final HandOverPolicy SAME_TOKEN = new HandOverPolicy() {
 
 		@Override
 		long nextToken(CallerLease last) {
@@ -27,7 +27,7 @@ public final class HandOffMutants {
 	};
 
 	/** Who gave up keeps its place, and gets what it no longer takes. */
-	public static final HandOffPolicy TO_WHOM_HAS_LEFT = new HandOffPolicy() {
+	public static final HandOverPolicy TO_WHOM_HAS_LEFT = new HandOverPolicy() {
 
 		@Override
 		boolean hasLeft(QueuedCaller caller) {
@@ -42,7 +42,7 @@ public final class HandOffMutants {
 
 	};
 
-	public static final HandOffPolicy WITHOUT_BUDGET = new HandOffPolicy() {
+	public static final HandOverPolicy WITHOUT_BUDGET = new HandOverPolicy() {
 
 		@Override
 		boolean isWithinBudget(int handOffs, long nanos) {
@@ -51,7 +51,7 @@ public final class HandOffMutants {
 
 	};
 
-	private HandOffMutants() {
+	private HandOverMutants() {
 	}
 
 }

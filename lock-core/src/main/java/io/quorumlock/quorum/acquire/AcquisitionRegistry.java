@@ -22,7 +22,7 @@ import io.quorumlock.time.Entropy;
  * The acquisitions under way. Confined to the engine's thread, except for {@link #acquire
  * acquire}.
  */
-public final class Acquisitions {
+public final class AcquisitionRegistry {
 
 	private final VotingNodes nodes;
 
@@ -54,7 +54,7 @@ public final class Acquisitions {
 	 * @param leaseNumbers numbers the leases, each number once
 	 * @param entropy the randomness of pauses
 	 */
-	public Acquisitions(VotingNodes nodes, LeaseGroups groups, EngineThread thread, QuorumSettings settings,
+	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, EngineThread thread, QuorumSettings settings,
 			NodeMessages messages, LongSupplier leaseNumbers, Entropy entropy) {
 		this.nodes = nodes;
 		this.groups = groups;

@@ -17,12 +17,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * that is suspended still protects what the next one does under the same lock, which
  * would otherwise wait for it for ever.
  */
-final class Passages {
+final class FencedTransactions {
 
-	private final ThreadLocal<Set<Passage>> passed = ThreadLocal.withInitial(HashSet::new);
+	private final ThreadLocal<Set<FencedTransaction>> passed = ThreadLocal.withInitial(HashSet::new);
 
 	boolean contains(Lease lease, DataSource dataSource) {
-		return this.passed.get().contains(new Passage(lease.lock(), lease.fencingToken(), dataSource));
+		return this.passed.get().contains(new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource));
 	}
 
 	boolean contains(DataSource dataSource) {
@@ -34,13 +34,13 @@ final class Passages {
 	 */
 	void add(Lease lease, DataSource dataSource) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			Passage passage = new Passage(lease.lock(), lease.fencingToken(), dataSource);
+			FencedTransaction passage = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
 			this.passed.get().add(passage);
 			TransactionSynchronizationManager.registerSynchronization(new End(passage));
 		}
 	}
 
-	private record Passage(LockName lock, FencingToken token, DataSource dataSource) {
+	private record FencedTransaction(LockName lock, FencingToken token, DataSource dataSource) {
 	}
 
 	/**
@@ -48,11 +48,11 @@ final class Passages {
 	 */
 	private final class End implements TransactionSynchronization {
 
-		private final Passage passage;
+		private final FencedTransaction passage;
 
 		private final Set<Object> laterSavepoints = new HashSet<>();
 
-		End(Passage passage) {
+		End(FencedTransaction passage) {
 			this.passage = passage;
 		}
 
@@ -64,13 +64,13 @@ final class Passages {
 		@Override
 		public void savepointRollback(Object savepoint) {
 			if (!this.laterSavepoints.contains(savepoint)) {
-				Passages.this.passed.get().remove(this.passage);
+				FencedTransactions.this.passed.get().remove(this.passage);
 			}
 		}
 
 		@Override
 		public void afterCompletion(int status) {
-			Passages.this.passed.get().remove(this.passage);
+			FencedTransactions.this.passed.get().remove(this.passage);
 		}
 
 	}

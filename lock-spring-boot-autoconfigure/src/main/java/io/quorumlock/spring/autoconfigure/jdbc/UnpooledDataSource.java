@@ -27,9 +27,11 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  * same driver properties, which may require TLS, in the same schema, and with the
  * password that is valid now.
  */
-final class OwnConnections extends AbstractDataSource {
+final class UnpooledDataSource extends AbstractDataSource {
 
-	/** Ends attempts to connect to a server that says nothing, in the driver's unit. */
+	/**
+	 * Ends attempts to connect to a server that does not respond, in the driver's unit.
+	 */
 	private static final Map<String, String> SOCKET_TIMEOUTS = Map.of("jdbc:postgresql:", "10", "jdbc:mysql:", "10000",
 			"jdbc:mariadb:", "10000");
 
@@ -39,15 +41,15 @@ final class OwnConnections extends AbstractDataSource {
 
 	private final BeanWrapper pool;
 
-	private OwnConnections(DataSource dataSource) {
+	private UnpooledDataSource(DataSource dataSource) {
 		this.dataSource = dataSource;
 		this.pool = PropertyAccessorFactory.forBeanPropertyAccess(root(dataSource));
 	}
 
 	/** Connections like those of a pool, unless it does not say what it connects to. */
-	static @Nullable OwnConnections like(DataSource pool) {
+	static @Nullable UnpooledDataSource like(DataSource pool) {
 		try {
-			OwnConnections own = new OwnConnections(pool);
+			UnpooledDataSource own = new UnpooledDataSource(pool);
 			SimpleDriverDataSource derived = own.derive();
 			return (derived.getDriver() != null && derived.getUrl() != null) ? own : null;
 		}
