@@ -64,6 +64,7 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-spring</artifactId>
+			<version>${shedlock.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -89,6 +90,7 @@
 		<dependency>
 			<groupId>org.springframework.integration</groupId>
 			<artifactId>spring-integration-core</artifactId>
+			<version>${spring-integration.version}</version>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>

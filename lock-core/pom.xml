@@ -24,10 +24,12 @@
 		<dependency>
 			<groupId>io.github.resilience4j</groupId>
 			<artifactId>resilience4j-circuitbreaker</artifactId>
+			<version>${resilience4j.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.github.resilience4j</groupId>
 			<artifactId>resilience4j-core</artifactId>
+			<version>${resilience4j.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>
@@ -47,6 +49,7 @@
 		<dependency>
 			<groupId>com.tngtech.archunit</groupId>
 			<artifactId>archunit</artifactId>
+			<version>${archunit.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -62,6 +65,7 @@
 		<dependency>
 			<groupId>org.jetbrains.lincheck</groupId>
 			<artifactId>lincheck</artifactId>
+			<version>${lincheck.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

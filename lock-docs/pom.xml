@@ -84,6 +84,7 @@
 		<dependency>
 			<groupId>com.baomidou</groupId>
 			<artifactId>lock4j-core</artifactId>
+			<version>${lock4j.version}</version>
 			<scope>test</scope>
 			<exclusions>
 				<!-- Its annotation is only compiled against -->
@@ -96,22 +97,90 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-provider-redis-spring</artifactId>
+			<version>${shedlock.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-spring</artifactId>
+			<version>${shedlock.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.redisson</groupId>
 			<artifactId>redisson</artifactId>
+			<version>${redisson.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.integration</groupId>
 			<artifactId>spring-integration-redis</artifactId>
+			<version>${spring-integration.version}</version>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+	<profiles>
+		<!-- The reference as HTML in target/docs: -pl lock-docs -Pdocs -->
+		<profile>
+			<id>docs</id>
+			<build>
+				<defaultGoal>asciidoctor:process-asciidoc@docs</defaultGoal>
+				<plugins>
+					<plugin>
+						<groupId>org.asciidoctor</groupId>
+						<artifactId>asciidoctor-maven-plugin</artifactId>
+						<version>${asciidoctor-maven-plugin.version}</version>
+						<dependencies>
+							<dependency>
+								<groupId>org.asciidoctor</groupId>
+								<artifactId>asciidoctorj</artifactId>
+								<version>${asciidoctorj.version}</version>
+							</dependency>
+						</dependencies>
+						<executions>
+							<execution>
+								<id>docs</id>
+								<goals>
+									<goal>process-asciidoc</goal>
+								</goals>
+								<configuration>
+									<sourceDirectory>${maven.multiModuleProjectDirectory}/src/docs</sourceDirectory>
+									<outputDirectory>${maven.multiModuleProjectDirectory}/target/docs</outputDirectory>
+									<resources>
+										<resource>
+											<directory>${maven.multiModuleProjectDirectory}/src/docs</directory>
+											<includes>
+												<include>*.md</include>
+												<include>llms.txt</include>
+												<include>*.svg</include>
+												<include>images/*.png</include>
+											</includes>
+										</resource>
+									</resources>
+									<attributes>
+										<docinfo>shared</docinfo>
+										<docinfodir>${maven.multiModuleProjectDirectory}/src/docs/html</docinfodir>
+										<stylesdir>${maven.multiModuleProjectDirectory}/src/docs/html</stylesdir>
+										<stylesheet>docs.css</stylesheet>
+										<nofooter />
+										<reproducible />
+										<sectanchors />
+										<source-highlighter>rouge</source-highlighter>
+										<toc>left</toc>
+										<webfonts>!</webfonts>
+									</attributes>
+									<logHandler>
+										<outputToConsole>true</outputToConsole>
+										<failIf>
+											<severity>INFO</severity>
+										</failIf>
+									</logHandler>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>

@@ -23,6 +23,7 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-core</artifactId>
+			<version>${shedlock.version}</version>
 		</dependency>
 
 		<!-- Compile, and only used where the application has it -->
@@ -34,6 +35,7 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-spring</artifactId>
+			<version>${shedlock.version}</version>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -46,6 +48,7 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-provider-jdbc-template</artifactId>
+			<version>${shedlock.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -143,6 +143,7 @@
 		<dependency>
 			<groupId>com.tngtech.archunit</groupId>
 			<artifactId>archunit</artifactId>
+			<version>${archunit.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -346,7 +347,7 @@
 				</dependency>
 			</dependencies>
 		</profile>
-		<!-- Only the scrapes under load, and for longer than in an ordinary build: -Pload -Dseconds=60 -Drate=200 -->
+		<!-- The scrapes under load for longer: -Dtest=LoadTests -Pload -Dseconds=60 -Drate=200 -->
 		<profile>
 			<id>load</id>
 			<properties>
@@ -364,26 +365,6 @@
 							<systemPropertyVariables>
 								<seconds>${seconds}</seconds>
 								<rate>${rate}</rate>
-							</systemPropertyVariables>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- Only the scheduled methods of pods that fail, and for longer than in an ordinary build: -Pscheduled -Dminutes=10 -->
-		<profile>
-			<id>scheduled</id>
-			<properties>
-				<minutes>10</minutes>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<systemPropertyVariables>
-								<minutes>${minutes}</minutes>
 							</systemPropertyVariables>
 						</configuration>
 					</plugin>

@@ -28,6 +28,7 @@
 		<dependency>
 			<groupId>org.springframework.integration</groupId>
 			<artifactId>spring-integration-core</artifactId>
+			<version>${spring-integration.version}</version>
 		</dependency>
 
 		<!-- Compile, and only used where the application has it -->

@@ -60,6 +60,7 @@
 		<dependency>
 			<groupId>com.deque.html.axe-core</groupId>
 			<artifactId>selenium</artifactId>
+			<version>${axe-core.version}</version>
 			<scope>test</scope>
 			<exclusions>
 				<!-- Only its script is used -->
@@ -72,6 +73,7 @@
 		<dependency>
 			<groupId>com.tngtech.archunit</groupId>
 			<artifactId>archunit</artifactId>
+			<version>${archunit.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
