@@ -22,20 +22,20 @@ public final class Call {
 
 	private @Nullable AcquireResult result;
 
-	Call(Client client) {
+	public Call(Client client) {
 		this(client, LeaseRequest.of("orders", "42"), Duration.ZERO);
 	}
 
-	Call(Client client, LeaseRequest request) {
+	public Call(Client client, LeaseRequest request) {
 		this(client, request, Duration.ZERO);
 	}
 
-	Call(Client client, LeaseRequest request, Duration wait) {
+	public Call(Client client, LeaseRequest request, Duration wait) {
 		this.client = client;
 		this.cancellation = client.manager().engine().acquire(request, wait, (outcome) -> this.result = outcome);
 	}
 
-	Client client() {
+	public Client client() {
 		return this.client;
 	}
 

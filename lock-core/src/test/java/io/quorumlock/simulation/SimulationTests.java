@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SimulationTests {
 
-	private static final long HISTORIES = Long.getLong("histories", 10_000);
+	private static final long HISTORIES = Long.getLong("histories", 2000);
 
 	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
 

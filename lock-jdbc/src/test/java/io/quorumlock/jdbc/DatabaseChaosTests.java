@@ -3,7 +3,6 @@ package io.quorumlock.jdbc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +19,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,22 +29,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Instances compete for one lock while their connections are cut, hang or are slow, and
- * the server crashes. {@code -Dminutes} makes it last longer, {@code -Dseed} repeats the
- * faults.
+ * the server crashes.
  */
 @Tag("once")
+@Tag("slow")
 class DatabaseChaosTests {
-
-	private static final Duration LENGTH = Duration
-		.ofSeconds((Long.getLong("minutes") != null) ? 60 * Long.getLong("minutes") : 20);
-
-	private static final long SEED = Long.getLong("seed", System.currentTimeMillis());
 
 	private static final Duration LEASE = Duration.ofMillis(1500);
 
 	private static final int INSTANCES = 4;
 
-	private final SplittableRandom random = new SplittableRandom(SEED);
+	private final Nemesis nemesis = new Nemesis(Duration.ofSeconds(20));
+
+	private final Nemesis.Dice dice = this.nemesis.dice();
 
 	private final AtomicReference<Lease> holder = new AtomicReference<>();
 
@@ -69,16 +66,21 @@ class DatabaseChaosTests {
 				workers.add(new Thread(() -> work(manager), "worker-" + i));
 			}
 			workers.forEach(Thread::start);
-			long end = System.nanoTime() + LENGTH.toNanos();
-			int faults = 0;
-			while (System.nanoTime() - end < 0 && this.violation.get() == null) {
-				strike(server, proxies.get(this.random.nextInt(INSTANCES)));
-				faults++;
-			}
+			AtomicInteger faults = new AtomicInteger();
+			this.nemesis.strike(List.of(() -> {
+				do {
+					proxies.forEach(FaultProxy::heal);
+					strike(server, proxies.get(this.dice.random().nextInt(INSTANCES)));
+					faults.incrementAndGet();
+				}
+				while (this.dice.await(100, 2500));
+				return null;
+			}));
 			proxies.forEach(FaultProxy::heal);
 			int before = this.acquired.get();
 			Await.until("the lock goes round again", Duration.ofSeconds(30), () -> this.acquired.get() > before + 20);
-			System.out.printf("%d acquisitions under %d faults, seed %d%n", this.acquired.get(), faults, SEED);
+			System.out.printf("%d acquisitions under %d faults, seed %d%n", this.acquired.get(), faults.get(),
+					this.nemesis.seed());
 		}
 		finally {
 			this.over.set(true);
@@ -88,14 +90,14 @@ class DatabaseChaosTests {
 			managers.forEach(QuorumLockManager::close);
 			proxies.forEach(FaultProxy::close);
 		}
-		assertThat(this.violation.get()).as("seed " + SEED).isNull();
+		assertThat(this.violation.get()).as("seed " + this.nemesis.seed()).isNull();
 	}
 
 	private void strike(PostgresServer server, FaultProxy proxy) {
-		switch (this.random.nextInt(5)) {
+		switch (this.dice.random().nextInt(5)) {
 			case 0 -> proxy.reset();
 			case 1 -> proxy.stall();
-			case 2 -> proxy.delay(Duration.ofMillis(this.random.nextInt(1, 200)));
+			case 2 -> proxy.delay(Duration.ofMillis(this.dice.random().nextInt(1, 200)));
 			case 3 -> server.execute("select pg_terminate_backend(pid) from pg_stat_activity "
 					+ "where pid <> pg_backend_pid() and backend_type = 'client backend'");
 			default -> {
@@ -103,9 +105,7 @@ class DatabaseChaosTests {
 				server.restart();
 			}
 		}
-		long end = System.nanoTime() + Duration.ofMillis(this.random.nextInt(100, 2500)).toNanos();
-		Await.until("the fault has lasted", () -> System.nanoTime() - end > 0);
-		proxy.heal();
+
 	}
 
 	private void work(QuorumLockManager manager) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 @EnabledIf("isInstalled")
 @Tag("once")
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MariaDbReplicaTests extends MarkContract {
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("once")
+@Tag("slow")
 class RandomSequencesTests extends RandomSequencesContract {
 
 	private Connection connection;

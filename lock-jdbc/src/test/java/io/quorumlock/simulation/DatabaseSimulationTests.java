@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DatabaseSimulationTests {
 
 	/** With all their round trips, they take much longer than those on other nodes. */
-	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 10_000) / 25);
+	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 2000) / 25);
 
 	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
 

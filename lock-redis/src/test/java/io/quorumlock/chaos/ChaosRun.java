@@ -72,7 +72,7 @@ final class ChaosRun implements AutoCloseable {
 		long left = length.minusNanos(System.nanoTime() - this.startedAt).minus(EPILOGUE).toMillis();
 		List<PlannedFault> plan = FaultPlan.of(this.seed, this.nodes.size(), left, kinds);
 		Map<FaultKind, Integer> faults;
-		try (Nemesis nemesis = new Nemesis(new NodeFaults(this.nodes, this.cluster, this.seed),
+		try (FaultPlanRunner nemesis = new FaultPlanRunner(new NodeFaults(this.nodes, this.cluster, this.seed),
 				new ClientFaults(this.seats, this.register))) {
 			faults = nemesis.carryOut(plan);
 		}

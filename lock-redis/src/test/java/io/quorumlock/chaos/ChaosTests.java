@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Nemesis;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,10 +19,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Clients, nodes and the network between them fail as real ones do; no write may come out
- * of turn. {@code -Dminutes} says how long this goes on, {@code -Dseed} repeats the
- * faults of another run, though not its timing. One JDK is enough for it: {@code once}.
+ * of turn.
  */
 @Tag("once")
+@Tag("slow")
 class ChaosTests {
 
 	private static final int[] NODES = { 3, 5 };
@@ -30,29 +30,27 @@ class ChaosTests {
 	/** Far above all that leases, guards and pauses add up to: nothing hangs. */
 	private static final Duration LONGEST_WELL_VACANCY = Duration.ofSeconds(10);
 
-	private final long seed = Long.getLong("seed", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
-
-	private final Duration length = Duration.ofMinutes(Long.getLong("minutes", 1));
+	private final Nemesis nemesis = new Nemesis(Duration.ofMinutes(1));
 
 	@Test
 	void noWriteComesOutOfTurn() throws IOException, InterruptedException {
 		Set<FaultKind> kinds = kinds();
 		Path logs = Files.createDirectories(Path.of("target", "chaos"));
-		System.out.println("Chaos with seed " + this.seed + " for " + this.length);
+		System.out.println("Chaos with " + this.nemesis);
 		Set<ProcessHandle> before = processes();
 		List<ChaosFigures> runs = new ArrayList<>();
 		for (int nodes : NODES) {
-			try (ChaosRun run = new ChaosRun(this.seed, nodes, kinds.contains(FaultKind.NETWORK_CUT), logs)) {
-				runs.add(run.suffer(this.length.dividedBy(NODES.length), kinds));
+			try (ChaosRun run = new ChaosRun(this.nemesis.seed(), nodes, kinds.contains(FaultKind.NETWORK_CUT), logs)) {
+				runs.add(run.suffer(this.nemesis.length().dividedBy(NODES.length), kinds));
 			}
 		}
 		Set<ProcessHandle> leftover = processes();
 		leftover.removeAll(before);
 		ChaosFigures figures = ChaosFigures.sum(runs);
-		String json = figures.toJson(this.seed, leftover.size());
+		String json = figures.toJson(this.nemesis.seed(), leftover.size());
 		Files.writeString(Path.of("target", "chaos.json"), json);
 		System.out.println(json);
-		assertThat(figures.violations()).as("violations with seed %d", this.seed).isEmpty();
+		assertThat(figures.violations()).as("violations with seed %d", this.nemesis.seed()).isEmpty();
 		assertThat(figures.faults().keySet()).as("faults that happened").containsExactlyInAnyOrderElementsOf(kinds);
 		// Each of these pauses ends in a stale write; other faults may lead to more
 		assertThat(figures.staleWritesRefused()).as("stale writes refused")

@@ -1,7 +1,7 @@
 package io.quorumlock.chaos;
 
 /**
- * How one sort of target is harmed. Used on one thread of the {@link Nemesis}.
+ * How one sort of target is harmed. Used on one thread of the {@link FaultPlanRunner}.
  */
 interface Faults {
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
  * The contract for a user who may do no more than the reference says.
  */
 @Tag("once")
+@Tag("slow")
 class DocumentedUserContractTests extends LettuceLeaseNodeContractTests {
 
 	private final AclRule rule = AclRule.documented();

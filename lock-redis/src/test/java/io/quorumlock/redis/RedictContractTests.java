@@ -8,6 +8,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * The contract on Redict, if it is installed.
  */
 @Tag("once")
+@Tag("slow")
 @EnabledIf("isInstalled")
 class RedictContractTests extends LettuceLeaseNodeContractTests {
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * The contract on Valkey, if it is installed.
  */
 @Tag("once")
+@Tag("slow")
 @EnabledIf("isInstalled")
 class ValkeyContractTests extends LettuceLeaseNodeContractTests {
 

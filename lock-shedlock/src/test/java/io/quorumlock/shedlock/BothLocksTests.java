@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * clocks are 50 ms apart, for {@code -Dminutes}.
  */
 @Tag("once")
+@Tag("slow")
 class BothLocksTests {
 
 	private static final long SECONDS = Math.max(4, Long.getLong("minutes", 0) * 30);
@@ -83,7 +84,7 @@ class BothLocksTests {
 	private void start(PostgresServer postgres, int ahead, String... properties) {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.setClock(Clock.offset(Clock.systemUTC(), Duration.ofMillis(ahead)));
-		this.instances.add(new SpringApplicationBuilder(ScheduledOnceTests.Application.class, EverySecond.class)
+		this.instances.add(new SpringApplicationBuilder(SchedulerLockOnceTests.Application.class, EverySecond.class)
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
 			.initializers((GenericApplicationContext context) -> {

@@ -3,6 +3,7 @@ package io.quorumlock.spring.chaos;
 import java.util.concurrent.Callable;
 
 import io.quorumlock.spring.chaos.Fault.Kind;
+import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 
@@ -17,26 +18,26 @@ final class NodeRestarts implements Callable<Void> {
 
 	private final RedisQuorum quorum;
 
-	private final Fate fate;
+	private final Nemesis.Dice dice;
 
 	private final Records records;
 
-	NodeRestarts(RedisQuorum quorum, Fate fate, Records records) {
+	NodeRestarts(RedisQuorum quorum, Nemesis.Dice dice, Records records) {
 		this.quorum = quorum;
-		this.fate = fate;
+		this.dice = dice;
 		this.records = records;
 	}
 
 	@Override
 	public Void call() throws InterruptedException {
 		while (true) {
-			for (RedisServer node : this.fate.shuffled(this.quorum.servers())) {
-				if (!this.fate.await(10_000, 20_000)) {
+			for (RedisServer node : this.dice.shuffled(this.quorum.servers())) {
+				if (!this.dice.await(10_000, 20_000)) {
 					return null;
 				}
 				long from = System.currentTimeMillis();
 				node.kill();
-				this.fate.await(100, 5000);
+				this.dice.await(100, 5000);
 				node.restart();
 				this.records
 					.addFault(new Fault(Kind.NODE_RESTART, node.uri(), from, System.currentTimeMillis() + GUARD));

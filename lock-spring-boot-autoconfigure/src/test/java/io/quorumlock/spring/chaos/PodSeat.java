@@ -8,6 +8,7 @@ import java.util.concurrent.Semaphore;
 
 import io.quorumlock.spring.chaos.Fault.Kind;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.Nemesis;
 
 /**
  * The place of one pod: the one that sits there stops, dies or stands still now and then.
@@ -20,7 +21,7 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 
 	private final ProcessBuilder command;
 
-	private final Fate fate;
+	private final Nemesis.Dice dice;
 
 	private final Semaphore mayFail;
 
@@ -33,16 +34,16 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 	 * @param name the name of the pod
 	 * @param nodes the nodes
 	 * @param logs where its log goes
-	 * @param fate decides what happens to it
+	 * @param dice decides what happens to it
 	 * @param mayFail has a permit for each pod that may fail at the same time
 	 * @param records takes its runs and faults
 	 */
-	PodSeat(String name, String nodes, Path logs, Fate fate, Semaphore mayFail, Records records) {
+	PodSeat(String name, String nodes, Path logs, Nemesis.Dice dice, Semaphore mayFail, Records records) {
 		this.name = name;
 		this.command = ChildJvm.command(Pod.class, ChildJvm.SMALL)
 			.redirectError(Redirect.appendTo(logs.resolve(name + ".log").toFile()));
 		this.command.command().addAll(List.of(name, nodes));
-		this.fate = fate;
+		this.dice = dice;
 		this.mayFail = mayFail;
 		this.records = records;
 		this.jvm = launch();
@@ -59,8 +60,8 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 	@Override
 	public Void call() throws InterruptedException {
 		while (true) {
-			for (Kind kind : this.fate.shuffled(KINDS)) {
-				if (!this.fate.await(1000, 8000)) {
+			for (Kind kind : this.dice.shuffled(KINDS)) {
+				if (!this.dice.await(1000, 8000)) {
 					return null;
 				}
 				this.mayFail.acquire();
@@ -75,7 +76,7 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 	private void suffer(Kind kind) throws InterruptedException {
 		if (kind == Kind.PAUSE) {
 			this.jvm.pause();
-			this.fate.await(300, 2 * Pod.LEASE_TIME.toMillis());
+			this.dice.await(300, 2 * Pod.LEASE_TIME.toMillis());
 			this.jvm.resume();
 			return;
 		}
@@ -85,7 +86,7 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 		else {
 			this.jvm.close();
 		}
-		this.fate.await(0, 2000);
+		this.dice.await(0, 2000);
 		this.jvm = launch();
 		awaitReady();
 	}

@@ -8,15 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,11 +21,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Pods start, stop, die and stand still, and nodes restart, while scheduled methods run:
- * each tick has one run. {@code -Dminutes} says how long this goes on, {@code -Dseed}
- * repeats the faults of another run, though not its timing. One JDK is enough for it:
- * {@code once}.
+ * each tick has one run.
  */
 @Tag("once")
+@Tag("slow")
 class ScheduledChaosTests {
 
 	private static final Path LOGS = Path.of("target", "scheduled");
@@ -40,12 +34,7 @@ class ScheduledChaosTests {
 	/** A tick may have several runs if there is a reason, but only one in so many. */
 	private static final int TICKS_FOR_A_REPEATED_ONE = 1000;
 
-	private final long seed = Long.getLong("seed", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
-
-	private final Duration length = (System.getProperty("minutes") != null)
-			? Duration.ofMinutes(Long.getLong("minutes")) : Duration.ofSeconds(30);
-
-	private final CountDownLatch over = new CountDownLatch(1);
+	private final Nemesis nemesis = new Nemesis(Duration.ofSeconds(30));
 
 	private final Records records = new Records();
 
@@ -61,7 +50,7 @@ class ScheduledChaosTests {
 
 	@Test
 	void eachTickHasOneRun() throws Exception {
-		System.out.println("Scheduled methods with seed " + this.seed + " for " + this.length);
+		System.out.println("Scheduled methods with " + this.nemesis);
 		startPods();
 		long from = System.currentTimeMillis();
 		suffer();
@@ -75,7 +64,7 @@ class ScheduledChaosTests {
 		figures.forEach(System.out::println);
 		List<String> repeated = figures.stream().flatMap((each) -> each.repeated().stream()).toList();
 		repeated.forEach(System.out::println);
-		assertThat(figures).flatMap(JobFigures::errors).as("errors with seed %d", this.seed).isEmpty();
+		assertThat(figures).flatMap(JobFigures::errors).as("errors with seed %d", this.nemesis.seed()).isEmpty();
 		int ticks = figures.stream().mapToInt(JobFigures::ticks).sum();
 		assertThat(repeated).as("ticks with several runs")
 			.hasSizeLessThanOrEqualTo(Math.max(1, ticks / TICKS_FOR_A_REPEATED_ONE));
@@ -85,27 +74,16 @@ class ScheduledChaosTests {
 		Files.createDirectories(LOGS);
 		Semaphore mayFail = new Semaphore(PODS - 1);
 		for (int i = 0; i < PODS; i++) {
-			this.pods.add(new PodSeat("pod-" + i, this.quorum.nodes(), LOGS, new Fate(this.seed + i, this.over),
-					mayFail, this.records));
+			this.pods
+				.add(new PodSeat("pod-" + i, this.quorum.nodes(), LOGS, this.nemesis.dice(), mayFail, this.records));
 		}
 		this.pods.forEach(PodSeat::awaitReady);
 	}
 
 	private void suffer() throws Exception {
 		List<Callable<Void>> lives = new ArrayList<>(this.pods);
-		lives.add(new NodeRestarts(this.quorum, new Fate(this.seed + PODS, this.over), this.records));
-		ExecutorService executor = Executors.newFixedThreadPool(lives.size());
-		try {
-			List<Future<Void>> ends = lives.stream().map(executor::submit).toList();
-			this.over.await(this.length.toMillis(), TimeUnit.MILLISECONDS);
-			this.over.countDown();
-			for (Future<Void> end : ends) {
-				end.get();
-			}
-		}
-		finally {
-			executor.shutdownNow();
-		}
+		lives.add(new NodeRestarts(this.quorum, this.nemesis.dice(), this.records));
+		this.nemesis.strike(lives);
 	}
 
 }

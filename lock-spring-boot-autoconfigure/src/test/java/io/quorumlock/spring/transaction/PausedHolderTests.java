@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * more holders.
  */
 @Tag("once")
+@Tag("slow")
 class PausedHolderTests {
 
 	private static final int PAUSES = Integer.getInteger("pauses", 3);

@@ -43,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * worst that a failover can do. Both work all the time.
  */
 @Tag("once")
+@Tag("slow")
 class RedisFailoverTests {
 
 	private static final Duration LEASE_TIME = Duration.ofMillis(600);

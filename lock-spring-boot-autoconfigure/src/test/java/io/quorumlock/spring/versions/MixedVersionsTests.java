@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dminutes} says how long they are updated again and again.
  */
 @Tag("once")
+@Tag("slow")
 class MixedVersionsTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));

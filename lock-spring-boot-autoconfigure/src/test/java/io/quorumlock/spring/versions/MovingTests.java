@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * for {@code -Dminutes}, and by mistake.
  */
 @Tag("once")
+@Tag("slow")
 class MovingTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));

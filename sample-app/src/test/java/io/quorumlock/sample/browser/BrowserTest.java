@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("once")
+@Tag("slow")
 @EnabledIf(value = "io.quorumlock.sample.browser.Chromium#isInstalled",
 		disabledReason = "no chromium and chromedriver on the PATH")
 @interface BrowserTest {

@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * for them: {@code once}.
  */
 @Tag("once")
+@Tag("slow")
 @DisabledOnOs(OS.WINDOWS)
 class ControlRoomTests {
 

@@ -1,4 +1,4 @@
-package io.quorumlock.quorum;
+package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.List;
@@ -7,7 +7,7 @@ import io.quorumlock.Claim;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;

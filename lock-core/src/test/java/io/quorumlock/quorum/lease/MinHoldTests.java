@@ -1,8 +1,9 @@
-package io.quorumlock.quorum;
+package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.quorum.Call;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Redis servers.
  */
 @Timeout(60)
-class ScheduledOnceTests {
+class SchedulerLockOnceTests {
 
 	/** All instances run in this process. */
 	private static final BlockingQueue<Long> CALLS = new LinkedBlockingQueue<>();

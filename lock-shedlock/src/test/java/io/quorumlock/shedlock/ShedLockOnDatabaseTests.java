@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
-class DatabaseTests {
+class ShedLockOnDatabaseTests {
 
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() {

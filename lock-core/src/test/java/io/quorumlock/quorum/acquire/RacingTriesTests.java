@@ -1,4 +1,4 @@
-package io.quorumlock.quorum;
+package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.Weather;

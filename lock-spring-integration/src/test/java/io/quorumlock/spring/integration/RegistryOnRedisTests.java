@@ -16,8 +16,8 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.integration.autoconfigure.LockRegistryAutoConfiguration;
-import io.quorumlock.testkit.Await;
 import io.quorumlock.testing.Spin;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 // When each lock is released is what is tested
 @SuppressWarnings("LockNotBeforeTry")
 @Timeout(60)
-class RealQuorumTests {
+class RegistryOnRedisTests {
 
 	private final RedisQuorum quorum = RedisQuorum.start(3);
 

@@ -1,4 +1,4 @@
-package io.quorumlock.quorum;
+package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,8 +9,8 @@ import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Lets the faults of a plan happen. Each sort of target has a thread of its own, so that
  * nodes need not wait until a client is launched.
  */
-final class Nemesis implements AutoCloseable {
+final class FaultPlanRunner implements AutoCloseable {
 
 	private static final long POSTPONED_MILLIS = 50;
 
@@ -35,7 +35,7 @@ final class Nemesis implements AutoCloseable {
 
 	private final Queue<Throwable> problems = new ConcurrentLinkedQueue<>();
 
-	Nemesis(Faults nodes, Faults clients) {
+	FaultPlanRunner(Faults nodes, Faults clients) {
 		this.nodes = nodes;
 		this.clients = clients;
 	}

@@ -17,8 +17,8 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.shedlock.autoconfigure.ShedLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.testkit.Await;
 import io.quorumlock.testing.Spin;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockAssert;
@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for two applications whose tasks meet on real Redis servers.
  */
 @Timeout(60)
-class RealQuorumTests {
+class ShedLockOnRedisTests {
 
 	private final RedisQuorum quorum = RedisQuorum.start(3);
 

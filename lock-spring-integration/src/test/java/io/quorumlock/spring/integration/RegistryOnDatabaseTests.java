@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
-class DatabaseTests {
+class RegistryOnDatabaseTests {
 
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * it takes its time.
  */
 @EnabledIfSystemProperty(named = "load", matches = ".*")
-class LoadTests {
+class IdleStatementsTests {
 
 	private static final Duration THIRD_OF_A_LEASE = Duration.ofSeconds(10);
 

@@ -1,4 +1,4 @@
-package io.quorumlock.quorum;
+package io.quorumlock.quorum.queue;
 
 import java.time.Duration;
 import java.util.List;
@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.EngineAccess;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
