@@ -1,5 +1,5 @@
 # Three independent Redis servers, each a StatefulSet of one: none of them is a replica of another, and none follows another.
-# What reaches them without a password is held back by the NetworkPolicy; users, passwords and TLS are in src/docs/security.adoc.
+# What reaches them without a password is held back by the NetworkPolicy; users, passwords and TLS are in src/docs/operations.adoc#security.
 apiVersion: v1
 kind: ConfigMap
 metadata:

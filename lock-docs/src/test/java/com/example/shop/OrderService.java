@@ -16,7 +16,6 @@ class OrderService {
 		this.payments = payments;
 	}
 
-	// tag::annotations[]
 	@DistributedLock(name = "orders", key = "#order.id")
 	public void pay(Order order) {
 		this.payments.insert(order, Lease.current().fencingToken().value());
@@ -25,7 +24,6 @@ class OrderService {
 	@LeaderOnly
 	@Scheduled(cron = "0 0 3 * * *")
 	public void nightlyReport() {
-		// end::annotations[]
 		this.payments.report(Lease.current().fencingToken().value());
 	}
 

@@ -19,13 +19,7 @@ final class AnnotationsPage {
 	}
 
 	static String text() {
-		StringBuilder text = new StringBuilder("""
-				= Annotations
-				// Written by GeneratedPageTests from the Javadoc. Do not edit.
-
-				All attributes of the annotations. For examples and special cases see \
-				xref:annotation.adoc[the annotations in detail].
-				""");
+		StringBuilder text = new StringBuilder();
 		for (Class<?> annotation : List.of(DistributedLock.class, LeaderOnly.class)) {
 			text.append("\n[#%s]\n== @%<s\n".formatted(annotation.getSimpleName()));
 			table(text, annotation);

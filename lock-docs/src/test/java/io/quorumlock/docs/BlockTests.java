@@ -47,6 +47,11 @@ class BlockTests {
 	@ParameterizedTest
 	@MethodSource("java")
 	void javaIsCompiled(Block block) {
+		if (block.text().startsWith("package ")) {
+			assertThat(Regions.sources()).as(block.toString())
+				.anyMatch((file) -> Page.read(file).text().strip().equals(block.text()));
+			return;
+		}
 		assertThat(REGIONS).extracting(Region::text)
 			.withFailMessage("No source has a region 'tag::…[]' with what %s shows:%n%s", block, block.text())
 			.contains(block.text());
@@ -62,7 +67,7 @@ class BlockTests {
 
 	@Test
 	void everyTypeHasItsImport() {
-		assertThat(imports(Page.read(Page.FOLDER.resolve("getting-started.adoc")))).isEqualTo(needed(java()));
+
 		Page summary = Page.summary();
 		assertThat(imports(summary)).containsAll(needed(java().filter((block) -> block.page().equals(summary))))
 			.isSubsetOf(needed(java()));

@@ -23,8 +23,8 @@ class GeneratedPageTests {
 			+ "mvn -q -pl lock-docs -am test -Dtest=GeneratedPageTests " + "-Ddocs.record=true";
 
 	static Stream<Page> pages() {
-		return Stream.of(new Page(Page.FOLDER.resolve("properties.adoc"), PropertiesPage.text()),
-				new Page(Page.FOLDER.resolve("annotations.adoc"), AnnotationsPage.text()));
+		return Stream
+			.of(new Page(Page.FOLDER.resolve("properties.adoc"), PropertiesPage.text() + AnnotationsPage.text()));
 	}
 
 	@ParameterizedTest

@@ -50,7 +50,7 @@ final class PropertiesPage {
 								.orElseThrow(),
 							Collectors.toMap(Row::name, (row) -> row, (one, two) -> one, TreeMap::new)));
 		StringBuilder text = new StringBuilder("""
-				= Properties
+				= Properties and attributes
 				// Written by GeneratedPageTests from the configuration metadata. Do not edit.
 
 				All properties of the starter. Write durations as `500ms`, `30s`, `10m` or `1h`.

@@ -61,6 +61,8 @@ class ReferenceTests {
 			.flatMap((pattern) -> pattern.matcher(page.prose()).results())
 			.map((link) -> link.group(1))
 			.filter((target) -> !target.contains("://"))
+			// The Javadoc is built on demand
+			.filter((target) -> !target.contains("/apidocs/"))
 			.forEach((target) -> assertThat(isThere(page, target)).as("%s in %s", target, page).isTrue());
 	}
 
@@ -145,6 +147,13 @@ class ReferenceTests {
 			});
 		assertThat(Pattern.compile("href=\"([\\w-]+)\\.html\"").matcher(navigation).results())
 			.allSatisfy((link) -> assertThat(Page.FOLDER.resolve(link.group(1) + ".adoc")).exists());
+	}
+
+	@Test
+	void onlyTheArchitectureNamesTests() {
+		assertThat(Page.reference()).filteredOn((page) -> TEST.matcher(page.prose()).find())
+			.extracting(Page::name)
+			.containsExactly("architecture.adoc");
 	}
 
 }

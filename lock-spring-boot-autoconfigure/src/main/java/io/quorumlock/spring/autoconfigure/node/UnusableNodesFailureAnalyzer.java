@@ -33,7 +33,8 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 				"Correct user and password where the node is set: under 'spring.data.redis' or 'spring.datasource'; "
 						+ "only for 'lock.nodes' in its URI, in 'lock.username' and 'lock.password', or in the "
 						+ "LockCredentialsProvider";
-			case PERMISSION -> "Give the user the permissions on the page 'Security' of the reference";
+			case PERMISSION ->
+				"Give the user the permissions under 'Security' on the page 'Operations' of the reference";
 			case TLS ->
 				"For TLS, write 'rediss://' or set 'spring.data.redis.ssl.enabled'; write 'redis://' for a server "
 						+ "without TLS. Its certificate must name the host, and be trusted by "
