@@ -3,9 +3,7 @@ package io.quorumlock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/**
- * An instance that holds a lock, or waits for it, under a fencing token. Internal.
- */
+/** An instance that holds a lock, or waits for it, under a fencing token. Internal. */
 public record Claim(String instanceId, long token) {
 
 	/**

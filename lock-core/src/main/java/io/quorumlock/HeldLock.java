@@ -22,7 +22,6 @@ public record HeldLock(LockName lock, String holder, FencingToken token, Duratio
 	/**
 	 * When the holder's instance asked the nodes for the lock, by its own clock. Not
 	 * exact if the clock was set back, as the token then follows the last one.
-	 * @return the time
 	 */
 	public Instant askedAt() {
 		return new Claim(this.holder, this.token.value()).askedAt();

@@ -43,11 +43,7 @@ public final class LeaseScope implements AutoCloseable {
 		return (scope != null) ? scope.depth : 0;
 	}
 
-	/**
-	 * Binds a lease to this thread until the scope is closed.
-	 * @param shared the lease
-	 * @return the scope
-	 */
+	/** Binds a lease to this thread until the scope is closed. */
 	public static LeaseScope open(SharedLease shared) {
 		if (!locksAreTaken) {
 			locksAreTaken = true;
@@ -60,9 +56,6 @@ public final class LeaseScope implements AutoCloseable {
 	/**
 	 * The lease under which this thread already holds a lock, so that a nested invocation
 	 * needs no lease of its own.
-	 * @param source where the lease comes from, such as a lock manager or an election
-	 * @param lock the lock that is needed
-	 * @return a lease that covers it, {@code null} if there is none
 	 */
 	public static @Nullable SharedLease find(Object source, LockName lock) {
 		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {

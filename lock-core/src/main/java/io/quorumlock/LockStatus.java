@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a lock that this instance holds or waits for.
  *
- * @param lock what is locked
- * @param holding the holder in this instance, {@code null} if there is none
  * @param waiting how many callers of this instance wait for it
  */
 public record LockStatus(LockName lock, @Nullable Holding holding, int waiting) {
@@ -16,9 +14,7 @@ public record LockStatus(LockName lock, @Nullable Holding holding, int waiting) 
 	/**
 	 * A lock that is held by this instance.
 	 *
-	 * @param token the fencing token
 	 * @param holder the name of the thread that asked for it
-	 * @param held since it was acquired
 	 * @param remaining how long it is held if no further renewal succeeds, zero if it is
 	 * lost
 	 * @param wantedElsewhere whether another instance is known to wait for it

@@ -17,22 +17,14 @@ import org.jspecify.annotations.Nullable;
 public record NodeOwnerReport(String node, State state, @Nullable String holder, @Nullable FencingToken token,
 		@Nullable Duration remaining) {
 
-	/**
-	 * The report of a node on which the lock is not held.
-	 * @param node host and port of the node
-	 * @param state what it says
-	 * @return the sighting
-	 */
+	/** The report of a node on which the lock is not held. */
 	public static NodeOwnerReport of(String node, State state) {
 		return new NodeOwnerReport(node, state, null, null, null);
 	}
 
-	/**
-	 * Whether a lock is held on a node.
-	 */
+	/** Whether a lock is held on a node. */
 	public enum State {
 
-		/** The lock is held. */
 		HELD,
 
 		/** The lock is free. */

@@ -23,7 +23,6 @@ public record NodeStatistics(String name, long answered, Duration answerTime, lo
 
 	/**
 	 * Whether the node does not vote, as it may have forgotten grants.
-	 * @return {@code true} if it does not vote
 	 * @deprecated since 0.3.0 in favor of {@link #quarantined()}
 	 */
 	@Deprecated(since = "0.3.0")

@@ -32,11 +32,7 @@ public final class SharedLease {
 
 	private boolean lost;
 
-	/**
-	 * A lease that one invocation uses, for which it was acquired.
-	 * @param source where the lease comes from, such as a lock manager or an election
-	 * @param lease the lease
-	 */
+	/** A lease that one invocation uses, for which it was acquired. */
 	public SharedLease(Object source, Lease lease) {
 		this(source, lease, () -> {
 			CompletionStage<Void> unused = lease.release();
@@ -44,33 +40,19 @@ public final class SharedLease {
 		});
 	}
 
-	/**
-	 * The same, with another end.
-	 * @param source where the lease comes from, such as a lock manager or an election
-	 * @param lease the lease
-	 * @param release releases the lease, and completes when the last invocation may go
-	 * on; {@code lease::release} lets it wait until the nodes have confirmed
-	 */
+	/** The same, with another end. */
 	public SharedLease(Object source, Lease lease, Supplier<CompletionStage<Void>> release) {
 		this.source = source;
 		this.lease = lease;
 		this.release = release;
 	}
 
-	/**
-	 * The lease.
-	 * @return the lease, held or lost
-	 */
+	/** The lease. */
 	public Lease lease() {
 		return this.lease;
 	}
 
-	/**
-	 * Whether an invocation can use this lease instead of acquiring its own.
-	 * @param other the source it would acquire its own from
-	 * @param lock the lock it needs
-	 * @return {@code true} if this lease covers it
-	 */
+	/** Whether an invocation can use this lease instead of acquiring its own. */
 	public boolean covers(Object other, LockName lock) {
 		return other == this.source && this.lease.lock().covers(lock);
 	}
@@ -95,8 +77,6 @@ public final class SharedLease {
 	/**
 	 * Calls back as {@link Lease#onLost(Runnable)} does, but only until the watch ends:
 	 * the lease may outlast many invocations, and would keep all their callbacks.
-	 * @param callback what to run
-	 * @return the watch, to be ended with the invocation
 	 */
 	public LossWatch onLost(Runnable callback) {
 		Watch watch = new Watch(callback);
@@ -147,9 +127,7 @@ public final class SharedLease {
 
 	}
 
-	/**
-	 * A callback that waits for the loss of the lease.
-	 */
+	/** A callback that waits for the loss of the lease. */
 	@FunctionalInterface
 	public interface LossWatch {
 

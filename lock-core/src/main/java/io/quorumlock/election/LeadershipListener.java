@@ -1,8 +1,6 @@
 package io.quorumlock.election;
 
-/**
- * Receives the events of the roles of this instance.
- */
+/** Receives the events of the roles of this instance. */
 @FunctionalInterface
 public interface LeadershipListener {
 
@@ -12,7 +10,6 @@ public interface LeadershipListener {
 	 * but neither renewal, nor other roles, nor the closing of the gate, which
 	 * {@link Leadership#isLeader()} shows at once. Exceptions are logged; after one on
 	 * {@link LeadershipGranted}, the instance steps down if so configured.
-	 * @param event the event
 	 */
 	void onEvent(LeadershipEvent event);
 

@@ -1,8 +1,6 @@
 package io.quorumlock.election;
 
-/**
- * The reaction to a listener that fails on {@link LeadershipGranted}.
- */
+/** The reaction to a listener that fails on {@link LeadershipGranted}. */
 public enum OnGrantedFailure {
 
 	/** Logs the failure, and leads. */

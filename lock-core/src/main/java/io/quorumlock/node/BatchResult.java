@@ -2,9 +2,7 @@ package io.quorumlock.node;
 
 import java.util.List;
 
-/**
- * The answers to a batch of operations, or one reason why none of them has an answer.
- */
+/** The answers to a batch of operations, or one reason why none of them has an answer. */
 public sealed interface BatchResult permits BatchResult.Answered, Answer.NotSent, Answer.Unanswered {
 
 	/** The answer to the operation at a position. */

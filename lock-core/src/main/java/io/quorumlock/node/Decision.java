@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * The answer of a node to an operation, with what the node stores and publishes before it
  * answers.
  *
- * @param answer the answer
  * @param name the new record of the operation's name, {@code null} if it stays as it is
  * @param session the new record of the operation's session, {@code null} if it stays as
  * it is; the store may drop it once it has expired
@@ -38,12 +37,7 @@ public record Decision(Answer answer, @Nullable NameRecord name, @Nullable Sessi
 		return new Decision(this.answer, this.name, changed, this.incarnation, this.messages);
 	}
 
-	/**
-	 * A message to all who listen on a channel.
-	 *
-	 * @param channel the channel
-	 * @param text the message
-	 */
+	/** A message to all who listen on a channel. */
 	public record Message(String channel, String text) {
 	}
 

@@ -7,9 +7,7 @@ import io.quorumlock.Claim;
 /**
  * A name that is held, as a node lists it.
  *
- * @param name what is locked
  * @param holder the public id of the owner's instance
- * @param token the owner's token
  * @param remainingMillis how long the owner's session lasts unless renewed
  * @param queue the leases that wait for the name, in the order in which they get it
  */

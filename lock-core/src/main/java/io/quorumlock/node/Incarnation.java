@@ -24,17 +24,12 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 * leases last.
 	 * @param startedAt the time since which the node cannot have forgotten anything, in
 	 * microseconds of its clock
-	 * @return the incarnation
 	 */
 	public static Incarnation first(long startedAt) {
 		return new Incarnation(startedAt, NOT_KNOWN, 0, QuarantineCause.NEW);
 	}
 
-	/**
-	 * Whether the node votes.
-	 * @param nowMicros the node's clock
-	 * @return {@code false} if it may have forgotten a grant that still counts
-	 */
+	/** Whether the node votes. */
 	public boolean votes(long nowMicros) {
 		return quarantineEnd() <= nowMicros;
 	}
@@ -53,8 +48,6 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	/**
 	 * The same incarnation with the fence of the former one, which may lie above it since
 	 * a clock was ahead.
-	 * @param former the former incarnation
-	 * @return the incarnation, which votes from the same time
 	 */
 	public Incarnation above(Incarnation former) {
 		boolean isFenced = this.longestLeaseMillis > 0 && former.votesFrom < NOT_KNOWN;
@@ -66,8 +59,6 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 * The same incarnation after the node has learnt a lease time.
 	 * @param leaseMillis the longest lease time in use; zero lets a node that was told no
 	 * other vote at once
-	 * @param nowMicros the node's clock
-	 * @return the incarnation, in which the node may vote from a later time
 	 */
 	public Incarnation told(long leaseMillis, long nowMicros) {
 		if (leaseMillis <= this.longestLeaseMillis && this.longestLeaseMillis > 0) {

@@ -10,16 +10,10 @@ import java.util.function.Consumer;
  */
 public interface LeaseNode {
 
-	/**
-	 * The name of this node for logs and health, without credentials.
-	 * @return the name, unique among the nodes
-	 */
+	/** The name of this node for logs and health, without credentials. */
 	String name();
 
-	/**
-	 * Whether batches can be sent. From any thread.
-	 * @return {@code false} if the node is known to be unreachable now
-	 */
+	/** Whether batches can be sent. From any thread. */
 	default boolean connected() {
 		return true;
 	}
@@ -53,7 +47,6 @@ public interface LeaseNode {
 	 * Subscribes to a channel, now or when the node is connected, and again after each
 	 * reconnect. Messages are hints: those sent while there is no connection are lost.
 	 * Called on the engine's thread, at most once for a channel.
-	 * @param channel the channel
 	 * @param messages takes each message on the engine's thread, never from within this
 	 * call
 	 */

@@ -40,7 +40,6 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	/**
 	 * The record after the grant was taken back.
 	 * @param until when the fence is forgotten, in milliseconds of the node's clock
-	 * @return a record without a grant
 	 */
 	public NameRecord released(long until) {
 		return new NameRecord(this.fence, null, until, this.queue, this.queueKeptUntil, this.texts);
@@ -72,9 +71,7 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 		return new NameRecord(this.fence, this.grant, this.keptUntil, this.queue, this.queueKeptUntil, Map.copyOf(all));
 	}
 
-	/**
-	 * The text that was saved last with a key, unless that is forgotten by now.
-	 */
+	/** The text that was saved last with a key, unless that is forgotten by now. */
 	Text text(String key, long nowMillis) {
 		Text found = this.texts.get(key);
 		return (found != null && found.keptUntil() > nowMillis) ? found : new Text(SavedText.NONE, nowMillis);
@@ -83,7 +80,6 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	/**
 	 * A saved text.
 	 *
-	 * @param saved the text
 	 * @param keptUntil when it is forgotten, in milliseconds of the node's clock
 	 */
 	public record Text(SavedText saved, long keptUntil) {
@@ -94,18 +90,12 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	 *
 	 * @param session the session under which it was granted
 	 * @param lease the number of the lease, unique within the session
-	 * @param token its token
 	 * @param successor the public id of the instance that may take the name over,
 	 * {@code null} if none may
 	 */
 	public record Grant(SessionId session, long lease, long token, @Nullable String successor) {
 
-		/**
-		 * Whether a lease is the owner.
-		 * @param otherSession the session of the lease
-		 * @param otherLease the number of the lease
-		 * @return {@code true} if both are the same
-		 */
+		/** Whether a lease is the owner. */
 		public boolean isOf(SessionId otherSession, long otherLease) {
 			return this.lease == otherLease && this.session.equals(otherSession);
 		}

@@ -11,23 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface NodeMessage {
 
-	/**
-	 * The lease that the message is about.
-	 * @return its number, unique within the session
-	 */
+	/** The lease that the message is about. */
 	long lease();
 
-	/**
-	 * The message as it is published.
-	 * @return words with a blank between them
-	 */
+	/** The message as it is published. */
 	String text();
 
-	/**
-	 * Reads a published message, strictly.
-	 * @param text the text
-	 * @return the message, {@code null} if the text is not one
-	 */
+	/** Reads a published message, strictly. */
 	static @Nullable NodeMessage read(String text) {
 		NodeMessage message = Words.read(text, (words) -> switch (words.next()) {
 			case "granted" -> new Granted(number(words), number(words), words.next().equals("1"));
@@ -49,7 +39,6 @@ public sealed interface NodeMessage {
 	 *
 	 * @param lease the number of the lease
 	 * @param token the token with which it waited
-	 * @param others whether others still wait
 	 */
 	record Granted(long lease, long token, boolean others) implements NodeMessage {
 
@@ -64,7 +53,6 @@ public sealed interface NodeMessage {
 	 * Another lease waits for the name that the lease owns.
 	 *
 	 * @param lease the number of the owner's lease
-	 * @param name what is locked
 	 */
 	record Wanted(long lease, String name) implements NodeMessage {
 

@@ -13,7 +13,6 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 
 	/**
 	 * A problem that no script solves.
-	 * @param kind where the problem has to be fixed
 	 * @param reason the problem in a few words, without secrets
 	 */
 	public NodeProblem(Kind kind, String reason) {
@@ -23,7 +22,6 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 	/**
 	 * There is no connection.
 	 * @param reason the problem in a few words, without secrets
-	 * @return the problem
 	 */
 	public static NodeProblem unreachable(String reason) {
 		return new NodeProblem(Kind.UNREACHABLE, reason);
@@ -32,15 +30,12 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 	/**
 	 * The server did not answer in time.
 	 * @param reason the problem in a few words, without secrets
-	 * @return the problem
 	 */
 	public static NodeProblem silent(String reason) {
 		return new NodeProblem(Kind.SILENT, reason);
 	}
 
-	/**
-	 * Where a problem has to be fixed.
-	 */
+	/** Where a problem has to be fixed. */
 	public enum Kind {
 
 		/** The address, the network or the server: there was no connection. */
@@ -55,13 +50,11 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 		/** The user name or password. */
 		CREDENTIALS,
 
-		/** The permissions of the user. */
 		PERMISSION,
 
 		/** The certificates, or whether the connection is encrypted at all. */
 		TLS,
 
-		/** The server: it is a replica. */
 		REPLICA,
 
 		/**

@@ -31,20 +31,11 @@ public class NodeRules {
 
 	private final long fenceRetentionMillis;
 
-	/**
-	 * The rules with the usual settings: an hour of clock skew, two hours for fences.
-	 */
+	/** The rules with the usual settings: an hour of clock skew, two hours for fences. */
 	public NodeRules() {
 		this(Duration.ofHours(1), Duration.ofHours(2));
 	}
 
-	/**
-	 * The rules.
-	 * @param maxClockSkew how far a proposed token may lie ahead of the node's clock
-	 * @param fenceRetention how long the node keeps the fence of a released name; at
-	 * least twice the clock skew, or a clock that is behind could propose a token below a
-	 * forgotten fence
-	 */
 	public NodeRules(Duration maxClockSkew, Duration fenceRetention) {
 		this.maxSkewMicros = TimeUnit.MILLISECONDS.toMicros(maxClockSkew.toMillis());
 		this.fenceRetentionMillis = fenceRetention.toMillis();
@@ -66,14 +57,7 @@ public class NodeRules {
 		return this.fenceRetentionMillis;
 	}
 
-	/**
-	 * Decides on an operation.
-	 * @param operation the operation
-	 * @param connection the number of the connection on which it arrived, higher for
-	 * later ones of the same client
-	 * @param node what the node has stored
-	 * @return the answer, and what to store and to publish
-	 */
+	/** Decides on an operation. */
 	public Decision decide(Operation operation, long connection, NodeState node) {
 		if (operation instanceof Operation.Acquire acquire) {
 			return noting(connection, acquire.session(), acquire(acquire, connection, node), node);
@@ -118,8 +102,6 @@ public class NodeRules {
 
 	/**
 	 * Whether a node may have forgotten grants.
-	 * @param mark the mark that lies with the grants, {@code null} if there is none
-	 * @param genuine the mark that would be written now
 	 * @return why it may have, {@code null} if it has forgotten nothing
 	 */
 	public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
@@ -136,13 +118,7 @@ public class NodeRules {
 		return mark.run().equals(genuine.run()) ? null : QuarantineCause.RESTARTED;
 	}
 
-	/**
-	 * The incarnation that begins when a node may have forgotten grants.
-	 * @param cause why it may have
-	 * @param longestLeaseMillis the longest lease time that the node was told before
-	 * @param nowMicros the node's clock
-	 * @return the incarnation
-	 */
+	/** The incarnation that begins when a node may have forgotten grants. */
 	public Incarnation next(QuarantineCause cause, long longestLeaseMillis, long nowMicros) {
 		Incarnation first = Incarnation.first(nowMicros);
 		Incarnation next = (longestLeaseMillis > 0) ? first.told(longestLeaseMillis, nowMicros) : first;
@@ -152,8 +128,6 @@ public class NodeRules {
 	/**
 	 * Looks up a session that is alive. One from a former incarnation of the node is not:
 	 * the node may have forgotten what was granted or released under it.
-	 * @param id the id of the session
-	 * @param node what the node has stored
 	 * @return the session, {@code null} if it has ended
 	 */
 	public @Nullable SessionRecord living(SessionId id, NodeState node) {

@@ -17,29 +17,17 @@ public interface NodeState {
 	 */
 	long nowMicros();
 
-	/**
-	 * The present incarnation of the node.
-	 * @return the incarnation
-	 */
+	/** The present incarnation of the node. */
 	Incarnation incarnation();
 
-	/**
-	 * Looks up the name that the operation is about.
-	 * @param name the name
-	 * @return the record, {@link NameRecord#UNKNOWN} if there is none
-	 */
+	/** Looks up the name that the operation is about. */
 	NameRecord name(String name);
 
-	/**
-	 * Looks up the names that have an owner, page by page.
-	 * @param cursor {@link Operation.ListHeld#BEGINNING}, or where the last page ended
-	 * @return the names; those without an owner may be among them
-	 */
+	/** Looks up the names that have an owner, page by page. */
 	Page names(String cursor);
 
 	/**
 	 * Looks up a session.
-	 * @param id the id of the session
 	 * @return the record, {@code null} if there is none; it may have expired
 	 */
 	@Nullable SessionRecord session(SessionId id);
@@ -47,8 +35,6 @@ public interface NodeState {
 	/**
 	 * Whether an instance listens on a channel. A released name does not go to an
 	 * instance that has died.
-	 * @param replyChannel the channel of a session
-	 * @return {@code true} also if the node cannot tell
 	 */
 	boolean listens(String replyChannel);
 
@@ -60,10 +46,6 @@ public interface NodeState {
 		return nowMicros() / 1000;
 	}
 
-	/**
-	 * Whether the node votes.
-	 * @return {@code false} if it may have forgotten a grant that still counts
-	 */
 	default boolean votes() {
 		return incarnation().votes(nowMicros());
 	}
@@ -71,7 +53,6 @@ public interface NodeState {
 	/**
 	 * Some of the names that a node knows.
 	 *
-	 * @param records the records by name
 	 * @param next the cursor of the next page, {@link Operation.ListHeld#BEGINNING} if
 	 * this is the last one
 	 */

@@ -8,18 +8,12 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Operation {
 
-	/**
-	 * The session that the operation is about.
-	 * @return its id, {@code null} if there is none
-	 */
+	/** The session that the operation is about. */
 	default @Nullable SessionId session() {
 		return null;
 	}
 
-	/**
-	 * The name that the operation is about.
-	 * @return the name, {@code null} if there is none
-	 */
+	/** The name that the operation is about. */
 	default @Nullable String name() {
 		return null;
 	}
@@ -41,7 +35,6 @@ public sealed interface Operation {
 	/**
 	 * Starts a session that lasts for the lease time unless renewed: {@link Answer.Ok}.
 	 *
-	 * @param session a fresh id
 	 * @param leaseMillis the lease time in milliseconds
 	 * @param holder the public id of the instance, reported to others if a name is taken
 	 * @param replyChannel the channel on which the node sends the instance a
@@ -49,10 +42,7 @@ public sealed interface Operation {
 	 */
 	record Open(SessionId session, long leaseMillis, String holder, String replyChannel) implements Operation {
 
-		/**
-		 * Checks the channel.
-		 * @throws IllegalArgumentException if the reply channel contains a colon
-		 */
+		/** Checks the channel. */
 		public Open {
 			if (replyChannel.indexOf(':') >= 0) {
 				throw new IllegalArgumentException("'replyChannel' must not contain a colon");
@@ -65,17 +55,12 @@ public sealed interface Operation {
 	 * Prolongs a session: {@link Answer.Ok}, or else {@link Answer.Quarantined} or
 	 * {@link Answer.Gone}.
 	 *
-	 * @param session the session
 	 * @param leaseMillis the lease time in milliseconds
 	 */
 	record Renew(SessionId session, long leaseMillis) implements Operation {
 	}
 
-	/**
-	 * Ends a session, and with it all grants under it: {@link Answer.Ok}.
-	 *
-	 * @param session the session
-	 */
+	/** Ends a session, and with it all grants under it: {@link Answer.Ok}. */
 	record Close(SessionId session) implements Operation {
 	}
 
@@ -96,8 +81,6 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease, unique within the session
-	 * @param name what to lock
-	 * @param token the proposed token
 	 * @param block how many tokens, from the proposed one on, are reserved; at least 1
 	 * @param enqueue whether to wait in the queue if the name is taken
 	 */
@@ -124,8 +107,6 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease
-	 * @param name what is locked
-	 * @param token the token of the lease
 	 * @param fence the highest token reserved for the lease; the node keeps its own if
 	 * that is higher
 	 */
@@ -138,7 +119,6 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease
-	 * @param name what was locked
 	 */
 	record Release(SessionId session, long lease, String name) implements Operation {
 	}
@@ -146,8 +126,6 @@ public sealed interface Operation {
 	/**
 	 * Asks which instance owns a name, and changes nothing: {@link Answer.Taken}, or else
 	 * {@link Answer.Quarantined} or {@link Answer.Free}.
-	 *
-	 * @param name what may be locked
 	 */
 	record QueryOwner(String name) implements Operation {
 	}
@@ -179,7 +157,6 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease
-	 * @param name what is locked
 	 * @param to the public id of the instance that may follow
 	 */
 	record Yield(SessionId session, long lease, String name, String to) implements Operation {
@@ -192,9 +169,7 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease
-	 * @param name what is locked
 	 * @param key tells the text from others that are saved with the name; without slashes
-	 * @param text the text
 	 * @param retentionMillis how long the node keeps it, in milliseconds
 	 */
 	record SaveText(SessionId session, long lease, String name, String key, SavedText text,
@@ -207,18 +182,12 @@ public sealed interface Operation {
 	 *
 	 * @param session the session that carries the grant
 	 * @param lease the number of the lease
-	 * @param name what is locked
 	 * @param key tells the text from others that are saved with the name
 	 */
 	record ReadText(SessionId session, long lease, String name, String key) implements Operation {
 	}
 
-	/**
-	 * Passes a message on to all who have subscribed to a channel: {@link Answer.Ok}.
-	 *
-	 * @param channel where to publish it
-	 * @param text the message
-	 */
+	/** Passes a message on to all who have subscribed to a channel: {@link Answer.Ok}. */
 	record Announce(String channel, String text) implements Operation {
 	}
 

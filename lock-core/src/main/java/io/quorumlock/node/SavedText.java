@@ -7,7 +7,6 @@ import java.util.Comparator;
  *
  * @param token the fencing token of the holder; zero if nothing was saved
  * @param revision how many texts the holder had saved before
- * @param text the text
  */
 public record SavedText(long token, long revision, String text) implements Comparable<SavedText> {
 
@@ -17,17 +16,11 @@ public record SavedText(long token, long revision, String text) implements Compa
 	private static final Comparator<SavedText> ORDER = Comparator.comparingLong(SavedText::token)
 		.thenComparingLong(SavedText::revision);
 
-	/**
-	 * Whether a text was saved.
-	 * @return {@code false} for {@link #NONE}
-	 */
 	public boolean exists() {
 		return this.token > 0;
 	}
 
-	/**
-	 * Compares the order in which two texts were saved.
-	 */
+	/** Compares the order in which two texts were saved. */
 	@Override
 	public int compareTo(SavedText other) {
 		return ORDER.compare(this, other);

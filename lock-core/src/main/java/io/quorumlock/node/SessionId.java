@@ -18,10 +18,7 @@ public final class SessionId {
 		this.value = Objects.requireNonNull(value);
 	}
 
-	/**
-	 * The secret itself, for the wire only.
-	 * @return the value
-	 */
+	/** The secret itself, for the wire only. */
 	public String reveal() {
 		return this.value;
 	}

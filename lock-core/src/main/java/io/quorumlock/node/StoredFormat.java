@@ -19,8 +19,6 @@ public final class StoredFormat {
 
 	/**
 	 * Tells whether a text is in a format that its reader does not know yet.
-	 * @param known the latest format that the reader knows
-	 * @param text the text
 	 * @return the number of the text's format if it is higher, otherwise empty
 	 */
 	public static OptionalInt newerThan(int known, String text) {

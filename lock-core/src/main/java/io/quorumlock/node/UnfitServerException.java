@@ -1,8 +1,6 @@
 package io.quorumlock.node;
 
-/**
- * A server that cannot be a voting node, and what to do about it.
- */
+/** A server that cannot be a voting node, and what to do about it. */
 public final class UnfitServerException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
@@ -11,7 +9,6 @@ public final class UnfitServerException extends RuntimeException {
 
 	/**
 	 * A new exception.
-	 * @param kind where the problem has to be fixed
 	 * @param message the problem and what to do, without secrets
 	 */
 	public UnfitServerException(NodeProblem.Kind kind, String message) {
@@ -19,10 +16,6 @@ public final class UnfitServerException extends RuntimeException {
 		this.kind = kind;
 	}
 
-	/**
-	 * The problem with the server.
-	 * @return the problem
-	 */
 	public NodeProblem problem() {
 		return new NodeProblem(this.kind, String.valueOf(getMessage()));
 	}

@@ -22,11 +22,7 @@ record ForcedReleaseRequest(String to, String from, FencingToken token, String n
 		return Words.join(WORD, this.to, this.from, this.token.value(), this.name);
 	}
 
-	/**
-	 * Reads a request, strictly.
-	 * @param text the text of the message
-	 * @return the request, {@code null} if the text is not one
-	 */
+	/** Reads a request, strictly. */
 	static @Nullable ForcedReleaseRequest read(String text) {
 		return Words.read(text, (words) -> words.next().equals(WORD) ? new ForcedReleaseRequest(instance(words.next()),
 				instance(words.next()), new FencingToken(words.number()), words.rest()) : null);

@@ -12,9 +12,7 @@ import io.quorumlock.quorum.link.Poll;
 import io.quorumlock.quorum.link.VotingNodes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks whether every node answers, bypassing the circuit breakers.
- */
+/** Checks whether every node answers, bypassing the circuit breakers. */
 final class HealthCheck {
 
 	private final VotingNodes nodes;

@@ -8,19 +8,13 @@ import io.quorumlock.event.LockListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The listeners for events of locks and nodes. Thread-safe.
- */
+/** The listeners for events of locks and nodes. Thread-safe. */
 final class LockListeners implements LockListener {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockListeners.class);
 
 	private final List<LockListener> listeners;
 
-	/**
-	 * Creates the listeners.
-	 * @param first the listener to call before all others
-	 */
 	LockListeners(LockListener first) {
 		this.listeners = new CopyOnWriteArrayList<>(List.of(first));
 	}

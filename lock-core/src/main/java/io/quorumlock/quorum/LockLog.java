@@ -25,10 +25,6 @@ final class LockLog implements LockListener {
 
 	private final AtomicBoolean quorumLost = new AtomicBoolean();
 
-	/**
-	 * The log of an instance.
-	 * @param instanceId its public id
-	 */
 	LockLog(String instanceId) {
 		this.instanceId = instanceId;
 	}
@@ -70,9 +66,7 @@ final class LockLog implements LockListener {
 					loss.held().toMillis(), loss.cause().phrase(loss.detail()));
 	}
 
-	/**
-	 * Logs a lock that is still held when the lock manager is closed.
-	 */
+	/** Logs a lock that is still held when the lock manager is closed. */
 	void heldAtShutdown(CallerLease callerLease) {
 		about(logger.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
 			.addKeyValue("instance", this.instanceId)
@@ -82,9 +76,7 @@ final class LockLog implements LockListener {
 					callerLease.lease().leaseTime().toSeconds());
 	}
 
-	/**
-	 * The thread that holds a lock has ended.
-	 */
+	/** The thread that holds a lock has ended. */
 	void abandoned(CallerLease callerLease, Thread thread) {
 		about(logger.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
 			.addKeyValue("instance", this.instanceId)

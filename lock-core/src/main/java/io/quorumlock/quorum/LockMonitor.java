@@ -74,21 +74,15 @@ public final class LockMonitor {
 			.toList();
 	}
 
-	/**
-	 * Why a lease was lost.
-	 * @param lease a lease that this engine has granted
-	 * @return the cause, {@code null} if it was not lost
-	 */
+	/** Why a lease was lost. */
 	public @Nullable LossCause lossCause(Lease lease) {
 		return ((CallerLease) lease).lossCause();
 	}
 
 	/**
 	 * Asks every node for the holder of a lock, without changing anything.
-	 * @param lock a lock with a single name
 	 * @return completes on the engine's thread with what each node says, in their order,
 	 * once all have answered or timed out
-	 * @throws IllegalArgumentException if the lock has several keys
 	 */
 	public CompletionStage<List<NodeOwnerReport>> queryOwner(LockName lock) {
 		String name = this.engine.settings().fullName(lock);
@@ -116,9 +110,6 @@ public final class LockMonitor {
 	/**
 	 * Takes a lock away from its holder on this instance, for which the lease is lost,
 	 * and releases it.
-	 * @param lock what is locked; of a lock with several keys, all or some of them
-	 * @param token the holder's token, so that a later holder is not affected
-	 * @return completes with whether this instance held the lock under that token
 	 */
 	public CompletionStage<Boolean> forceRelease(LockName lock, FencingToken token) {
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
@@ -131,11 +122,8 @@ public final class LockMonitor {
 	 * Requests the instance that holds a lock, through the nodes, to take it away from
 	 * its holder. There is no confirmation that the request arrives, or that the instance
 	 * {@linkplain #acceptForcedReleases() accepts} it.
-	 * @param lock a lock with a single name
-	 * @param token the holder's token, so that a later holder is not affected
 	 * @return completes on the engine's thread with the public id of the instance that
 	 * was asked, empty if the nodes name no other instance under that token
-	 * @throws IllegalArgumentException if the lock has several keys
 	 */
 	public CompletionStage<Optional<String>> requestForcedRelease(LockName lock, FencingToken token) {
 		return this.forced.request(lock, token);

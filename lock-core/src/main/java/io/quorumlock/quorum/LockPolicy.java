@@ -22,16 +22,13 @@ public record LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration max
 	/** Allows all. */
 	public static final LockPolicy NONE = new LockPolicy(null, null, List.of(), null);
 
-	/**
-	 * Copies the names.
-	 */
+	/** Copies the names. */
 	public LockPolicy {
 		names = List.copyOf(names);
 	}
 
 	/**
 	 * Refuses a name that is not among those that may be locked.
-	 * @param name the name of a lock, without its keys
 	 * @throws LockPolicyException if no pattern matches it
 	 */
 	public void requireName(String name) {
@@ -43,7 +40,6 @@ public record LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration max
 
 	/**
 	 * Refuses a name that was not declared, unless undeclared names are allowed.
-	 * @param name the name of a lock, without its keys
 	 * @throws LockPolicyException if the name is refused
 	 */
 	public void requireDeclared(String name) {
@@ -65,7 +61,6 @@ public record LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration max
 
 	/**
 	 * Refuses a wait that is too long.
-	 * @param waitTime how long a caller waits for a contended lock
 	 * @throws LockPolicyException if it is longer than allowed
 	 */
 	public void requireWaitTime(Duration waitTime) {

@@ -12,10 +12,7 @@ public record NamePattern(String text) {
 
 	private static final char ANY = '*';
 
-	/**
-	 * Checks the pattern.
-	 * @throws IllegalArgumentException if no name could match it
-	 */
+	/** Checks the pattern. */
 	public NamePattern {
 		if (!text.chars().allMatch((mark) -> mark == ANY)) {
 			LockName.requireLegal("pattern without its '*',", text.replace("*", ""));
@@ -25,11 +22,7 @@ public record NamePattern(String text) {
 		}
 	}
 
-	/**
-	 * Whether a name matches.
-	 * @param name the name of a lock, without its keys
-	 * @return {@code true} if it does, as a whole and in the same case
-	 */
+	/** Whether a name matches. */
 	public boolean matches(String name) {
 		int inText = 0;
 		int inName = 0;

@@ -18,20 +18,12 @@ public interface Waiter {
 	/**
 	 * Starts an acquisition, and waits for its end on the calling thread, which must not
 	 * be the engine's.
-	 * @param lock what is to be locked
-	 * @param wait how long the acquisition may take
-	 * @param start starts it, and returns its outcome
-	 * @return the outcome
-	 * @throws InterruptedException if interrupted
 	 * @throws ExecutionException if the acquisition failed by a mistake
 	 */
 	AcquireResult await(LockName lock, Duration wait, Supplier<Future<AcquireResult>> start)
 			throws InterruptedException, ExecutionException;
 
-	/**
-	 * Waits as any thread does.
-	 * @return a waiter that blocks
-	 */
+	/** Waits as any thread does. */
 	static Waiter blocking() {
 		return (lock, wait, start) -> start.get().get();
 	}

@@ -22,9 +22,7 @@ public final class EngineThread {
 
 	/**
 	 * Creates the thread of an engine.
-	 * @param ticker the clocks
 	 * @param timers runs tasks on the thread, now or later
-	 * @param callbacks runs callbacks of users
 	 */
 	public EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 		this.ticker = ticker;
@@ -32,26 +30,16 @@ public final class EngineThread {
 		this.callbacks = callbacks;
 	}
 
-	/**
-	 * The clocks.
-	 * @return the ticker
-	 */
 	public Ticker ticker() {
 		return this.ticker;
 	}
 
-	/**
-	 * The timers that run tasks on this thread.
-	 * @return the timers
-	 */
+	/** The timers that run tasks on this thread. */
 	public Timers timers() {
 		return this.timers;
 	}
 
-	/**
-	 * The executor on which users are called back.
-	 * @return the executor
-	 */
+	/** The executor on which users are called back. */
 	public Executor callbacks() {
 		return this.callbacks;
 	}
@@ -64,27 +52,18 @@ public final class EngineThread {
 		return this.ticker.nanos();
 	}
 
-	/**
-	 * Schedules a task on this thread.
-	 * @param delayNanos how long to wait
-	 * @param task the task
-	 * @return cancels the task
-	 */
+	/** Schedules a task on this thread. */
 	public Timers.Timer schedule(long delayNanos, Runnable task) {
 		return this.timers.schedule(delayNanos, task);
 	}
 
-	/**
-	 * Runs a task on this thread, at once if it is the caller's.
-	 * @param task the task
-	 */
+	/** Runs a task on this thread, at once if it is the caller's. */
 	public void run(Runnable task) {
 		this.timers.runOrQueue(task);
 	}
 
 	/**
 	 * Runs a task on this thread, at once if it is the caller's.
-	 * @param task the task
 	 * @param otherwise run on the caller's thread instead if this one has ended
 	 */
 	public void run(Runnable task, Runnable otherwise) {
@@ -96,7 +75,6 @@ public final class EngineThread {
 	/**
 	 * Runs a callback of a user on the callback executor. An exception that it throws is
 	 * logged.
-	 * @param callback the callback
 	 * @throws RejectedExecutionException if the executor has been shut down
 	 */
 	public void callBack(Runnable callback) {

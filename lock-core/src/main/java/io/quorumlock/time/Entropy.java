@@ -4,15 +4,10 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * Randomness for unguessable ids and for jitter.
- */
+/** Randomness for unguessable ids and for jitter. */
 public interface Entropy {
 
-	/**
-	 * An id of at least 128 random bits.
-	 * @return the id, of characters that are safe in a key
-	 */
+	/** An id of at least 128 random bits. */
 	String id();
 
 	/**
@@ -21,10 +16,7 @@ public interface Entropy {
 	 */
 	double fraction();
 
-	/**
-	 * The randomness of this machine.
-	 * @return an entropy whose ids come from {@link SecureRandom}
-	 */
+	/** The randomness of this machine. */
 	static Entropy system() {
 		SecureRandom random = new SecureRandom();
 		return new Entropy() {

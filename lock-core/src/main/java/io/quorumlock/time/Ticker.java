@@ -29,10 +29,7 @@ public interface Ticker {
 		return Instant.EPOCH.plus(wallMicros(), ChronoUnit.MICROS);
 	}
 
-	/**
-	 * The clocks of this machine.
-	 * @return a ticker
-	 */
+	/** The clocks of this machine. */
 	static Ticker system() {
 		return SystemTicker.INSTANCE;
 	}

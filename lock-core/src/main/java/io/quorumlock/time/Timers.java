@@ -20,14 +20,10 @@ public interface Timers {
 	 * Runs a task on the engine's thread after a delay.
 	 * @param delayNanos the delay in nanoseconds; if not positive, the task runs soon
 	 * @param task what to run; must not block
-	 * @return a handle by which to cancel it
 	 */
 	Timer schedule(long delayNanos, Runnable task);
 
-	/**
-	 * Whether the caller is on the engine's thread.
-	 * @return {@code true} if so
-	 */
+	/** Whether the caller is on the engine's thread. */
 	boolean inThread();
 
 	/**
@@ -53,12 +49,7 @@ public interface Timers {
 		}
 	}
 
-	/**
-	 * The same stage, completed on this thread.
-	 * @param <T> the type of the result
-	 * @param stage the stage
-	 * @return a stage that completes like it
-	 */
+	/** The same stage, completed on this thread. */
 	default <T> CompletionStage<T> bring(CompletionStage<T> stage) {
 		CompletableFuture<T> result = new CompletableFuture<>();
 		stage.whenComplete((value, failure) -> runOrQueue(() -> {
@@ -72,9 +63,7 @@ public interface Timers {
 		return result;
 	}
 
-	/**
-	 * A scheduled task.
-	 */
+	/** A scheduled task. */
 	@FunctionalInterface
 	interface Timer {
 

@@ -22,13 +22,7 @@ final class ConnectionOpener {
 	private ConnectionOpener() {
 	}
 
-	/**
-	 * Opens a connection that commits each statement.
-	 * @param dataSource where connections come from
-	 * @param readTimeout how long to wait for it, and later for each answer
-	 * @return the connection
-	 * @throws SQLException whatever the reason is that there is none
-	 */
+	/** Opens a connection that commits each statement. */
 	static Connection open(DataSource dataSource, Duration readTimeout) throws SQLException {
 		CompletableFuture<Connection> result = new CompletableFuture<>();
 		JdbcLeaseNode.daemon(() -> {

@@ -61,9 +61,7 @@ final class DatabaseFailure {
 		};
 	}
 
-	/**
-	 * Whether the database refuses writes, for example as it has become a replica.
-	 */
+	/** Whether the database refuses writes, for example as it has become a replica. */
 	static boolean isReadOnly(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
 		return state.equals("25006") || (state.equals("HY000") && MYSQL_READ_ONLY.contains(failure.getErrorCode()))

@@ -74,10 +74,7 @@ final class JdbcConnection implements AutoCloseable {
 
 	/**
 	 * Connects, and creates the tables if they are missing.
-	 * @param dataSource where connections come from
 	 * @param number the number of the connection, one for the first that was opened
-	 * @param settings the settings of the node
-	 * @param ticker the clocks
 	 * @throws UnusableTablesException if the tables are missing and cannot be created
 	 * @throws UnknownFormatException if locks are kept in a format that this version does
 	 * not know
@@ -188,17 +185,13 @@ final class JdbcConnection implements AutoCloseable {
 		return this.tables.canListen();
 	}
 
-	/**
-	 * Whether the connection can be used. One that has rested is tried first.
-	 */
+	/** Whether the connection can be used. One that has rested is tried first. */
 	boolean isAlive() throws SQLException {
 		return this.ticker.nanos() - this.usedAt <= REST_NANOS || this.connection.isValid(1);
 	}
 
 	/**
 	 * Runs operations in order.
-	 * @param operations the operations
-	 * @return one answer for each
 	 * @throws SQLException if the connection is of no more use; some of the operations
 	 * may have had an effect
 	 */
@@ -248,9 +241,7 @@ final class JdbcConnection implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Notes that somebody waits for a name. From any thread.
-	 */
+	/** Notes that somebody waits for a name. From any thread. */
 	void expectWaiter(String name) {
 		this.store.expectWaiter(name);
 	}
@@ -258,7 +249,6 @@ final class JdbcConnection implements AutoCloseable {
 	/**
 	 * Removes what nobody needs, a page at a time.
 	 * @param after where the page begins, empty for the first one
-	 * @return the next page
 	 */
 	SqlLeaseTables.Purged purge(String after) throws SQLException {
 		if (after.isEmpty()) {
@@ -277,9 +267,7 @@ final class JdbcConnection implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Ends the connection while it is in use. From any thread.
-	 */
+	/** Ends the connection while it is in use. From any thread. */
 	void abort() {
 		try {
 			this.connection.abort(Runnable::run);

@@ -101,12 +101,6 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/**
 	 * A node that has not started.
 	 * @param name the name of the node, without credentials
-	 * @param dataSource where its connections come from; not a pool, which may be
-	 * exhausted or closed before the locks are released
-	 * @param settings the settings
-	 * @param guard shared by all nodes of the quorum
-	 * @param ticker the clocks
-	 * @param timers the engine's thread
 	 */
 	public JdbcLeaseNode(String name, DataSource dataSource, JdbcNodeSettings settings, NodeSetGuard guard,
 			Ticker ticker, Timers timers) {
@@ -320,9 +314,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return opened;
 	}
 
-	/**
-	 * Runs all batches that came while the last ones were run, as one.
-	 */
+	/** Runs all batches that came while the last ones were run, as one. */
 	private void runWaiting() {
 		List<Batch> batches = new ArrayList<>();
 		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
@@ -389,9 +381,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return new Answer.Unanswered(problem.reason());
 	}
 
-	/**
-	 * Closes the connections. A statement that is under way fails.
-	 */
+	/** Closes the connections. A statement that is under way fails. */
 	@Override
 	public void close() {
 		this.thread.runOrQueue(() -> {

@@ -57,9 +57,7 @@ final class Notifications {
 		this.reconnect = new Reconnect(thread, JdbcLeaseNode.PAUSES, this::receive);
 	}
 
-	/**
-	 * Adds a channel. On the engine's thread.
-	 */
+	/** Adds a channel. On the engine's thread. */
 	void add(String channel, Consumer<String> messages) {
 		this.channels.put(channel, messages);
 		receive();
@@ -132,9 +130,7 @@ final class Notifications {
 		}
 	}
 
-	/**
-	 * Closes the connection, which ends the thread. From any thread.
-	 */
+	/** Closes the connection, which ends the thread. From any thread. */
 	void close() {
 		this.closed = true;
 		this.thread.runOrQueue(this.reconnect::stop);

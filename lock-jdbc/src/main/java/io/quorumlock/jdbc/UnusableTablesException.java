@@ -5,9 +5,7 @@ import java.sql.SQLException;
 
 import io.quorumlock.node.NodeProblem;
 
-/**
- * Thrown if somebody has to run a script before this application can use the tables.
- */
+/** Thrown if somebody has to run a script before this application can use the tables. */
 final class UnusableTablesException extends SQLException {
 
 	@Serial

@@ -37,9 +37,7 @@ final class LockEventLoop implements AutoCloseable {
 
 	private volatile @Nullable Thread thread;
 
-	/**
-	 * A new event loop. Its thread starts with its first task.
-	 */
+	/** A new event loop. Its thread starts with its first task. */
 	LockEventLoop() {
 		ThreadFactoryProvider threads = (pool) -> this::newThread;
 		this.group = new DefaultEventLoopGroupProvider(1, threads).allocate(Transports.eventLoopGroupClass());
@@ -63,16 +61,12 @@ final class LockEventLoop implements AutoCloseable {
 	/**
 	 * Resources for Lettuce clients, all of whose connections use this loop. Shut the
 	 * clients down before closing the loop.
-	 * @return the resources
 	 */
 	ClientResources clientResources() {
 		return this.resources;
 	}
 
-	/**
-	 * Timers on this loop's thread.
-	 * @return the timers
-	 */
+	/** Timers on this loop's thread. */
 	Timers timers() {
 		return this.timers;
 	}

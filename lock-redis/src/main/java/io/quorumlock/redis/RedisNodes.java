@@ -45,11 +45,6 @@ public final class RedisNodes implements AutoCloseable {
 	/**
 	 * Connects to servers. Returns once each has been tried; those that did not answer
 	 * are tried again in the background.
-	 * @param addresses the servers
-	 * @param settings the settings of each node
-	 * @param guard what this instance registers, so that no two instances use nodes with
-	 * which both could win a lock
-	 * @return the nodes, connected or not
 	 */
 	public static RedisNodes connect(List<RedisAddress> addresses, RedisNodeSettings settings,
 			NodeSetGuardSettings guard) {
@@ -109,7 +104,6 @@ public final class RedisNodes implements AutoCloseable {
 	/**
 	 * Timers on the thread on which the nodes answer. Whatever blocks it delays every
 	 * renewal.
-	 * @return the timers
 	 */
 	public Timers timers() {
 		return this.loop.timers();

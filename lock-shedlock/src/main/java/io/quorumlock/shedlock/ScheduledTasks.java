@@ -45,7 +45,6 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 
 	private final Map<LockName, ScheduledJob> jobs = new ConcurrentHashMap<>();
 
-	/** The methods of an application. */
 	public ScheduledTasks(ConfigurableListableBeanFactory beanFactory, ExtendedLockConfigurationExtractor annotations,
 			ScheduledRuns runs, OnMissed onMissed) {
 		this.beanFactory = beanFactory;
@@ -119,11 +118,7 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 		}
 	}
 
-	/**
-	 * Creates a lock provider for these methods and all other tasks.
-	 * @param manager grants the leases
-	 * @return the lock provider
-	 */
+	/** Creates a lock provider for these methods and all other tasks. */
 	public QuorumLockProvider lockProvider(LockManager manager) {
 		return new QuorumLockProvider(new ScheduledLeases(manager, this.runs, this.jobs::get));
 	}
@@ -136,9 +131,7 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 	/**
 	 * A method that ShedLock locks.
 	 *
-	 * @param lock its lock
 	 * @param type the class of the bean
-	 * @param method calls it
 	 */
 	private record LockedMethod(LockName lock, Class<?> type, BeanMethod method) {
 	}

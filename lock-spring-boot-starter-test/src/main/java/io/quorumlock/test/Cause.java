@@ -4,9 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Counts the tasks that are still running because of one action of a test.
- */
+/** Counts the tasks that are still running because of one action of a test. */
 final class Cause {
 
 	/**

@@ -23,32 +23,24 @@ final class Effects implements AutoCloseable {
 
 	private final Cause unknown = new Cause();
 
-	/**
-	 * Runs callbacks, side by side.
-	 */
+	/** Runs callbacks, side by side. */
 	Executor callbacks() {
 		return (task) -> run(this.callbacks, task);
 	}
 
-	/**
-	 * Runs listeners, one after the other.
-	 */
+	/** Runs listeners, one after the other. */
 	Executor events() {
 		return (task) -> run(this.events, task);
 	}
 
-	/**
-	 * Runs an action, and returns when its effects are over.
-	 */
+	/** Runs an action, and returns when its effects are over. */
 	void cause(Runnable action) {
 		Cause cause = new Cause();
 		as(cause, action);
 		cause.await();
 	}
 
-	/**
-	 * Returns when all effects are over that no test has caused.
-	 */
+	/** Returns when all effects are over that no test has caused. */
 	void settle() {
 		this.unknown.await();
 	}

@@ -4,9 +4,7 @@ import java.util.List;
 
 import io.quorumlock.LockName;
 
-/**
- * Parses locks as tests write them.
- */
+/** Parses locks as tests write them. */
 final class LockText {
 
 	private LockText() {

@@ -52,9 +52,7 @@ final class MemoryNode implements LeaseNode, NodeState {
 		this.down = down;
 	}
 
-	/**
-	 * Takes names back from the leases that own them.
-	 */
+	/** Takes names back from the leases that own them. */
 	void free(Predicate<String> freed) {
 		this.names.replaceAll((key, record) -> freed.test(key) ? record.released(record.keptUntil()) : record);
 	}

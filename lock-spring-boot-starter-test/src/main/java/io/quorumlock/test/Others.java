@@ -11,9 +11,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 
-/**
- * Stands for all other instances, with an engine of its own on the same nodes.
- */
+/** Stands for all other instances, with an engine of its own on the same nodes. */
 final class Others {
 
 	private final LockEngine engine;
@@ -24,18 +22,13 @@ final class Others {
 		this.engine = engine;
 	}
 
-	/**
-	 * The settings of the application, adapted for another instance.
-	 */
+	/** The settings of the application, adapted for another instance. */
 	static QuorumSettings settings(QuorumSettings application) {
 		return new QuorumSettings(application.namespace(), TestLocks.OTHER_INSTANCE, application.quorum(),
 				application.leaseTime(), application.waitTime(), null, application.nodeTimeout(),
 				application.minNodeTimeout(), application.drift(), application.retry(), application.restartGuard());
 	}
 
-	/**
-	 * Whether they hold all of a lock.
-	 */
 	boolean hold(LockName lock) {
 		return this.leases.values().stream().anyMatch((lease) -> lease.isHeld() && lease.lock().covers(lock));
 	}

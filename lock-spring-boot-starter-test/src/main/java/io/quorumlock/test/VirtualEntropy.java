@@ -5,9 +5,7 @@ import java.util.Random;
 
 import io.quorumlock.time.Entropy;
 
-/**
- * Random values that are the same in every run of a test.
- */
+/** Random values that are the same in every run of a test. */
 final class VirtualEntropy implements Entropy {
 
 	private final Random random = new Random(1);

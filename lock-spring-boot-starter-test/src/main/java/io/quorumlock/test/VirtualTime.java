@@ -71,9 +71,7 @@ final class VirtualTime implements Ticker, Timers {
 		return this.lock.isHeldByCurrentThread() && this.working;
 	}
 
-	/**
-	 * Advances the clocks, and runs each task when it is due.
-	 */
+	/** Advances the clocks, and runs each task when it is due. */
 	void advance(long nanos) {
 		exclusively(() -> workUntil(Math.addExact(this.now, nanos)));
 	}
@@ -111,7 +109,6 @@ final class VirtualTime implements Ticker, Timers {
 	 * Waits, by the machine's clock, while a condition holds. It is checked again
 	 * whenever another thread has run a task. The caller must have the lock, which is
 	 * free meanwhile.
-	 * @return the time that is left
 	 */
 	long awaitWhile(BooleanSupplier condition, long patienceNanos) throws InterruptedException {
 		long left = patienceNanos;

@@ -79,9 +79,7 @@ final class VirtualWaiter implements Waiter {
 				&& barring.stream().noneMatch((lease) -> this.holders.get(lease) == Thread.currentThread());
 	}
 
-	/**
-	 * Whether a holder of one lock blocks another one.
-	 */
+	/** Whether a holder of one lock blocks another one. */
 	static boolean conflictsWith(LockName held, LockName wanted) {
 		return held.name().equals(wanted.name()) && held.scope() == wanted.scope() && (held.keys().isEmpty()
 				? wanted.keys().isEmpty() : held.keys().stream().anyMatch(wanted.keys()::contains));

@@ -54,12 +54,6 @@ final class Campaign {
 
 	boolean ended;
 
-	/**
-	 * A campaign that has not started.
-	 * @param context the role
-	 * @param channel leads to the other instances
-	 * @param counts how many roles each instance leads
-	 */
 	Campaign(RoleContext context, RoleChannel channel, LeaderCounts counts) {
 		this.context = context;
 		this.channel = channel;
@@ -143,9 +137,7 @@ final class Campaign {
 		return CommandResult.DONE;
 	}
 
-	/**
-	 * Closes the gate, and starts no new term.
-	 */
+	/** Closes the gate, and starts no new term. */
 	void quiesce() {
 		this.context.later(this::close);
 	}
@@ -213,9 +205,7 @@ final class Campaign {
 		return this.started && !this.quiesced && this.pauses.isEmpty();
 	}
 
-	/**
-	 * Whether this instance leads, or would take the role if it were free.
-	 */
+	/** Whether this instance leads, or would take the role if it were free. */
 	private boolean isAvailable() {
 		LeadershipState state = this.transitions.state();
 		boolean waiting = state == LeadershipState.STANDBY || state == LeadershipState.ACQUIRING;

@@ -107,18 +107,14 @@ final class CampaignLeadership implements Leadership {
 				: this.commands.handle(command);
 	}
 
-	/**
-	 * Receives a message that another instance or this one has announced.
-	 */
+	/** Receives a message that another instance or this one has announced. */
 	void receive(RoleMessage message) {
 		if (!this.campaign.ended) {
 			this.messages.handle(message);
 		}
 	}
 
-	/**
-	 * The gate of the current term of this instance, {@code null} if it has none.
-	 */
+	/** The gate of the current term of this instance, {@code null} if it has none. */
 	@Nullable LeaderGate gate() {
 		TermLifecycle current = this.campaign.term;
 		return (current != null) ? current.gate() : null;

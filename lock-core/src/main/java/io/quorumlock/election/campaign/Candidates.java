@@ -59,7 +59,6 @@ final class Candidates {
 
 	/**
 	 * Starts without other candidates.
-	 * @param counts how many roles each instance leads
 	 * @param available whether this instance could take the role; asked by any thread
 	 */
 	Candidates(RoleContext context, RoleChannel channel, LeaderCounts counts, BooleanSupplier available) {
@@ -87,9 +86,7 @@ final class Candidates {
 		}
 	}
 
-	/**
-	 * Announces that this instance campaigns, if it does.
-	 */
+	/** Announces that this instance campaigns, if it does. */
 	void announce() {
 		announce(false);
 	}
@@ -122,10 +119,7 @@ final class Candidates {
 		}
 	}
 
-	/**
-	 * Notes that an instance campaigns.
-	 * @param asks whether it asks for the other candidates
-	 */
+	/** Notes that an instance campaigns. */
 	void announced(Candidate candidate, boolean asks) {
 		if (candidate.instanceId().equals(this.context.self())) {
 			this.asking &= !asks;
@@ -181,9 +175,7 @@ final class Candidates {
 		return this.published.stream().filter((each) -> now - each.at() <= nanos).map(Presence::candidate);
 	}
 
-	/**
-	 * All candidates, this instance first if it campaigns. Called by any thread.
-	 */
+	/** All candidates, this instance first if it campaigns. Called by any thread. */
 	List<Candidate> all() {
 		Stream<Candidate> own = this.available.getAsBoolean() ? Stream.of(self()) : Stream.empty();
 		return Stream.concat(own, announcedWithin(SILENCE_NANOS)).toList();
@@ -224,9 +216,7 @@ final class Candidates {
 					&& each.candidate().priority() >= this.context.settings().priority());
 	}
 
-	/**
-	 * How long to let other candidates go first.
-	 */
+	/** How long to let other candidates go first. */
 	long standBackNanos() {
 		RoleSettings settings = this.context.settings();
 		int turns = this.counts.ledBy(this.context.self()) + (isNewerPresent() ? 1 : 0)
@@ -238,7 +228,6 @@ final class Candidates {
 	 * Decides whether the leader hands the role over: after its shortest tenure to a
 	 * candidate of higher priority or one that leads fewer roles, after its longest
 	 * tenure to any.
-	 * @param led how long this instance has led
 	 * @return how to step down, {@code null} to go on leading
 	 */
 	@Nullable StepDownPlan preemption(Duration led) {
@@ -275,7 +264,6 @@ final class Candidates {
 	/**
 	 * A candidate that was announced.
 	 *
-	 * @param candidate the latest announcement
 	 * @param firstAt when it was first announced
 	 * @param at when it was last announced
 	 * @param campaigning whether it has not withdrawn since

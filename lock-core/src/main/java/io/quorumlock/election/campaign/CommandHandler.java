@@ -53,9 +53,7 @@ final class CommandHandler {
 				: CommandResult.UNKNOWN_CANDIDATE;
 	}
 
-	/**
-	 * Carries out a forwarded command, unless its term is over.
-	 */
+	/** Carries out a forwarded command, unless its term is over. */
 	void handle(RoleMessage.StepDownRequested request) {
 		TermLifecycle current = this.term.get();
 		String successor = request.successor();

@@ -2,17 +2,11 @@ package io.quorumlock.election.campaign;
 
 import java.util.Collection;
 
-/**
- * Counts how many of the known roles each instance leads.
- */
+/** Counts how many of the known roles each instance leads. */
 final class LeaderCounts {
 
 	private final Collection<CampaignLeadership> campaigns;
 
-	/**
-	 * Counts the leaders of campaigns.
-	 * @param campaigns a view of all campaigns of this instance
-	 */
 	LeaderCounts(Collection<CampaignLeadership> campaigns) {
 		this.campaigns = campaigns;
 	}

@@ -45,9 +45,7 @@ final class LeaderWatch {
 		return (leader != null) ? leader.instanceId() : null;
 	}
 
-	/**
-	 * Why the role would be free if it were free now.
-	 */
+	/** Why the role would be free if it were free now. */
 	GrantCause vacancy() {
 		String previous = previous();
 		if (previous == null || (this.gaveUp && previous.equals(this.context.self()))) {
@@ -56,17 +54,13 @@ final class LeaderWatch {
 		return this.gaveUp ? GrantCause.HANDOFF : GrantCause.EXPIRED;
 	}
 
-	/**
-	 * The highest term that was seen, 0 if none.
-	 */
+	/** The highest term that was seen, 0 if none. */
 	long lastTerm() {
 		Leader leader = this.last;
 		return (leader != null) ? leader.term() : 0;
 	}
 
-	/**
-	 * Whether a term is later than all that were seen.
-	 */
+	/** Whether a term is later than all that were seen. */
 	boolean isNewer(long term) {
 		return lastTerm() < term;
 	}
@@ -105,9 +99,7 @@ final class LeaderWatch {
 		}
 	}
 
-	/**
-	 * Whether enough nodes answered when they were last asked who leads.
-	 */
+	/** Whether enough nodes answered when they were last asked who leads. */
 	boolean isQuorumReached() {
 		return this.quorumReached;
 	}
@@ -127,7 +119,6 @@ final class LeaderWatch {
 
 	/**
 	 * The leader of a term no longer leads.
-	 * @param planned whether it gave the role up
 	 * @return {@code false} if a later leader was seen already
 	 */
 	boolean left(long term, boolean planned) {
@@ -142,9 +133,7 @@ final class LeaderWatch {
 		return true;
 	}
 
-	/**
-	 * Too few nodes have answered to confirm the leader.
-	 */
+	/** Too few nodes have answered to confirm the leader. */
 	void unconfirmed() {
 		Leader leader = this.present;
 		if (leader != null && !leader.stale()) {

@@ -29,9 +29,7 @@ final class PreemptionCheck {
 		this.term = term;
 	}
 
-	/**
-	 * Steps down if it is time to; otherwise checks again later.
-	 */
+	/** Steps down if it is time to; otherwise checks again later. */
 	void check() {
 		if (this.next != null) {
 			this.next.cancel();

@@ -20,9 +20,7 @@ import io.quorumlock.election.term.RoleEvents;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
 
-/**
- * A {@link LeaderElection} in which a role is a lease that a quorum of nodes grants.
- */
+/** A {@link LeaderElection} in which a role is a lease that a quorum of nodes grants. */
 public final class QuorumLeaderElection implements LeaderElection, AutoCloseable {
 
 	private final LockEngine engine;
@@ -41,8 +39,6 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	/**
 	 * A new election without campaigns.
-	 * @param manager the lock manager whose engine acquires the leases
-	 * @param settings the settings of each role
 	 * @param listener receives the events, on one thread per role
 	 */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
@@ -51,13 +47,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 				LeaderGate::new);
 	}
 
-	/**
-	 * A new election without campaigns that publishes its events on a given executor.
-	 * @param manager the lock manager whose engine acquires the leases
-	 * @param settings the settings of each role
-	 * @param listener receives the events
-	 * @param events runs one task after the other; stays the caller's to close
-	 */
+	/** A new election without campaigns that publishes its events on a given executor. */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener, Executor events) {
 		this(manager.engine(), settings, (role) -> new RoleEvents(role, manager.engine().ticker(), listener, events),

@@ -57,10 +57,8 @@ final class RoleAcquirer {
 
 	/**
 	 * An acquirer that has not started.
-	 * @param eligible whether this instance wants to lead
 	 * @param standBackNanos how long to let other candidates go first when the role
 	 * becomes free
-	 * @param won called with the lease of the role
 	 */
 	RoleAcquirer(RoleContext context, Transitions transitions, LeaderWatch leaders, BooleanSupplier eligible,
 			LongSupplier standBackNanos, Consumer<Lease> won) {
@@ -80,18 +78,14 @@ final class RoleAcquirer {
 		return (leaseTime != null) ? plain.withLeaseTime(leaseTime) : plain;
 	}
 
-	/**
-	 * Starts to ask regularly who leads.
-	 */
+	/** Starts to ask regularly who leads. */
 	void watch() {
 		if (this.next == null && !this.stopped) {
 			tick();
 		}
 	}
 
-	/**
-	 * Starts to try regularly, after candidates that lead fewer roles.
-	 */
+	/** Starts to try regularly, after candidates that lead fewer roles. */
 	void start() {
 		this.activeAt = this.context.engine().ticker().nanos();
 		long nanos = this.standBackNanos.getAsLong();
@@ -116,9 +110,7 @@ final class RoleAcquirer {
 		return this.activeAt;
 	}
 
-	/**
-	 * Whether that was recently. Read by any thread.
-	 */
+	/** Whether that was recently. Read by any thread. */
 	boolean isAlive() {
 		long still = this.context.engine().ticker().nanos() - this.activeAt;
 		return still < retryInterval().multipliedBy(5).plus(LIVENESS).toNanos();
@@ -135,9 +127,7 @@ final class RoleAcquirer {
 		}
 	}
 
-	/**
-	 * Cancels an attempt. A lease that it still gets is released.
-	 */
+	/** Cancels an attempt. A lease that it still gets is released. */
 	void cancel(String reason) {
 		if (isTrying()) {
 			this.cancellation.run();
@@ -157,9 +147,7 @@ final class RoleAcquirer {
 		});
 	}
 
-	/**
-	 * Ends the cooldown, if there is one.
-	 */
+	/** Ends the cooldown, if there is one. */
 	void endCooldown() {
 		if (this.cooldown != null && this.transitions.state() == LeadershipState.COOLDOWN) {
 			this.cooldown.cancel();

@@ -20,7 +20,6 @@ sealed interface RoleMessage {
 
 	/**
 	 * Reads a message.
-	 * @param text the text
 	 * @return the message, {@code null} if it cannot be read
 	 */
 	static @Nullable RoleMessage decode(String text) {
@@ -48,9 +47,7 @@ sealed interface RoleMessage {
 			.orElse(null);
 	}
 
-	/**
-	 * An instance has become the leader.
-	 */
+	/** An instance has become the leader. */
 	record Leads(String role, long term, String instanceId) implements RoleMessage {
 
 		@Override
@@ -60,9 +57,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * The leader of a term has stepped down, and lets its lease expire.
-	 */
+	/** The leader of a term has stepped down, and lets its lease expire. */
 	record SteppedDown(String role, long term) implements RoleMessage {
 
 		@Override
@@ -72,9 +67,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * The leader of a term has released the role.
-	 */
+	/** The leader of a term has released the role. */
 	record Vacant(String role, long term) implements RoleMessage {
 
 		@Override
@@ -84,9 +77,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * The leader of a term hands the role to one instance.
-	 */
+	/** The leader of a term hands the role to one instance. */
 	record HandedOver(String role, long term, String to) implements RoleMessage {
 
 		@Override
@@ -96,9 +87,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * An instance campaigns, and may ask for the other candidates.
-	 */
+	/** An instance campaigns, and may ask for the other candidates. */
 	record CandidateAnnounced(String role, Candidate candidate, boolean asks) implements RoleMessage {
 
 		@Override
@@ -109,9 +98,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * An instance no longer campaigns.
-	 */
+	/** An instance no longer campaigns. */
 	record Withdraws(String role, String instanceId) implements RoleMessage {
 
 		@Override
@@ -121,9 +108,7 @@ sealed interface RoleMessage {
 
 	}
 
-	/**
-	 * A command to the leader of a term to step down.
-	 */
+	/** A command to the leader of a term to step down. */
 	record StepDownRequested(String role, long term, @Nullable String successor, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) implements RoleMessage {
 

@@ -2,9 +2,7 @@ package io.quorumlock.election.campaign;
 
 import java.util.function.BooleanSupplier;
 
-/**
- * Handles the messages of instances about a role. Used on the engine's thread only.
- */
+/** Handles the messages of instances about a role. Used on the engine's thread only. */
 final class RoleMessageHandler {
 
 	private final String self;
@@ -24,11 +22,6 @@ final class RoleMessageHandler {
 	/** The last term that an instance claimed to lead. */
 	private long claimed;
 
-	/**
-	 * A handler for one role.
-	 * @param self the public id of this instance
-	 * @param follower whether this instance has no term
-	 */
 	RoleMessageHandler(String self, LeaderWatch leaders, Candidates candidates, RoleAcquirer acquirer,
 			PreemptionCheck preemption, CommandHandler commands, BooleanSupplier follower) {
 		this.self = self;

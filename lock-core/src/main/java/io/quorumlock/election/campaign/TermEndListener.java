@@ -4,9 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.election.term.TermLifecycle;
 
-/**
- * Informs the other instances of the end of a term, and lets the campaign continue.
- */
+/** Informs the other instances of the end of a term, and lets the campaign continue. */
 record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
 
 	@Override

@@ -28,8 +28,6 @@ public class LeaderGate {
 
 	/**
 	 * A gate that is still closed.
-	 * @param lease the lease of the role
-	 * @param callbacks runs callbacks of users
 	 * @param onIdle run by any thread when the last permit is returned while the gate is
 	 * closed
 	 */
@@ -39,34 +37,20 @@ public class LeaderGate {
 		this.onIdle = onIdle;
 	}
 
-	/**
-	 * The lease of the term.
-	 * @return the lease
-	 */
 	public Lease lease() {
 		return this.lease;
 	}
 
-	/**
-	 * The number of the term.
-	 * @return the fencing token of the lease
-	 */
 	public long number() {
 		return this.lease.fencingToken().value();
 	}
 
-	/**
-	 * Whether work may begin.
-	 * @return {@code true} if the gate is open and the lease is held
-	 */
+	/** Whether work may begin. */
 	public boolean isOpen() {
 		return this.open && this.lease.isHeld();
 	}
 
-	/**
-	 * Whether the gate was opened and not closed since, without a look at the lease.
-	 * @return {@code true} if it was
-	 */
+	/** Whether the gate was opened and not closed since, without a look at the lease. */
 	public boolean isMarkedOpen() {
 		return this.open;
 	}
@@ -104,17 +88,11 @@ public class LeaderGate {
 		}
 	}
 
-	/**
-	 * The work under way.
-	 * @return the number of permits that were not returned
-	 */
 	public int inFlight() {
 		return this.inFlight.get();
 	}
 
-	/**
-	 * Cancels all work under way, and closes the gate.
-	 */
+	/** Cancels all work under way, and closes the gate. */
 	void cancelPermits() {
 		this.open = false;
 		this.permits.forEach(Permit::cancel);
@@ -124,19 +102,11 @@ public class LeaderGate {
 		this.callbacks.accept(callback);
 	}
 
-	/**
-	 * Creates gates. Tests create broken ones, to see that this is noticed.
-	 */
+	/** Creates gates. Tests create broken ones, to see that this is noticed. */
 	@FunctionalInterface
 	public interface Factory {
 
-		/**
-		 * Creates a gate that is still closed.
-		 * @param lease the lease of the role
-		 * @param callbacks runs callbacks of users
-		 * @param onIdle run when the last permit is returned while the gate is closed
-		 * @return the gate
-		 */
+		/** Creates a gate that is still closed. */
 		LeaderGate create(Lease lease, Consumer<Runnable> callbacks, Runnable onIdle);
 
 	}

@@ -39,9 +39,7 @@ final class Mailbox {
 		this.ticker = ticker;
 	}
 
-	/**
-	 * A mailbox with a thread of its own, which ends when the mailbox is closed.
-	 */
+	/** A mailbox with a thread of its own, which ends when the mailbox is closed. */
 	static Mailbox threaded(String role, Ticker ticker) {
 		ExecutorService executor = Executors.newSingleThreadExecutor((task) -> {
 			Thread thread = new Thread(task, "lock-leadership-" + role);
@@ -51,9 +49,7 @@ final class Mailbox {
 		return new Mailbox(role, executor, executor::shutdown, ticker);
 	}
 
-	/**
-	 * Runs a task after the earlier ones, or never if the mailbox is closed.
-	 */
+	/** Runs a task after the earlier ones, or never if the mailbox is closed. */
 	void post(Runnable task) {
 		if (this.closed) {
 			return;
@@ -78,9 +74,7 @@ final class Mailbox {
 		}
 	}
 
-	/**
-	 * How long the current task has been running, zero if there is none.
-	 */
+	/** How long the current task has been running, zero if there is none. */
 	Duration busy() {
 		long since = this.busySince;
 		return (since != IDLE) ? Duration.ofNanos(this.ticker.nanos() - since) : Duration.ZERO;

@@ -80,9 +80,7 @@ final class Permit implements Lease {
 		this.gate.callBack(callback);
 	}
 
-	/**
-	 * Cancels the work, as the lease is lost or about to be released.
-	 */
+	/** Cancels the work, as the lease is lost or about to be released. */
 	void cancel() {
 		List<Runnable> due;
 		synchronized (this.callbacks) {
@@ -93,9 +91,7 @@ final class Permit implements Lease {
 		due.forEach(this.gate::callBack);
 	}
 
-	/**
-	 * Not supported, as a permit ends with its term.
-	 */
+	/** Not supported, as a permit ends with its term. */
 	@Override
 	public boolean extend(@Nullable Duration maxHold, @Nullable Duration minHold) {
 		throw new UnsupportedOperationException("A permit of a leader cannot be extended, as it ends with the term");

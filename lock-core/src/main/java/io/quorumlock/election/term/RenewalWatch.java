@@ -27,11 +27,7 @@ final class RenewalWatch {
 
 	/**
 	 * A watch that has not started.
-	 * @param timers the engine's thread
-	 * @param lease the lease
 	 * @param leaseTime how long it lasts unless renewed
-	 * @param atRisk called with {@code true} if the lease is at risk, with {@code false}
-	 * if it no longer is
 	 */
 	RenewalWatch(Timers timers, Lease lease, Duration leaseTime, Consumer<Boolean> atRisk) {
 		this.timers = timers;

@@ -11,34 +11,22 @@ import io.quorumlock.quorum.LockEngine;
  * The context that a campaign shares with its terms: the role, its settings, and the ways
  * to the nodes and the listeners.
  *
- * @param role the role
- * @param engine acquires the leases
- * @param settings the settings of the role
  * @param events delivers the events of the role
- * @param gates creates the gate of each term
  */
 public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEvents events,
 		LeaderGate.Factory gates) {
 
-	/**
-	 * This instance.
-	 * @return its public id
-	 */
 	public String self() {
 		return this.engine.settings().instanceId();
 	}
 
-	/**
-	 * How long the lease of a term lasts unless renewed.
-	 * @return the lease time
-	 */
+	/** How long the lease of a term lasts unless renewed. */
 	public Duration leaseTime() {
 		return Objects.requireNonNullElse(this.settings.leaseTime(), this.engine.settings().leaseTime());
 	}
 
 	/**
 	 * Runs a task on the engine's thread, never within this call.
-	 * @param task the task
 	 * @return {@code false} if that thread has ended
 	 */
 	public boolean later(Runnable task) {
@@ -48,7 +36,6 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	/**
 	 * Completes a stage of a user on another thread than the engine's, as it may run code
 	 * of the user.
-	 * @param completion completes the stage
 	 */
 	public void complete(Runnable completion) {
 		try {

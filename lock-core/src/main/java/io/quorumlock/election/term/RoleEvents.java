@@ -32,13 +32,6 @@ public final class RoleEvents {
 
 	private long sequence;
 
-	/**
-	 * Delivers events on an executor.
-	 * @param role the role
-	 * @param ticker the clock
-	 * @param listener receives the events
-	 * @param executor runs one task after the other; stays the caller's to close
-	 */
 	public RoleEvents(String role, Ticker ticker, LeadershipListener listener, Executor executor) {
 		this(role, ticker, listener, new Mailbox(role, executor, () -> {
 		}, ticker));
@@ -51,31 +44,19 @@ public final class RoleEvents {
 		this.mailbox = mailbox;
 	}
 
-	/**
-	 * Delivers events on a thread of their own, which ends on {@link #close}.
-	 * @param role the role
-	 * @param ticker the clock
-	 * @param listener receives the events
-	 * @return delivers the events
-	 */
+	/** Delivers events on a thread of their own, which ends on {@link #close}. */
 	public static RoleEvents threaded(String role, Ticker ticker, LeadershipListener listener) {
 		return new RoleEvents(role, ticker, listener, Mailbox.threaded(role, ticker));
 	}
 
-	/**
-	 * The time that events are stamped with.
-	 * @return the time
-	 */
+	/** The time that events are stamped with. */
 	public Instant now() {
 		return this.ticker.now();
 	}
 
 	/**
 	 * Posts an event.
-	 * @param term its term
-	 * @param instanceId the instance that leads or led it
 	 * @param current whether the event is still true; called by any thread
-	 * @param event creates the event
 	 */
 	public void post(long term, String instanceId, BooleanSupplier current,
 			Function<EventStamp, LeadershipEvent> event) {
@@ -109,9 +90,7 @@ public final class RoleEvents {
 		});
 	}
 
-	/**
-	 * Runs a task after the listener has handled all events so far.
-	 */
+	/** Runs a task after the listener has handled all events so far. */
 	void afterwards(Runnable task) {
 		this.mailbox.post(task);
 	}
@@ -124,10 +103,7 @@ public final class RoleEvents {
 		return this.mailbox.busy();
 	}
 
-	/**
-	 * Delivers no more events.
-	 * @param last run after the listener has handled all events so far
-	 */
+	/** Delivers no more events. */
 	public void close(Runnable last) {
 		this.mailbox.post(last);
 		this.mailbox.close();

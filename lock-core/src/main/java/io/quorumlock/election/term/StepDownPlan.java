@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a leader steps down.
  *
- * @param cause the reason
  * @param successor the instance that leads next, {@code null} for the first that gets the
  * role
  * @param cooldown how long not to campaign once the role is free
@@ -22,11 +21,8 @@ public record StepDownPlan(RevokeCause cause, @Nullable String successor, Durati
 
 	/**
 	 * As configured.
-	 * @param cause the reason
 	 * @param successor the instance that leads next, {@code null} for the first that gets
 	 * the role
-	 * @param settings the settings of the role
-	 * @return the plan
 	 */
 	public static StepDownPlan planned(RevokeCause cause, @Nullable String successor, RoleSettings settings) {
 		return new StepDownPlan(cause, successor, settings.cooldown(), settings.drainTimeout(), false);
@@ -35,8 +31,6 @@ public record StepDownPlan(RevokeCause cause, @Nullable String successor, Durati
 	/**
 	 * For an instance that is shutting down, which keeps the role until everything else
 	 * has been drained.
-	 * @param settings the settings of the role
-	 * @return the plan
 	 */
 	public static StepDownPlan shutdown(RoleSettings settings) {
 		return new StepDownPlan(RevokeCause.SHUTDOWN, null, Duration.ZERO, settings.drainTimeout(), true);

@@ -48,13 +48,7 @@ public final class TermLifecycle {
 
 	private volatile boolean over;
 
-	/**
-	 * Starts the term of a lease that was just granted.
-	 * @param context the role
-	 * @param transitions the state of the campaign
-	 * @param lease the lease
-	 * @param listener continues the campaign
-	 */
+	/** Starts the term of a lease that was just granted. */
 	public TermLifecycle(RoleContext context, Transitions transitions, Lease lease, Listener listener) {
 		this.context = context;
 		this.transitions = transitions;
@@ -65,26 +59,17 @@ public final class TermLifecycle {
 		this.renewals = new RenewalWatch(context.engine().timers(), lease, context.leaseTime(), this::riskChanged);
 	}
 
-	/**
-	 * The gate to the work of the leader.
-	 * @return always the same gate
-	 */
+	/** The gate to the work of the leader. */
 	public LeaderGate gate() {
 		return this.gate;
 	}
 
-	/**
-	 * Whether this instance is stepping down, or has lost the role.
-	 * @return {@code true} if so
-	 */
+	/** Whether this instance is stepping down, or has lost the role. */
 	public boolean isEnding() {
 		return this.plan != null || this.over;
 	}
 
-	/**
-	 * The time since the role was granted.
-	 * @return how long this instance has led
-	 */
+	/** The time since the role was granted. */
 	public Duration led() {
 		return Duration.ofNanos(this.context.engine().ticker().nanos() - this.begunAt);
 	}
@@ -92,8 +77,6 @@ public final class TermLifecycle {
 	/**
 	 * Opens the gate, then publishes the grant; in the other order if listeners have to
 	 * warm up first.
-	 * @param previous the instance that led before, {@code null} if none is known
-	 * @param cause why the role was free
 	 */
 	public void begin(@Nullable String previous, GrantCause cause) {
 		boolean warmUp = this.context.settings().warmUp();
@@ -153,10 +136,7 @@ public final class TermLifecycle {
 							: new LeadershipRecovered(stamp, remaining, backers));
 	}
 
-	/**
-	 * Closes the gate, and gives the role up once the work under way is done.
-	 * @param plan how to step down
-	 */
+	/** Closes the gate, and gives the role up once the work under way is done. */
 	public void stepDown(StepDownPlan plan) {
 		if (isEnding()) {
 			return;
@@ -193,9 +173,7 @@ public final class TermLifecycle {
 		}
 	}
 
-	/**
-	 * Steps down without waiting for work, as the process is about to end.
-	 */
+	/** Steps down without waiting for work, as the process is about to end. */
 	public void abandon() {
 		this.stopping = true;
 		stepDown(StepDownPlan.shutdown(this.context.settings()));
@@ -331,53 +309,28 @@ public final class TermLifecycle {
 		this.transitions.to(state, this.gate.number(), reason, this.context.events().now());
 	}
 
-	/**
-	 * Continues after the end of a term.
-	 */
+	/** Continues after the end of a term. */
 	public interface Listener {
 
-		/**
-		 * The role becomes free once the lease has expired.
-		 * @param number the number of the term
-		 */
+		/** The role becomes free once the lease has expired. */
 		void expires(long number);
 
-		/**
-		 * The role is free for one instance only.
-		 * @param number the number of the term
-		 * @param successor the instance that leads next
-		 */
+		/** The role is free for one instance only. */
 		void reserved(long number, String successor);
 
-		/**
-		 * The role is free, unless a successor has taken it.
-		 * @param number the number of the term
-		 */
+		/** The role is free, unless a successor has taken it. */
 		void vacated(long number);
 
-		/**
-		 * The term has ended, and the listeners are about to be informed.
-		 * @param planned whether the role was given up, not lost
-		 */
+		/** The term has ended, and the listeners are about to be informed. */
 		void ended(boolean planned);
 
-		/**
-		 * The listeners have handled the end of the term.
-		 * @param cooldown how long not to campaign
-		 */
+		/** The listeners have handled the end of the term. */
 		void announced(Duration cooldown);
 
-		/**
-		 * The role is no longer reserved for a successor.
-		 * @param number the term that was handed over
-		 * @param successor the instance that should have led the next one
-		 */
+		/** The role is no longer reserved for a successor. */
 		void reservationEnded(long number, String successor);
 
-		/**
-		 * Whether this instance has no term. Called by any thread.
-		 * @return {@code true} if it has none
-		 */
+		/** Whether this instance has no term. Called by any thread. */
 		boolean isFollower();
 
 	}

@@ -12,7 +12,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * Logs what happens in one term of this instance.
  *
- * @param role the role
  * @param term the number of the term
  * @param instanceId the public id of this instance
  */

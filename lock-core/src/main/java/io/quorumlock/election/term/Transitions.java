@@ -22,10 +22,6 @@ public final class Transitions {
 
 	private volatile LeadershipState state = LeadershipState.STANDBY;
 
-	/**
-	 * The current state.
-	 * @return the state
-	 */
 	public LeadershipState state() {
 		return this.state;
 	}
@@ -40,10 +36,8 @@ public final class Transitions {
 
 	/**
 	 * Changes the state.
-	 * @param next the next state
 	 * @param term the number of the term, 0 if this instance has none
 	 * @param reason the reason, may be empty
-	 * @param at the time
 	 */
 	public void to(LeadershipState next, long term, String reason, Instant at) {
 		LeadershipState before = this.state;

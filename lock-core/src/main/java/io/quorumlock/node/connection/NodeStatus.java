@@ -26,28 +26,17 @@ public final class NodeStatus {
 
 	private boolean toldDown;
 
-	/**
-	 * The status of a node that has not started.
-	 * @param node the name of the node
-	 * @param logger the logger of the node, as users know that name
-	 */
 	public NodeStatus(String node, Logger logger) {
 		this.node = node;
 		this.logger = logger;
 	}
 
-	/**
-	 * Whether the node can be used.
-	 * @return {@code true} if there is a connection
-	 */
+	/** Whether the node can be used. */
 	public boolean isConnected() {
 		return CONNECTED.equals(this.text);
 	}
 
-	/**
-	 * The status in a few words, without secrets.
-	 * @return {@code connected}, or why the node is not
-	 */
+	/** The status in a few words, without secrets. */
 	public String text() {
 		return this.text;
 	}
@@ -81,10 +70,7 @@ public final class NodeStatus {
 		this.logger.atInfo().addKeyValue("node", this.node).log("Node {} is connected", this.node);
 	}
 
-	/**
-	 * There is no usable connection. Logged once until there is one.
-	 * @param reason the problem
-	 */
+	/** There is no usable connection. Logged once until there is one. */
 	public void disconnected(NodeProblem reason) {
 		if (this.text.equals(CLOSED)) {
 			return;

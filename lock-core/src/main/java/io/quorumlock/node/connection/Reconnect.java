@@ -26,9 +26,7 @@ public final class Reconnect {
 
 	/**
 	 * No attempt yet.
-	 * @param timers the engine's thread
 	 * @param intervals the pauses, in milliseconds
-	 * @param attempt tries to connect
 	 */
 	public Reconnect(Timers timers, IntervalFunction intervals, Runnable attempt) {
 		this.timers = timers;

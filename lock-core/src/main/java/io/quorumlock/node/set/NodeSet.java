@@ -18,8 +18,6 @@ record NodeSet(Set<String> nodes, int quorum) {
 	/**
 	 * Whether each quorum of this set shares a node with each quorum of another one: if
 	 * not, both can win at the same time.
-	 * @param other the other set
-	 * @return {@code false} if there are two quorums without a common node
 	 */
 	boolean overlaps(NodeSet other) {
 		if (!reachesQuorum() || !other.reachesQuorum()) {

@@ -94,8 +94,6 @@ public final class NodeSetGuard {
 
 	/**
 	 * Takes a node into use.
-	 * @param node the name of the node
-	 * @param registry the registry on that node
 	 * @return completes once the node may be used, or fails with an
 	 * {@link UnfitServerException} if it must not
 	 */
@@ -154,7 +152,6 @@ public final class NodeSetGuard {
 	/**
 	 * An instance that is new, or has no quorum yet, drops nodes that others do not use
 	 * for one that they do, or two sets of instances could go on side by side.
-	 * @return the instance that still conflicts, {@code null} if there is none
 	 */
 	private @Nullable PeerNodeSet giveWay(String node, String identity, PeerNodeSet other) {
 
@@ -308,11 +305,7 @@ public final class NodeSetGuard {
 		return this.ticks - since > this.ticksPerLifetime;
 	}
 
-	/**
-	 * Notes that the connection to a node is lost.
-	 * @param node the name of the node
-	 * @param registry the registry that was reached through it
-	 */
+	/** Notes that the connection to a node is lost. */
 	public void lost(String node, NodeSetRegistry registry) {
 		UsedNode used = this.nodes.get(node);
 		if (used != null && used.registry == registry) {
@@ -321,10 +314,7 @@ public final class NodeSetGuard {
 		}
 	}
 
-	/**
-	 * Stops using a node, as this instance shuts down.
-	 * @param node the name of the node
-	 */
+	/** Stops using a node, as this instance shuts down. */
 	public void release(String node) {
 		this.reports.remove(node);
 		UsedNode used = this.nodes.remove(node);

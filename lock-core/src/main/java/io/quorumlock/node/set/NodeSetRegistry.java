@@ -12,25 +12,16 @@ public interface NodeSetRegistry {
 	 * Reads the node sets of the other instances.
 	 * @param known the identity by which this instance knew the server before, empty if
 	 * it did not
-	 * @return completes with the answer
 	 */
 	CompletionStage<RegisteredPeers> peers(String known);
 
-	/**
-	 * Registers the node set of this instance, then reads those of the others.
-	 * @param identity the server's identity, in case the server has lost it
-	 * @param self the node set of this instance
-	 * @return completes with the answer
-	 */
+	/** Registers the node set of this instance, then reads those of the others. */
 	CompletionStage<RegisteredPeers> register(String identity, PeerNodeSet self);
 
 	/** Removes the node set of this instance, if the connection still works. */
 	void withdraw();
 
-	/**
-	 * Ends the connection.
-	 * @param reason the reason
-	 */
+	/** Ends the connection. */
 	void end(String reason);
 
 }

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 /**
  * The nodes that an instance asks for votes, as it registers them for other instances.
  *
- * @param instance its public id
  * @param format the format in which it keeps locks
  * @param quorum how many nodes must grant
  * @param nodes the names of the nodes by their identities
@@ -39,9 +38,6 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 	/**
 	 * Reads the entry of an instance of any version: only the first word, the format, is
 	 * the same for all.
-	 * @param instance the instance
-	 * @param text its entry
-	 * @return the node set; one of an unknown format if the text cannot be read
 	 */
 	public static PeerNodeSet read(String instance, String text) {
 		Matcher id = INSTANCE.matcher(instance);
@@ -71,9 +67,7 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 		return new PeerNodeSet(this.instance, other, this.quorum, this.nodes, this.elsewhere);
 	}
 
-	/**
-	 * The entry on the nodes.
-	 */
+	/** The entry on the nodes. */
 	public String text() {
 		return this.nodes.entrySet()
 			.stream()
@@ -81,11 +75,7 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 			.collect(Collectors.joining("", this.format + " " + this.quorum, ""));
 	}
 
-	/**
-	 * Whether the two exclude each other.
-	 * @param other another instance
-	 * @return {@code false} if both can win the same lock
-	 */
+	/** Whether the two exclude each other. */
 	boolean excludes(PeerNodeSet other) {
 		if (other.elsewhere) {
 			// A common node knows more, and sooner
@@ -104,7 +94,6 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 
 	/**
 	 * Explains why the two do not exclude each other, and what to do.
-	 * @param other another instance
 	 * @return the explanation, without secrets
 	 */
 	String conflictWith(PeerNodeSet other) {

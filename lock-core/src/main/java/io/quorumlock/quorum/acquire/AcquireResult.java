@@ -8,16 +8,10 @@ import io.quorumlock.Lease;
 import io.quorumlock.NodeVote;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How an acquisition ended.
- */
+/** How an acquisition ended. */
 public sealed interface AcquireResult {
 
-	/**
-	 * The lock is held.
-	 *
-	 * @param lease the lease
-	 */
+	/** The lock is held. */
 	record Acquired(Lease lease) implements AcquireResult {
 	}
 

@@ -46,13 +46,7 @@ public final class AcquisitionRegistry {
 
 	/**
 	 * Creates the acquisitions of an engine.
-	 * @param nodes the nodes that vote
-	 * @param groups receives the leases
-	 * @param thread the engine's thread
-	 * @param settings how leases are taken
-	 * @param messages delivers later messages of the nodes
 	 * @param leaseNumbers numbers the leases, each number once
-	 * @param entropy the randomness of pauses
 	 */
 	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, EngineThread thread, QuorumSettings settings,
 			NodeMessages messages, LongSupplier leaseNumbers, Entropy entropy) {
@@ -68,10 +62,8 @@ public final class AcquisitionRegistry {
 
 	/**
 	 * Acquires a lease. May be called by any thread.
-	 * @param request what to ask the nodes for
 	 * @param granted receives the lease, on the engine's thread
 	 * @param failed receives the outcome if there is no lease, on the engine's thread
-	 * @return cancels the acquisition
 	 */
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed) {
 		Acquisition acquisition = create(request, granted, failed);
@@ -114,9 +106,7 @@ public final class AcquisitionRegistry {
 		this.underWay.remove(acquisition);
 	}
 
-	/**
-	 * Ends all acquisitions, and refuses later ones.
-	 */
+	/** Ends all acquisitions, and refuses later ones. */
 	public void close() {
 		this.closed = true;
 		List.copyOf(this.underWay).forEach((acquisition) -> acquisition.end(new AcquireResult.Closed()));
@@ -125,8 +115,6 @@ public final class AcquisitionRegistry {
 	/**
 	 * Lets the nodes keep locks beyond the end of this instance until their shortest hold
 	 * is over, each under a session that lasts that long without renewal.
-	 * @return completes after one attempt; if that failed, a lock is kept for its lease
-	 * time
 	 */
 	public CompletableFuture<Void> extendKept() {
 		return CompletableFuture.allOf(this.groups.all()

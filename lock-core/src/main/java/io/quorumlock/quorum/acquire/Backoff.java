@@ -18,9 +18,7 @@ final class Backoff {
 	/** The number of locks whose contention is remembered. */
 	private static final int LOCKS = 256;
 
-	/**
-	 * Higher levels save requests, but leave the lock unused for longer.
-	 */
+	/** Higher levels save requests, but leave the lock unused for longer. */
 	private static final int HIGHEST_LEVEL = 3;
 
 	private final RetrySettings settings;
@@ -37,11 +35,6 @@ final class Backoff {
 
 	};
 
-	/**
-	 * A backoff without any known contention.
-	 * @param settings how pauses grow
-	 * @param entropy the randomness of the jitter
-	 */
 	Backoff(RetrySettings settings, Entropy entropy) {
 		this.settings = settings;
 		this.entropy = entropy;
@@ -49,7 +42,6 @@ final class Backoff {
 
 	/**
 	 * How long to pause.
-	 * @param lock the lock to acquire
 	 * @param failed how many attempts have failed, at least 1
 	 * @return nanoseconds
 	 */
@@ -67,11 +59,7 @@ final class Backoff {
 		return (long) (this.settings.intervalNanos(step) * chance);
 	}
 
-	/**
-	 * A lock was acquired.
-	 * @param lock the lock
-	 * @param failed how many attempts had failed before
-	 */
+	/** A lock was acquired. */
 	void succeeded(LockName lock, int failed) {
 		int level = Math.min(level(lock) + failed - 1, HIGHEST_LEVEL);
 		if (level > 0) {

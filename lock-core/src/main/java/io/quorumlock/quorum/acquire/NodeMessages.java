@@ -37,10 +37,8 @@ public final class NodeMessages {
 
 	/**
 	 * Creates the messages of an engine.
-	 * @param thread the engine's thread
 	 * @param replyChannel the channel for messages about the leases of this engine.
 	 * Anyone who knows it can send messages, so it must be unguessable
-	 * @param timeout how long a message may take
 	 */
 	public NodeMessages(EngineThread thread, String replyChannel, Duration timeout) {
 		this.thread = thread;
@@ -48,16 +46,12 @@ public final class NodeMessages {
 		this.timeoutNanos = timeout.toNanos();
 	}
 
-	/**
-	 * Registers a consumer for messages about locks that another instance waits for.
-	 */
+	/** Registers a consumer for messages about locks that another instance waits for. */
 	public void onWanted(Consumer<NodeMessage.Wanted> consumer) {
 		this.wanted = consumer;
 	}
 
-	/**
-	 * Subscribes to the nodes, unless it has before.
-	 */
+	/** Subscribes to the nodes, unless it has before. */
 	void listen(VotingNodes nodes) {
 		if (!this.listening) {
 			this.listening = true;
@@ -69,9 +63,7 @@ public final class NodeMessages {
 		}
 	}
 
-	/**
-	 * Delivers messages about a lease to an attempt from now on.
-	 */
+	/** Delivers messages about a lease to an attempt from now on. */
 	void expect(long lease, QueuedAttempt attempt) {
 		this.attempts.put(lease, attempt);
 	}
@@ -119,9 +111,7 @@ public final class NodeMessages {
 		}
 	}
 
-	/**
-	 * The number of a lease whose attempt has succeeded.
-	 */
+	/** The number of a lease whose attempt has succeeded. */
 	private record Settled(long lease, long until) {
 	}
 

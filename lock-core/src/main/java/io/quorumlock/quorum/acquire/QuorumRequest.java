@@ -7,7 +7,6 @@ import io.quorumlock.LockName;
 /**
  * A request for a lease of a quorum of nodes.
  *
- * @param lock what to lock
  * @param leaseTime how long a grant lasts unless renewed
  * @param waitTime how long to keep trying while the lock is contended or too few nodes
  * vote
@@ -18,16 +17,12 @@ import io.quorumlock.LockName;
 public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens,
 		boolean queued) {
 
-	/**
-	 * Creates a request. Without a wait time, the caller does not enter the queues.
-	 */
+	/** Creates a request. Without a wait time, the caller does not enter the queues. */
 	public QuorumRequest {
 		queued = queued && !waitTime.isZero();
 	}
 
-	/**
-	 * The same request, without waiting in the queues of the nodes.
-	 */
+	/** The same request, without waiting in the queues of the nodes. */
 	QuorumRequest unqueued() {
 		return new QuorumRequest(this.lock, this.leaseTime, this.waitTime, this.above, this.tokens, false);
 	}

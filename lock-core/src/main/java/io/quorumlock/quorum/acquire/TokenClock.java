@@ -19,10 +19,6 @@ final class TokenClock {
 
 	private long last;
 
-	/**
-	 * A new clock.
-	 * @param ticker the clocks of this process
-	 */
 	TokenClock(Ticker ticker) {
 		this.ticker = ticker;
 	}
@@ -30,7 +26,6 @@ final class TokenClock {
 	/**
 	 * Proposes a token.
 	 * @param seen the highest token seen for the name, zero if none
-	 * @return a token above {@code seen}
 	 */
 	long propose(long seen) {
 		long now = this.ticker.wallMicros();
@@ -48,7 +43,6 @@ final class TokenClock {
 	/**
 	 * How many tokens to reserve.
 	 * @param token the first one
-	 * @param wanted how many could be used
 	 * @return at least one, and none that lies far ahead of the clock
 	 */
 	int block(long token, int wanted) {

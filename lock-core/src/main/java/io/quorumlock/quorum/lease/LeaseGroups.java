@@ -10,28 +10,18 @@ import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeMessage;
 
-/**
- * The groups of all lease times in use. Confined to the engine's thread.
- */
+/** The groups of all lease times in use. Confined to the engine's thread. */
 public final class LeaseGroups {
 
 	private final Function<Duration, LeaseGroup> factory;
 
 	private final Map<Duration, LeaseGroup> groups = new HashMap<>();
 
-	/**
-	 * Creates no group yet.
-	 * @param factory makes the group of a lease time
-	 */
 	public LeaseGroups(Function<Duration, LeaseGroup> factory) {
 		this.factory = factory;
 	}
 
-	/**
-	 * Returns the group of a lease time, which is created if needed.
-	 * @param leaseTime the lease time
-	 * @return the group
-	 */
+	/** Returns the group of a lease time, which is created if needed. */
 	public LeaseGroup get(Duration leaseTime) {
 		LeaseGroup group = this.groups.get(leaseTime);
 		if (group == null) {
@@ -42,32 +32,20 @@ public final class LeaseGroups {
 		return group;
 	}
 
-	/**
-	 * Returns all groups.
-	 * @return the groups
-	 */
 	public Stream<LeaseGroup> all() {
 		return List.copyOf(this.groups.values()).stream();
 	}
 
-	/**
-	 * Returns the leases of all groups.
-	 * @return the leases that are held, or about to be released
-	 */
 	public Stream<QuorumLease> leases() {
 		return all().flatMap(LeaseGroup::leases);
 	}
 
-	/**
-	 * Renews the sessions on a node now, as it may no longer know them.
-	 */
+	/** Renews the sessions on a node now, as it may no longer know them. */
 	public void renew(int node) {
 		all().forEach((group) -> group.sessions().renew(node));
 	}
 
-	/**
-	 * Notes that another instance waits for a lock that is held here.
-	 */
+	/** Notes that another instance waits for a lock that is held here. */
 	public void want(NodeMessage.Wanted message) {
 		for (LeaseGroup group : this.groups.values()) {
 			QuorumLease lease = group.find(message.lease());

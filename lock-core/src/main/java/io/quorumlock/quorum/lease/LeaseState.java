@@ -26,9 +26,7 @@ final class LeaseState {
 		return this.phase instanceof Held;
 	}
 
-	/**
-	 * How the lease was lost, {@code null} if it was not.
-	 */
+	/** How the lease was lost, {@code null} if it was not. */
 	@Nullable Loss loss() {
 		return (this.phase instanceof Lost lost) ? lost.how() : null;
 	}

@@ -11,7 +11,6 @@ import io.quorumlock.time.Ticker;
 /**
  * How a lease was lost.
  *
- * @param cause the cause
  * @param detail more details, possibly empty
  */
 record Loss(LossCause cause, String detail) {

@@ -7,9 +7,7 @@ import java.util.List;
 import io.quorumlock.time.Moment;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes until when a lease that several nodes granted is held.
- */
+/** Computes until when a lease that several nodes granted is held. */
 final class Validity {
 
 	private static final Comparator<Moment> LATEST_FIRST = Comparator.comparingLong(Moment::nanos).reversed();
@@ -20,8 +18,6 @@ final class Validity {
 	/**
 	 * The quorum-th latest of the deadlines: up to it a quorum of nodes keeps every other
 	 * lease out, so that no other can reach a quorum.
-	 * @param deadlines until when each granting node surely keeps its grant
-	 * @param quorum how many grants make a quorum
 	 * @return the moment, {@code null} if there are fewer deadlines than that
 	 */
 	static @Nullable Moment deadline(List<Moment> deadlines, int quorum) {

@@ -53,9 +53,7 @@ public final class VoterSet {
 		return this.nodes;
 	}
 
-	/**
-	 * The nodes that know of the grant, as a bit set.
-	 */
+	/** The nodes that know of the grant, as a bit set. */
 	int voters() {
 		return this.nodes & VOTERS;
 	}
@@ -69,33 +67,24 @@ public final class VoterSet {
 		return this.nodes & ~(1 << node + FORMER) | 1 << node;
 	}
 
-	/**
-	 * Returns the set without the vote of a node under its present session.
-	 */
+	/** Returns the set without the vote of a node under its present session. */
 	int without(int node) {
 		return this.nodes & ~(1 << node);
 	}
 
-	/**
-	 * The same after a node was restarted or emptied.
-	 * @param again whether votes from before the last time still count
-	 */
+	/** The same after a node was restarted or emptied. */
 	int withFormer(int node, boolean again) {
 		int former = 1 << node + FORMER;
 		int others = this.nodes & ~(1 << node | former);
 		return (includes(node) || (again && (this.nodes & former) != 0)) ? others | former : others;
 	}
 
-	/**
-	 * Until when the leases are held unless renewed; safe to read from any thread.
-	 */
+	/** Until when the leases are held unless renewed; safe to read from any thread. */
 	public Moment deadline() {
 		return this.deadline;
 	}
 
-	/**
-	 * The number of nodes on which the session is still known to be alive.
-	 */
+	/** The number of nodes on which the session is still known to be alive. */
 	public int backers() {
 		int backers = 0;
 		for (int bit = 0; this.nodes >> bit != 0; bit++) {

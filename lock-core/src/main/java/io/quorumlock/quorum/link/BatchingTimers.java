@@ -20,10 +20,6 @@ public final class BatchingTimers implements Timers {
 
 	private List<Runnable> due = new ArrayList<>();
 
-	/**
-	 * Creates batching timers.
-	 * @param timers the engine's thread
-	 */
 	public BatchingTimers(Timers timers) {
 		this.timers = timers;
 	}

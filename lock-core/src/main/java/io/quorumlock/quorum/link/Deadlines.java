@@ -31,13 +31,6 @@ final class Deadlines {
 
 	private boolean patient;
 
-	/**
-	 * No deadlines yet.
-	 * @param ticker the clocks
-	 * @param timers the engine's thread
-	 * @param estimate how long to wait for an answer
-	 * @param expired called with each exchange that was not answered in time
-	 */
 	Deadlines(Ticker ticker, Timers timers, LatencyEstimate estimate, Consumer<Exchange> expired) {
 		this.ticker = ticker;
 		this.timers = timers;
@@ -88,9 +81,7 @@ final class Deadlines {
 		}
 	}
 
-	/**
-	 * The oldest exchange that is neither answered nor expired.
-	 */
+	/** The oldest exchange that is neither answered nor expired. */
 	private @Nullable Exchange nextOpen() {
 		while (!this.open.isEmpty() && this.open.element().isComplete()) {
 			this.open.remove();

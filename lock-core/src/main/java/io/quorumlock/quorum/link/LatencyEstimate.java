@@ -30,29 +30,19 @@ final class LatencyEstimate {
 
 	private long timeoutNanos;
 
-	/**
-	 * An estimate without samples, which waits for the longest timeout.
-	 * @param minNanos the shortest timeout
-	 * @param maxNanos the longest timeout
-	 */
+	/** An estimate without samples, which waits for the longest timeout. */
 	LatencyEstimate(long minNanos, long maxNanos) {
 		this.minNanos = minNanos;
 		this.maxNanos = maxNanos;
 		this.timeoutNanos = maxNanos;
 	}
 
-	/**
-	 * How long to wait for an answer now.
-	 */
+	/** How long to wait for an answer now. */
 	long timeoutNanos() {
 		return this.timeoutNanos;
 	}
 
-	/**
-	 * An answer came, in time or not.
-	 * @param latencyNanos how long it took
-	 * @param now the monotonic clock
-	 */
+	/** An answer came, in time or not. */
 	void answered(long latencyNanos, long now) {
 		double sample = Math.min(latencyNanos, this.maxNanos);
 		if (this.smoothed < 0) {
@@ -69,9 +59,7 @@ final class LatencyEstimate {
 		this.timeoutNanos = bounded(this.smoothed + DEVIATIONS * this.deviation);
 	}
 
-	/**
-	 * No answer came in time.
-	 */
+	/** No answer came in time. */
 	void timedOut() {
 		this.timeoutNanos = bounded(this.timeoutNanos * 2.0);
 	}

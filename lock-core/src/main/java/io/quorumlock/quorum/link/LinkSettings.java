@@ -15,21 +15,12 @@ import java.time.Duration;
 public record LinkSettings(Duration minTimeout, Duration timeout, int maxBatch, int breakerCalls,
 		Duration breakerWait) {
 
-	/**
-	 * The usual settings with a fixed timeout.
-	 * @param timeout how long to wait for an answer
-	 * @return the settings
-	 */
+	/** The usual settings with a fixed timeout. */
 	public static LinkSettings withTimeout(Duration timeout) {
 		return withTimeouts(timeout, timeout);
 	}
 
-	/**
-	 * The usual settings with a timeout that is calibrated from the node's latency.
-	 * @param min the shortest timeout
-	 * @param max the longest timeout
-	 * @return the settings
-	 */
+	/** The usual settings with a timeout that is calibrated from the node's latency. */
 	public static LinkSettings withTimeouts(Duration min, Duration max) {
 		return new LinkSettings(min, max, 256, 6, max.multipliedBy(10));
 	}

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects one result from each node, and reports them once: when all have arrived, or
  * earlier if those that have are enough. Confined to the engine's thread.
- *
- * @param <T> the type of the results
  */
 public final class Poll<T> {
 
@@ -27,7 +25,6 @@ public final class Poll<T> {
 
 	/**
 	 * Creates a poll of all nodes.
-	 * @param nodes the number of nodes
 	 * @param done receives the results in the order of the nodes
 	 */
 	public Poll(int nodes, Consumer<List<@Nullable T>> done) {
@@ -36,8 +33,6 @@ public final class Poll<T> {
 
 	/**
 	 * Creates a poll that may end early.
-	 * @param nodes the number of nodes
-	 * @param enough whether the results so far suffice
 	 * @param done receives the results in the order of the nodes, {@code null} for those
 	 * that are missing
 	 */
@@ -49,9 +44,7 @@ public final class Poll<T> {
 		this.done = done;
 	}
 
-	/**
-	 * Adds the result of a node. Only the first one of each node counts.
-	 */
+	/** Adds the result of a node. Only the first one of each node counts. */
 	public void add(int node, T result) {
 		if (this.reported || this.results.get(node) != null) {
 			return;

@@ -32,11 +32,7 @@ public class HandOverPolicy {
 	 */
 	private static final int LEAST_SHARE = 4;
 
-	/**
-	 * How many tokens to reserve for a lease.
-	 * @param contended whether callers of this process had to wait for the lock
-	 * @param elsewhere whether other instances waited for it as well
-	 */
+	/** How many tokens to reserve for a lease. */
 	public int tokens(boolean contended, boolean elsewhere) {
 		if (elsewhere) {
 			// The tokens of others that wait must lie above them
@@ -45,40 +41,27 @@ public class HandOverPolicy {
 		return contended ? MANY : FEW;
 	}
 
-	/**
-	 * Whether enough time of a lease is left for the next holder.
-	 */
+	/** Whether enough time of a lease is left for the next holder. */
 	boolean isLongEnough(QuorumLease lease) {
 		return lease.isHeld() && lease.remainingNanos() >= lease.leaseTime().toNanos() / LEAST_SHARE;
 	}
 
-	/**
-	 * Whether callers of this process may still overtake other instances.
-	 * @param handOffs how many did since another instance is known to wait
-	 * @param nanos how long that has been known
-	 */
+	/** Whether callers of this process may still overtake other instances. */
 	boolean isWithinBudget(int handOffs, long nanos) {
 		return handOffs < MAX_BYPASSES && nanos < MAX_BYPASS_NANOS;
 	}
 
-	/**
-	 * The token of the next holder.
-	 * @param last the lease of the last one
-	 */
+	/** The token of the next holder. */
 	long nextToken(CallerLease last) {
 		return last.token() + 1;
 	}
 
-	/**
-	 * Whether a caller no longer waits.
-	 */
+	/** Whether a caller no longer waits. */
 	boolean hasLeft(QueuedCaller caller) {
 		return caller.isOver();
 	}
 
-	/**
-	 * Ends the wait of the next holder, unless that has ended already.
-	 */
+	/** Ends the wait of the next holder, unless that has ended already. */
 	boolean take(QueuedCaller caller) {
 		return caller.take();
 	}

@@ -42,12 +42,8 @@ public final class QueuedCaller {
 
 	/**
 	 * Creates a caller whose wait begins now.
-	 * @param request what the caller requests
 	 * @param leaseTime how long a grant lasts unless renewed
-	 * @param wait how long the caller waits
 	 * @param result called with the outcome, unless the caller gave up
-	 * @param ticker the clocks
-	 * @param events receives the events of the wait
 	 */
 	public QueuedCaller(LeaseRequest request, Duration leaseTime, Duration wait, Consumer<AcquireResult> result,
 			Ticker ticker, LockListener events) {
@@ -70,9 +66,7 @@ public final class QueuedCaller {
 		return this.leaseTime;
 	}
 
-	/**
-	 * How long the lease may be retained after its release, in ns.
-	 */
+	/** How long the lease may be retained after its release, in ns. */
 	long retainNanos() {
 		Duration retain = this.request.retain();
 		return (retain != null) ? retain.toNanos() : 0;
@@ -82,16 +76,12 @@ public final class QueuedCaller {
 		return this.waitNanos > 0;
 	}
 
-	/**
-	 * How long the caller still waits, in ns; not positive if its wait is over.
-	 */
+	/** How long the caller still waits, in ns; not positive if its wait is over. */
 	long leftNanos() {
 		return this.waitNanos - (this.ticker.nanos() - this.since);
 	}
 
-	/**
-	 * Ends the wait. Only the thread that gets {@code true} may report the outcome.
-	 */
+	/** Ends the wait. Only the thread that gets {@code true} may report the outcome. */
 	boolean take() {
 		return this.taken.compareAndSet(false, true);
 	}
@@ -100,9 +90,7 @@ public final class QueuedCaller {
 		return this.taken.get();
 	}
 
-	/**
-	 * Informs the caller after its wait was ended by {@link #take()}.
-	 */
+	/** Informs the caller after its wait was ended by {@link #take()}. */
 	void tell(AcquireResult outcome) {
 		this.events.onEvent(event(outcome));
 		this.result.accept(outcome);
@@ -137,33 +125,24 @@ public final class QueuedCaller {
 		return true;
 	}
 
-	/**
-	 * The name of the thread that waits.
-	 */
+	/** The name of the thread that waits. */
 	String holder() {
 		return this.holder;
 	}
 
-	/**
-	 * Ends the wait with a refusal, unless it has ended.
-	 */
+	/** Ends the wait with a refusal, unless it has ended. */
 	void refuse(AcquireResult outcome) {
 		if (take()) {
 			tell(outcome);
 		}
 	}
 
-	/**
-	 * Refuses because another holder of this process has the lock.
-	 */
+	/** Refuses because another holder of this process has the lock. */
 	void refuse(Duration remaining, @Nullable Claim holder) {
 		refuse(new AcquireResult.Contended(waited(), remaining, holder));
 	}
 
-	/**
-	 * The nodes are being asked for this caller.
-	 * @param cancellation cancels that
-	 */
+	/** The nodes are being asked for this caller. */
 	void asked(Runnable cancellation) {
 		synchronized (this) {
 			if (this.withdrawal == null) {
@@ -174,9 +153,7 @@ public final class QueuedCaller {
 		cancellation.run();
 	}
 
-	/**
-	 * The nodes no longer have to be asked for this caller.
-	 */
+	/** The nodes no longer have to be asked for this caller. */
 	void withdraw() {
 		Runnable cancellation;
 		synchronized (this) {

@@ -22,30 +22,18 @@ final class RetainedLease {
 
 	private boolean watched;
 
-	/**
-	 * Creates a holder without a lease.
-	 * @param thread has the clocks and timers
-	 * @param due run when the time of a lease may be over
-	 */
 	RetainedLease(EngineThread thread, Runnable due) {
 		this.thread = thread;
 		this.due = due;
 	}
 
-	/**
-	 * Retains a lease.
-	 * @param ended the lease of its last caller
-	 * @param nanos how long to retain it
-	 */
 	void begin(CallerLease ended, long nanos) {
 		this.last = ended;
 		this.until = this.thread.nanos() + nanos;
 		watch();
 	}
 
-	/**
-	 * Whether a lease is retained here.
-	 */
+	/** Whether a lease is retained here. */
 	boolean isOf(QuorumLease lease) {
 		return this.last != null && this.last.lease() == lease;
 	}
@@ -60,9 +48,7 @@ final class RetainedLease {
 		return ended;
 	}
 
-	/**
-	 * Takes the lease, if its time is over.
-	 */
+	/** Takes the lease, if its time is over. */
 	@Nullable CallerLease endIfOver() {
 		this.watched = false;
 		if (this.last != null && this.until - this.thread.nanos() > 0) {
@@ -72,9 +58,7 @@ final class RetainedLease {
 		return end();
 	}
 
-	/**
-	 * One timer serves all retained leases, however short and many they are.
-	 */
+	/** One timer serves all retained leases, however short and many they are. */
 	private void watch() {
 		if (!this.watched) {
 			this.watched = true;

@@ -27,12 +27,7 @@ final class WaitingCallers {
 
 	private long timerDue;
 
-	/**
-	 * Creates an empty list.
-	 * @param thread has the clocks and timers
-	 * @param rules decide which callers no longer wait
-	 * @param due run when a wait may be over
-	 */
+	/** Creates an empty list. */
 	WaitingCallers(EngineThread thread, HandOverPolicy rules, Runnable due) {
 		this.thread = thread;
 		this.rules = rules;
@@ -47,9 +42,7 @@ final class WaitingCallers {
 		}
 	}
 
-	/**
-	 * Returns the caller that has waited longest, {@code null} if there is none.
-	 */
+	/** Returns the caller that has waited longest, {@code null} if there is none. */
 	@Nullable QueuedCaller first() {
 		while (!this.callers.isEmpty() && this.rules.hasLeft(this.callers.element())) {
 			this.callers.remove();
@@ -71,9 +64,7 @@ final class WaitingCallers {
 		this.callers.removeIf(this.rules::hasLeft);
 	}
 
-	/**
-	 * Removes the callers whose wait is over.
-	 */
+	/** Removes the callers whose wait is over. */
 	List<QueuedCaller> removeOverdue() {
 		stop();
 		List<QueuedCaller> overdue = new ArrayList<>();

@@ -5,7 +5,6 @@ package io.quorumlock.quorum.session;
  * the grant has ended.
  *
  * @param lease the number of the lease
- * @param name what was locked
  */
 record OwedRelease(long lease, String name) {
 

@@ -44,7 +44,6 @@ public final class Session {
 	/**
 	 * Whether this is no longer the current session on its node: votes given under it no
 	 * longer count.
-	 * @return {@code true} if it has ended
 	 */
 	public boolean isEnded() {
 		return this.ended;

@@ -34,22 +34,12 @@ public final class Watchdog {
 
 	private volatile long lateAt;
 
-	/**
-	 * A watchdog with nothing to watch.
-	 * @param timers the engine's thread
-	 * @param ticker the clocks
-	 * @param late called when it woke up much too late
-	 */
 	public Watchdog(Timers timers, Ticker ticker, Consumer<Duration> late) {
 		this.timers = timers;
 		this.ticker = ticker;
 		this.late = late;
 	}
 
-	/**
-	 * How many sessions are watched.
-	 * @return the number of entries
-	 */
 	public int size() {
 		return this.entries.size();
 	}
@@ -102,9 +92,7 @@ public final class Watchdog {
 		return (this.ticker.nanos() - this.lateAt <= nanos) ? this.lateNanos : 0;
 	}
 
-	/**
-	 * A session that is renewed until it is removed.
-	 */
+	/** A session that is renewed until it is removed. */
 	interface Watched {
 
 		/**

@@ -9,9 +9,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What differs between databases. The tables differ too: see the scripts.
- */
+/** What differs between databases. The tables differ too: see the scripts. */
 public enum Dialect {
 
 	/**
@@ -64,8 +62,6 @@ public enum Dialect {
 
 	/**
 	 * Recognizes a database.
-	 * @param connection a connection to it
-	 * @return its dialect
 	 * @throws UnsupportedDatabaseException if locks do not work on it
 	 */
 	public static Dialect of(Connection connection) throws SQLException {
@@ -90,12 +86,10 @@ public enum Dialect {
 		return this.server;
 	}
 
-	/** What is no {@link #server}. */
 	String noServer() {
 		return (this == POSTGRESQL) ? "timestamp with time zone 'epoch'" : "''";
 	}
 
-	/** The present transaction. */
 	String transaction() {
 		return this.transaction;
 	}
@@ -110,8 +104,6 @@ public enum Dialect {
 	 * transaction that has really written it, or the server and when its table was
 	 * created.
 	 * @param row the alias of the row, {@code null} for one that is just written
-	 * @param table the name of its table, after {@code lock_}
-	 * @param prefix what the names of the tables begin with
 	 */
 	String origin(@Nullable String row, String table, String prefix) {
 		if (this == POSTGRESQL) {

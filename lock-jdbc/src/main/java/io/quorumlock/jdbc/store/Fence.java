@@ -48,19 +48,11 @@ public final class Fence {
 
 	};
 
-	/**
-	 * A fence.
-	 * @param prefix what the name of its table begins with, such as {@code lock_}
-	 */
 	public Fence(String prefix) {
 		this.prefix = prefix;
 	}
 
-	/**
-	 * Creates the table if it is missing.
-	 * @param connection a connection outside of a transaction
-	 * @throws SQLException if the table is missing and cannot be created
-	 */
+	/** Creates the table if it is missing. */
 	public void createTable(Connection connection) throws SQLException {
 		try {
 			requireTable(connection);
@@ -79,11 +71,7 @@ public final class Fence {
 		}
 	}
 
-	/**
-	 * Finds out whether the table is there.
-	 * @param connection a connection to the database
-	 * @throws SQLException if it is not
-	 */
+	/** Finds out whether the table is there. */
 	public void requireTable(Connection connection) throws SQLException {
 		token(new Entry(connection, Dialect.of(connection), State.RUNNING, 0),
 				"select token from lock_fence where name = ?", "");
@@ -92,9 +80,6 @@ public final class Fence {
 	/**
 	 * Forgets locks under which no transaction has begun for a long time. One by one, as
 	 * a database may lock all rows that it looks at.
-	 * @param connection a connection that commits each statement
-	 * @param oldest since when rows are kept
-	 * @throws SQLException if a transaction that is still open has such a lock
 	 */
 	public void forget(Connection connection, Instant oldest) throws SQLException {
 		try (PreparedStatement old = connection
@@ -117,13 +102,8 @@ public final class Fence {
 	/**
 	 * Lets a transaction go on under a lock. Waits for transactions of former holders
 	 * that have not ended.
-	 * @param connection the connection of the transaction
-	 * @param state what has happened in it
-	 * @param name the name of the lock
-	 * @param token the token of its lease
 	 * @param seconds how long each statement may take, 0 for any time
 	 * @return whether it may go on
-	 * @throws SQLException if the database refuses a statement
 	 */
 	public Outcome enter(Connection connection, State state, String name, long token, int seconds) throws SQLException {
 		Entry entry = new Entry(connection, Dialect.of(connection), state, seconds);
@@ -163,8 +143,6 @@ public final class Fence {
 	 * Keeps the tokens that a transaction has raised, and rolls back all that was done
 	 * after it had begun. Otherwise a former holder could go on if only a part of the
 	 * work of the later one is rolled back.
-	 * @param connection the connection of a transaction that is about to be rolled back
-	 * @throws SQLException if it has not raised a token when it was new
 	 */
 	public static void rollBackTheRest(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
@@ -175,10 +153,7 @@ public final class Fence {
 
 	/**
 	 * Finds the transactions for which one waits.
-	 * @param waiting the connection of the transaction that waits; it is not used
-	 * @param other another connection
 	 * @return a few words about each, empty if that is not known
-	 * @throws SQLException if the database does not tell
 	 */
 	public static String blockers(Connection waiting, Connection other) throws SQLException {
 		if (Dialect.of(other) != Dialect.POSTGRESQL) {
@@ -281,9 +256,7 @@ public final class Fence {
 		return Schema.withPrefix(this.prefix, sql);
 	}
 
-	/**
-	 * What has happened in a transaction.
-	 */
+	/** What has happened in a transaction. */
 	public enum State {
 
 		/** Nothing yet. */
@@ -301,9 +274,7 @@ public final class Fence {
 
 	}
 
-	/**
-	 * What became of a transaction that wanted to enter.
-	 */
+	/** What became of a transaction that wanted to enter. */
 	public enum Outcome {
 
 		/** It may go on. */
@@ -323,7 +294,6 @@ public final class Fence {
 	/**
 	 * A transaction that enters.
 	 *
-	 * @param connection its connection
 	 * @param dialect the dialect of the database
 	 * @param state what has happened in it
 	 * @param seconds how long each statement may take, 0 for any time

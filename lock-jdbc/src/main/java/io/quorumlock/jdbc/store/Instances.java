@@ -44,7 +44,6 @@ public final class Instances {
 
 	private final String now;
 
-	/** The instances that use the tables with a prefix. */
 	public Instances(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
 		this.dialect = dialect;

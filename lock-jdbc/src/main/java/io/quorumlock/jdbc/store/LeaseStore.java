@@ -49,11 +49,6 @@ public class LeaseStore {
 
 	private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-	/**
-	 * A store.
-	 * @param tables the tables
-	 * @param rules the rules by which it votes
-	 */
 	public LeaseStore(LeaseTables tables, NodeRules rules) {
 		this.tables = tables;
 		this.rules = rules;
@@ -62,7 +57,6 @@ public class LeaseStore {
 	/**
 	 * Notes that somebody waits for a name. Its release then begins with a look at the
 	 * row, which saves a round trip. From any thread.
-	 * @param name the name
 	 */
 	public final void expectWaiter(String name) {
 		if (this.wanted.size() < MAX_WANTED) {
@@ -72,10 +66,6 @@ public class LeaseStore {
 
 	/**
 	 * Runs operations. Those on different names may be run in another order.
-	 * @param operations the operations
-	 * @param connection the number of the connection, higher for later ones of the same
-	 * instance
-	 * @return one answer for each
 	 * @throws SQLException if a statement failed; any operation may have had an effect
 	 */
 	public final List<Answer> run(List<Operation> operations, long connection) throws SQLException {
@@ -111,9 +101,7 @@ public class LeaseStore {
 		return operations.stream().map(Operation::name).distinct().count() == operations.size();
 	}
 
-	/**
-	 * Runs an operation after a look at the rows that it is about.
-	 */
+	/** Runs an operation after a look at the rows that it is about. */
 	private Answer run(Operation operation, long connection) throws SQLException {
 		if (operation instanceof Operation.Announce announce) {
 			this.tables.publish(List.of(new Decision.Message(announce.channel(), announce.text())));
@@ -198,9 +186,7 @@ public class LeaseStore {
 				|| store(name, asker(operation, connection), node, decision.name(), decision.messages());
 	}
 
-	/**
-	 * Removes the sessions that have expired, so that no renewal brings them back.
-	 */
+	/** Removes the sessions that have expired, so that no renewal brings them back. */
 	boolean removeExpiredSessions(Snapshot node) throws SQLException {
 		for (Map.Entry<SessionId, @Nullable SessionRecord> each : node.sessions().entrySet()) {
 			if (each.getValue() != null && this.rules.living(each.getKey(), node) == null

@@ -10,9 +10,7 @@ import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The columns of a name that hold lists, as text with one entry a line.
- */
+/** The columns of a name that hold lists, as text with one entry a line. */
 final class ListColumns {
 
 	private static final String BLANK = " ";

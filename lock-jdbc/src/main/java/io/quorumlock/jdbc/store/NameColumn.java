@@ -14,9 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
-/**
- * Names as a database can store them.
- */
+/** Names as a database can store them. */
 public final class NameColumn {
 
 	/** What the index of any database can hold. */
@@ -89,11 +87,7 @@ public final class NameColumn {
 		return (encoder != null && encoder.maxBytesPerChar() == 1) ? encoder : null;
 	}
 
-	/**
-	 * The name of a channel on which messages are published.
-	 * @param channel the channel
-	 * @return a short name without special characters
-	 */
+	/** The name of a channel on which messages are published. */
 	public static String channel(String channel) {
 		return "lock_" + digest(channel).replace('-', '_');
 	}

@@ -77,13 +77,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	/** The name of the advisory lock that all instances share. */
 	private final String members;
 
-	/**
-	 * Tables on a connection.
-	 * @param connection the connection, which the caller closes
-	 * @param prefix what the names of the tables begin with, such as {@code lock_}
-	 * @param rules the rules by which the node votes
-	 * @throws SQLException if the connection is lost
-	 */
 	public PostgresLeaseTables(Connection connection, String prefix, NodeRules rules) throws SQLException {
 		super(connection, Dialect.POSTGRESQL, prefix);
 		this.rules = rules;
@@ -111,8 +104,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * The statements that begin to listen on a channel. They also mark it by an advisory
 	 * lock, which ends with the connection, so that others can tell whether an instance
 	 * is gone.
-	 * @param channel the channel
-	 * @return SQL
 	 */
 	public static String listen(String channel) {
 		return "listen " + NameColumn.channel(channel) + "; " + lock("'" + channel.replace("'", "''") + "'");

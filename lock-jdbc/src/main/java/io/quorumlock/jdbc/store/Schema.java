@@ -37,12 +37,7 @@ public final class Schema {
 	private Schema() {
 	}
 
-	/**
-	 * The script for a database that has locks.
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with
-	 * @return the statements, each with a semicolon at its end
-	 */
+	/** The script for a database that has locks. */
 	public static String script(Dialect dialect, String prefix) {
 		return read("schema", dialect, prefix) + "\n" + fenceScript(dialect, prefix) + "\n"
 				+ upgradeScript(dialect, prefix);
@@ -51,19 +46,12 @@ public final class Schema {
 	/**
 	 * The part of the script that tables of an earlier version lack. Locks work without
 	 * it.
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with
-	 * @return the statements, each with a semicolon at its end
 	 */
 	public static String upgradeScript(Dialect dialect, String prefix) {
 		return read(LATEST, dialect, prefix);
 	}
 
-	/**
-	 * The name of the file with that part, in the jar.
-	 * @param dialect the dialect of the database
-	 * @return the name, without folders
-	 */
+	/** The name of the file with that part, in the jar. */
 	public static String upgradeFile(Dialect dialect) {
 		return LATEST + "-" + dialect.suffix() + ".sql";
 	}
@@ -71,9 +59,6 @@ public final class Schema {
 	/**
 	 * The part of the script that creates the table of {@link Fence}, which any database
 	 * may have.
-	 * @param dialect the dialect of the database
-	 * @param prefix what the name of the table begins with
-	 * @return the statement, with a semicolon at its end
 	 */
 	public static String fenceScript(Dialect dialect, String prefix) {
 		return read("fence", dialect, prefix);
@@ -101,30 +86,16 @@ public final class Schema {
 		}
 	}
 
-	/**
-	 * Puts the prefix of a user's tables in place of {@code lock_}.
-	 */
+	/** Puts the prefix of a user's tables in place of {@code lock_}. */
 	static String withPrefix(String prefix, String sql) {
 		return TABLE.matcher(sql).replaceAll(prefix);
 	}
 
-	/**
-	 * Creates the tables that are missing.
-	 * @param connection a connection that commits each statement
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with
-	 * @throws SQLException if they cannot be created
-	 */
+	/** Creates the tables that are missing. */
 	public static void create(Connection connection, Dialect dialect, String prefix) throws SQLException {
 		run(connection, script(dialect, prefix));
 	}
 
-	/**
-	 * Runs a script.
-	 * @param connection a connection that commits each statement
-	 * @param script the statements, each with a semicolon at its end
-	 * @throws SQLException if one of them failed
-	 */
 	public static void run(Connection connection, String script) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
 			for (String each : script.replaceAll("(?m)^--.*", "").split(";")) {
@@ -135,11 +106,7 @@ public final class Schema {
 		}
 	}
 
-	/**
-	 * Whether a statement failed because there is no table.
-	 * @param failure the failure
-	 * @return {@code true} if a table is missing
-	 */
+	/** Whether a statement failed because there is no table. */
 	public static boolean isMissing(SQLException failure) {
 		return MISSING.contains(String.valueOf(failure.getSQLState()));
 	}

@@ -27,12 +27,6 @@ final class Snapshot implements NodeState {
 
 	private final Map<SessionId, @Nullable SessionRecord> sessions;
 
-	/**
-	 * A snapshot.
-	 * @param tables the tables, for further sessions
-	 * @param state what has been read, with an incarnation
-	 * @param asking the session of the operation, {@code null} if there is none
-	 */
 	Snapshot(LeaseTables tables, StoredState state, @Nullable SessionId asking) {
 		this.tables = tables;
 		this.state = state;
@@ -46,9 +40,7 @@ final class Snapshot implements NodeState {
 		}
 	}
 
-	/**
-	 * All sessions that the decision has looked at.
-	 */
+	/** All sessions that the decision has looked at. */
 	Map<SessionId, @Nullable SessionRecord> sessions() {
 		return this.sessions;
 	}
@@ -110,9 +102,7 @@ final class Snapshot implements NodeState {
 		}
 	}
 
-	/**
-	 * Carries the exception of a statement through the rules, which know no database.
-	 */
+	/** Carries the exception of a statement through the rules, which know no database. */
 	static final class ReadFailedException extends RuntimeException {
 
 		@Serial

@@ -46,12 +46,6 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private boolean shown;
 
-	/**
-	 * Tables on a connection.
-	 * @param connection the connection, which the caller closes
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with, such as {@code lock_}
-	 */
 	public SqlLeaseTables(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
 		this.dialect = dialect;
@@ -59,15 +53,7 @@ public class SqlLeaseTables implements LeaseTables {
 		this.sql = new Statements(dialect, prefix);
 	}
 
-	/**
-	 * The tables for a database.
-	 * @param connection the connection, which the caller closes
-	 * @param dialect the dialect of the database
-	 * @param prefix what the names of the tables begin with, such as {@code lock_}
-	 * @param rules the rules by which the node votes
-	 * @return the tables
-	 * @throws SQLException if the connection is lost
-	 */
+	/** The tables for a database. */
 	public static SqlLeaseTables on(Connection connection, Dialect dialect, String prefix, NodeRules rules)
 			throws SQLException {
 		return switch (dialect) {
@@ -77,11 +63,7 @@ public class SqlLeaseTables implements LeaseTables {
 		};
 	}
 
-	/**
-	 * Begins to use the tables.
-	 * @param again whether this instance has used them on an earlier connection
-	 * @throws SQLException if the connection is lost
-	 */
+	/** Begins to use the tables. */
 	public void join(boolean again) throws SQLException {
 		this.used = again;
 	}
@@ -96,9 +78,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return this.used || hasOthers();
 	}
 
-	/**
-	 * Whether another connection has shown its use.
-	 */
+	/** Whether another connection has shown its use. */
 	boolean hasOthers() throws SQLException {
 		return false;
 	}
@@ -278,7 +258,6 @@ public class SqlLeaseTables implements LeaseTables {
 	/**
 	 * Marks tables of version 0.2, which have no marks. Nobody has to wait for that,
 	 * unless these tables say by themselves that they have forgotten grants.
-	 * @throws SQLException if the connection is lost
 	 */
 	public final void adopt() throws SQLException {
 		StoredState state = read(null, null);
@@ -392,7 +371,6 @@ public class SqlLeaseTables implements LeaseTables {
 	/**
 	 * Removes sessions that have expired, each by its key, as a database may lock all
 	 * rows that it looks at.
-	 * @throws SQLException if the connection is lost
 	 */
 	public final void purgeSessions() throws SQLException {
 		List<String> expired = new ArrayList<>();
@@ -410,8 +388,6 @@ public class SqlLeaseTables implements LeaseTables {
 	 * Removes the names that nobody needs from one page. Their fences are left to all
 	 * names: the node grants no lower token any more.
 	 * @param after where the page begins, empty for the first one
-	 * @return the next page
-	 * @throws SQLException if the connection is lost
 	 */
 	public final Purged purgeNames(String after) throws SQLException {
 		long seen;
@@ -457,9 +433,7 @@ public class SqlLeaseTables implements LeaseTables {
 	public record Purged(String next, boolean hadMany) {
 	}
 
-	/**
-	 * Prepares a statement, or takes the one that was prepared before.
-	 */
+	/** Prepares a statement, or takes the one that was prepared before. */
 	final PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
 		PreparedStatement known = this.prepared.get(statement);
 		if (known == null) {
@@ -472,9 +446,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return known;
 	}
 
-	/**
-	 * Statements that begin an incarnation.
-	 */
+	/** Statements that begin an incarnation. */
 	private interface Beginning {
 
 		boolean succeeds() throws SQLException;

@@ -5,9 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The SQL of {@link SqlLeaseTables}, in one dialect.
- */
+/** The SQL of {@link SqlLeaseTables}, in one dialect. */
 final class Statements {
 
 	private static final String OWNER = "holder = ?, token = ?, session_id = ?, lease = ?, successor = ?, ";

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * What one statement has read.
  *
  * @param nowMicros the clock of the database, in microseconds since the epoch
- * @param incarnation the last incarnation, {@code null} if none is stored
- * @param mark the mark that lies with the grants, {@code null} if there is none
  * @param genuineMark the mark that would be written now
  * @param name the row of the name
  * @param sessions the session that asks, the one that owns the name and the next in the

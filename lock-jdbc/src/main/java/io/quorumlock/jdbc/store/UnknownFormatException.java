@@ -3,9 +3,7 @@ package io.quorumlock.jdbc.store;
 import java.io.Serial;
 import java.sql.SQLException;
 
-/**
- * Thrown if locks are kept in a format of another version.
- */
+/** Thrown if locks are kept in a format of another version. */
 public final class UnknownFormatException extends SQLException {
 
 	@Serial

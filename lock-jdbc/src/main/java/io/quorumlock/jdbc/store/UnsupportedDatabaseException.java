@@ -3,9 +3,7 @@ package io.quorumlock.jdbc.store;
 import java.io.Serial;
 import java.sql.SQLFeatureNotSupportedException;
 
-/**
- * Thrown if locks do not work on a database.
- */
+/** Thrown if locks do not work on a database. */
 public class UnsupportedDatabaseException extends SQLFeatureNotSupportedException {
 
 	@Serial

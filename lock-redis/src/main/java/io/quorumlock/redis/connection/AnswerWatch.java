@@ -37,9 +37,6 @@ final class AnswerWatch {
 	 * Watches a connection.
 	 * @param doubt how long the first answer after an idle time may take before the
 	 * connection is doubted; if it is busy, the first one of each period of the limit
-	 * @param doubtful called then
-	 * @param limit how long any answer may take before the connection is given up
-	 * @param tooLong called then
 	 */
 	AnswerWatch(Timers timers, Duration doubt, Runnable doubtful, Duration limit, Runnable tooLong) {
 		this.timers = timers;
@@ -75,9 +72,7 @@ final class AnswerWatch {
 		this.heard = true;
 	}
 
-	/**
-	 * Whether there was an answer since the connection became doubtful.
-	 */
+	/** Whether there was an answer since the connection became doubtful. */
 	boolean hasAnswered() {
 		return this.heard;
 	}

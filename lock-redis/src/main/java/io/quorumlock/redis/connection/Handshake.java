@@ -20,16 +20,7 @@ final class Handshake {
 	private Handshake() {
 	}
 
-	/**
-	 * Runs the handshake.
-	 * @param commands a fresh connection
-	 * @param key the key of the locks
-	 * @param node the name of the node
-	 * @param settings what the server may be
-	 * @param servers knows the servers of the other nodes
-	 * @return completes with the {@code run_id} of the server, or fails with an
-	 * {@link UnfitServerException} if the server cannot vote
-	 */
+	/** Runs the handshake. */
 	static CompletionStage<String> perform(RedisAsyncCommands<String, String> commands, String key, String node,
 			RedisNodeSettings settings, RedisServers servers) {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {

@@ -82,11 +82,6 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	 * @param name the name of the node, without credentials
 	 * @param uris where the server is, with the credentials for it; several for a Redis
 	 * Cluster, whose members know which of them has the locks
-	 * @param key the key of the locks
-	 * @param client a client that neither reconnects nor sends anything again
-	 * @param settings the settings
-	 * @param servers shared by the nodes of a quorum, so that no server votes twice
-	 * @param timers the engine's thread
 	 */
 	public LettuceLeaseNode(String name, List<RedisURI> uris, String key, RedisClient client,
 			RedisNodeSettings settings, RedisServers servers, Timers timers) {
@@ -125,10 +120,6 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		return this.name;
 	}
 
-	/**
-	 * Whether batches can be sent.
-	 * @return {@code true} if there is a connection, and its handshake is done
-	 */
 	@Override
 	public boolean connected() {
 		return this.status.isConnected();

@@ -46,8 +46,6 @@ final class Login {
 	/**
 	 * A login.
 	 * @param uris where the server may be, with the credentials for it
-	 * @param settings how long to wait
-	 * @param thread the engine's thread
 	 */
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
@@ -87,10 +85,7 @@ final class Login {
 		return this.place > 0;
 	}
 
-	/**
-	 * Whether a server of a Redis Cluster does not have the locks any more.
-	 * @param failure its answer
-	 */
+	/** Whether a server of a Redis Cluster does not have the locks any more. */
 	static boolean isMoved(@Nullable Throwable failure) {
 		return MOVED.matcher(answer(failure)).matches();
 	}

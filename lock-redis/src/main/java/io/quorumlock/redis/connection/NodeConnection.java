@@ -76,12 +76,6 @@ final class NodeConnection implements ServerConnection {
 
 	/**
 	 * Takes over a fresh connection.
-	 * @param connection the connection
-	 * @param key the key of the locks
-	 * @param number its number, above that of all earlier connections to this node
-	 * @param codec the codec
-	 * @param settings how long to wait for answers
-	 * @param thread the engine's thread
 	 * @param onDoubt called if the first answer after an idle time is late, as the
 	 * connection may be dead
 	 * @param onLost called once with the reason if the connection ends without being
@@ -101,12 +95,7 @@ final class NodeConnection implements ServerConnection {
 				() -> end("no answer for too long"));
 	}
 
-	/**
-	 * Makes the connection ready for batches, or ends it if that takes too long.
-	 * @param node the name of the node
-	 * @param servers knows the servers of the other nodes
-	 * @return completes when it is, or fails
-	 */
+	/** Makes the connection ready for batches, or ends it if that takes too long. */
 	CompletionStage<Void> start(String node, RedisServers servers) {
 		this.connection.addListener(new RedisConnectionStateListener() {
 
@@ -317,23 +306,17 @@ final class NodeConnection implements ServerConnection {
 		}
 	}
 
-	/**
-	 * The run of the server, known once the connection is ready.
-	 */
+	/** The run of the server, known once the connection is ready. */
 	String run() {
 		return this.run;
 	}
 
-	/**
-	 * Whether there was an answer since the connection was doubted.
-	 */
+	/** Whether there was an answer since the connection was doubted. */
 	boolean isAnswering() {
 		return this.watch.hasAnswered();
 	}
 
-	/**
-	 * Ends the connection. Batches without an answer are reported as unanswered.
-	 */
+	/** Ends the connection. Batches without an answer are reported as unanswered. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void close() {
 		if (!this.ended) {

@@ -8,9 +8,7 @@ import io.quorumlock.node.Operation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A batch that was sent to a node, and is not answered yet.
- */
+/** A batch that was sent to a node, and is not answered yet. */
 final class PendingBatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(PendingBatch.class);

@@ -28,7 +28,6 @@ public final class ShardedNode implements LeaseNode {
 
 	/**
 	 * A node of several parts.
-	 * @param name the name of the node
 	 * @param parts the parts, in the same order on all instances
 	 */
 	public ShardedNode(String name, List<? extends LeaseNode> parts) {
@@ -156,9 +155,7 @@ public final class ShardedNode implements LeaseNode {
 		return (one instanceof Answer.Ok) ? other : one;
 	}
 
-	/**
-	 * What one part has to do of a batch.
-	 */
+	/** What one part has to do of a batch. */
 	private static final class Share {
 
 		private final LeaseNode part;

@@ -31,9 +31,7 @@ final class Subscriptions {
 
 	private static final Logger logger = LoggerFactory.getLogger(Subscriptions.class);
 
-	/**
-	 * How often the longest time without an answer fits between two pings.
-	 */
+	/** How often the longest time without an answer fits between two pings. */
 	private static final int SILENCES_PER_PING = 6;
 
 	private final String node;
@@ -211,9 +209,7 @@ final class Subscriptions {
 		}
 	}
 
-	/**
-	 * A connection that only listens would not notice that it is dead.
-	 */
+	/** A connection that only listens would not notice that it is dead. */
 	private void schedulePing(StatefulRedisPubSubConnection<String, String> connected) {
 		this.ping = this.thread.schedule(this.pingNanos, () -> {
 			schedulePing(connected);

@@ -1,8 +1,6 @@
 package io.quorumlock.redis.connection;
 
-/**
- * Too few replicas have what the server answered, so a failover could undo it.
- */
+/** Too few replicas have what the server answered, so a failover could undo it. */
 final class UnconfirmedException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -21,9 +21,7 @@ public final class RedisServers {
 
 	private final @Nullable NodeSetGuard guard;
 
-	/**
-	 * Without a look at the nodes of other instances.
-	 */
+	/** Without a look at the nodes of other instances. */
 	public RedisServers() {
 		this.guard = null;
 	}
@@ -35,8 +33,6 @@ public final class RedisServers {
 
 	/**
 	 * Notes that a server is behind a node. Called by any thread.
-	 * @param run the {@code run_id} of the server
-	 * @param node the name of the node
 	 * @throws UnfitServerException if it is behind another node already
 	 */
 	public synchronized void claim(String run, String node) {
@@ -50,9 +46,6 @@ public final class RedisServers {
 	/**
 	 * Compares the nodes with those of other instances before one more is used. Called on
 	 * the engine's thread only.
-	 * @param node the name of the node
-	 * @param run the {@code run_id} of the server
-	 * @param connection the connection to the server
 	 * @return completes once the node may be used, or fails with an
 	 * {@link UnfitServerException} if it must not
 	 */
@@ -66,10 +59,7 @@ public final class RedisServers {
 		return guard.use(node, registry);
 	}
 
-	/**
-	 * A node is no longer connected to its server. Called by any thread.
-	 * @param node the name of the node
-	 */
+	/** A node is no longer connected to its server. Called by any thread. */
 	public synchronized void release(String node) {
 		this.nodes.values().removeIf(node::equals);
 	}
@@ -77,7 +67,6 @@ public final class RedisServers {
 	/**
 	 * A node is not used any more, as this instance shuts down. Called on the engine's
 	 * thread only.
-	 * @param node the name of the node
 	 */
 	public void leave(String node) {
 		release(node);

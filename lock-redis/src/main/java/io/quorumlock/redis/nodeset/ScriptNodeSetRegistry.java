@@ -13,14 +13,10 @@ import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.redis.server.LeaseScript;
 
-/**
- * A registry of node sets that a script maintains on a Redis server.
- */
+/** A registry of node sets that a script maintains on a Redis server. */
 public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
-	/**
-	 * The key of the identity of the server, the same for all formats.
-	 */
+	/** The key of the identity of the server, the same for all formats. */
 	public static final String IDENTITY_KEY = LeaseScript.PREFIX + "node";
 
 	/**
@@ -28,9 +24,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	 */
 	public static final String PEERS_KEY = LeaseScript.PREFIX + "members:";
 
-	/**
-	 * The same prefix in version 0.1, which keeps its locks in other keys.
-	 */
+	/** The same prefix in version 0.1, which keeps its locks in other keys. */
 	static final String FORMER_PEERS_KEY = "lock:members:";
 
 	static final String SOURCE = LeaseScript.read("node-sets.lua");

@@ -11,24 +11,14 @@ public interface ServerConnection {
 
 	/**
 	 * Runs a script.
-	 * @param script the source
-	 * @param keys the keys that it uses
-	 * @param arguments its arguments
 	 * @return completes with the answer, on the engine's thread
 	 */
 	CompletionStage<List<Object>> evaluate(String script, String[] keys, String... arguments);
 
-	/**
-	 * Removes a field of a hash, without waiting for an answer.
-	 * @param key the key of the hash
-	 * @param field the field
-	 */
+	/** Removes a field of a hash, without waiting for an answer. */
 	void remove(String key, String field);
 
-	/**
-	 * Ends the connection, as the server must not be used.
-	 * @param reason the reason
-	 */
+	/** Ends the connection, as the server must not be used. */
 	void end(String reason);
 
 	/**

@@ -16,9 +16,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Translates operations into the arguments of the script, and its reply into answers.
- */
+/** Translates operations into the arguments of the script, and its reply into answers. */
 public final class BatchCodec {
 
 	private static final int SETTINGS = 4;
@@ -40,21 +38,12 @@ public final class BatchCodec {
 
 	private final String skewMicros;
 
-	/**
-	 * A codec for one node.
-	 * @param settings the settings that the script is told with each batch
-	 */
+	/** A codec for one node. */
 	public BatchCodec(RedisNodeSettings settings) {
 		this.skewMicros = Long.toString(TimeUnit.MILLISECONDS.toMicros(settings.maxClockSkew().toMillis()));
 	}
 
-	/**
-	 * Writes a batch.
-	 * @param connection the number of the connection, above that of all earlier ones
-	 * @param run the {@code run_id} of the server
-	 * @param operations the operations
-	 * @return the arguments of the script
-	 */
+	/** Writes a batch. */
 	public String[] encode(long connection, String run, List<Operation> operations) {
 		List<String> arguments = new ArrayList<>(SETTINGS + operations.size() * MAX_OPERATION_LENGTH);
 		arguments.add(Long.toString(connection));
@@ -125,9 +114,6 @@ public final class BatchCodec {
 	/**
 	 * Reads a reply strictly: anything that the script does not answer to such an
 	 * operation counts as no answer, and never as a grant.
-	 * @param operations the operations that were sent
-	 * @param reply the reply, which may be anything
-	 * @return the answers, or the reason why there are none
 	 */
 	public BatchResult decode(List<Operation> operations, @Nullable Object reply) {
 		if (!(reply instanceof List<?> values)) {

@@ -8,9 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/**
- * The script that makes a Redis server a voting node.
- */
+/** The script that makes a Redis server a voting node. */
 public final class LeaseScript {
 
 	/**
@@ -42,26 +40,17 @@ public final class LeaseScript {
 	 * The key of the hash with a part of the locks, which a Redis Cluster may keep in a
 	 * slot of its own.
 	 * @param part the number of the part, from 0
-	 * @return the key
 	 */
 	public static String key(int part) {
 		return "lock:{" + part + "}:v" + FORMAT;
 	}
 
-	/**
-	 * The prefix of the channels of such a part.
-	 * @param key its key
-	 * @return the prefix
-	 */
+	/** The prefix of the channels of such a part. */
 	public static String channels(String key) {
 		return key + ":channel:";
 	}
 
-	/**
-	 * Reads a script.
-	 * @param resource the name of a file beside this class
-	 * @return the source
-	 */
+	/** Reads a script. */
 	public static String read(String resource) {
 		try (InputStream in = LeaseScript.class.getResourceAsStream(resource)) {
 			if (in == null) {

@@ -25,11 +25,7 @@ public final class ServerError {
 	private ServerError() {
 	}
 
-	/**
-	 * Explains a message of the server.
-	 * @param message the message
-	 * @return the problem
-	 */
+	/** Explains a message of the server. */
 	public static NodeProblem read(String message) {
 		Matcher forbidden = FORBIDDEN.matcher(message);
 		if (forbidden.find()) {

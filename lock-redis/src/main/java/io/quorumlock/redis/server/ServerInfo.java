@@ -20,11 +20,7 @@ public record ServerInfo(Map<String, String> values) {
 	/** Policies that also delete what never expires, such as locks. */
 	private static final String UNSAFE_POLICIES = "allkeys-";
 
-	/**
-	 * Reads what a server answers to {@code INFO}.
-	 * @param info the answer
-	 * @return the lines by their names
-	 */
+	/** Reads what a server answers to {@code INFO}. */
 	public static ServerInfo parse(String info) {
 		Map<String, String> values = new HashMap<>();
 		info.lines().forEach((line) -> {
@@ -38,9 +34,6 @@ public record ServerInfo(Map<String, String> values) {
 
 	/**
 	 * Refuses a server that would break locks.
-	 * @param node the name of the node
-	 * @param settings what it may be
-	 * @return the {@code run_id} of the server
 	 * @throws UnfitServerException if it cannot vote
 	 */
 	public String requireFit(String node, RedisNodeSettings settings) {

@@ -11,9 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link QuorumLockProvider}.
- */
+/** {@link EnableAutoConfiguration Auto-configuration} for {@link QuorumLockProvider}. */
 @AutoConfiguration(afterName = "io.quorumlock.spring.autoconfigure.LockAutoConfiguration")
 @ConditionalOnSingleCandidate(LockManager.class)
 @Import({ BothLocksConfiguration.class, ScheduledTaskConfiguration.class })

@@ -8,7 +8,6 @@ import io.quorumlock.election.CommandResult;
  * @param result the name of a {@link CommandResult}, {@code INVALID} if an argument is
  * invalid, {@code UNKNOWN_ROLE} if this instance does not know the role, or
  * {@code NO_ANSWER}
- * @param message the explanation
  */
 public record CommandOutcome(String result, String message) {
 

@@ -6,7 +6,6 @@ package io.quorumlock.spring.actuate;
  * @param result {@code DONE} if this instance held the lock under that token,
  * {@code ASKED} if another one does and was asked, {@code NOT_HELD} if none does,
  * {@code INVALID} if an argument is invalid, or {@code NO_ANSWER}
- * @param message the explanation
  */
 public record ForcedRelease(String result, String message) {
 

@@ -31,18 +31,11 @@ public class LeadershipEndpoint {
 
 	private final LeaderElection election;
 
-	/**
-	 * A new endpoint.
-	 * @param election the election
-	 */
 	public LeadershipEndpoint(LeaderElection election) {
 		this.election = election;
 	}
 
-	/**
-	 * Returns the status of all roles.
-	 * @return the status, as this instance sees it
-	 */
+	/** Returns the status of all roles. */
 	@ReadOperation
 	public LeadershipDescriptor leadership() {
 		Map<String, RoleStatus> roles = new TreeMap<>();
@@ -52,7 +45,6 @@ public class LeadershipEndpoint {
 
 	/**
 	 * Returns the status of a role.
-	 * @param role its name
 	 * @return the status, {@code null} if this instance does not know the role
 	 */
 	@ReadOperation
@@ -62,15 +54,11 @@ public class LeadershipEndpoint {
 
 	/**
 	 * Changes the leader of a role, or pauses its campaign.
-	 * @param role its name
-	 * @param action {@code stepDown}, {@code transfer}, {@code pause} or {@code resume}
-	 * @param to the id of the next leader, for a transfer
 	 * @param expectedTerm the term to end, {@code null} for the current one
 	 * @param cooldown how long the former leader does not campaign, {@code null} for the
 	 * configured time
 	 * @param drainTimeout how long to wait for the leader's work, {@code null} for the
 	 * configured time
-	 * @return the outcome
 	 */
 	@WriteOperation
 	public CommandOutcome command(@Selector String role, @Nullable String action, @Nullable String to,

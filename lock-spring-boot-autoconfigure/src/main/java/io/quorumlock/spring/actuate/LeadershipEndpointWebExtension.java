@@ -20,23 +20,13 @@ public class LeadershipEndpointWebExtension {
 
 	private final LeadershipEndpoint delegate;
 
-	/**
-	 * A new extension.
-	 * @param delegate the endpoint
-	 */
 	public LeadershipEndpointWebExtension(LeadershipEndpoint delegate) {
 		this.delegate = delegate;
 	}
 
 	/**
 	 * Changes the leader of a role, or pauses its campaign.
-	 * @param role its name
-	 * @param action {@code stepDown}, {@code transfer}, {@code pause} or {@code resume}
-	 * @param to the id of the next leader, for a transfer
 	 * @param expectedTerm the term to end, {@code null} for the current one
-	 * @param cooldown how long the former leader does not campaign
-	 * @param drainTimeout how long to wait for the leader's work
-	 * @return the outcome
 	 */
 	@WriteOperation
 	public WebEndpointResponse<CommandOutcome> command(@Selector String role, @Nullable String action,

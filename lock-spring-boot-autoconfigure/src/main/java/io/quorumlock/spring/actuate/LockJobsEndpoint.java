@@ -23,18 +23,11 @@ public class LockJobsEndpoint {
 
 	private final ScheduledRuns runs;
 
-	/**
-	 * A new endpoint.
-	 * @param runs the scheduled methods
-	 */
 	public LockJobsEndpoint(ScheduledRuns runs) {
 		this.runs = runs;
 	}
 
-	/**
-	 * Returns all methods with their last run.
-	 * @return the methods, as far as this instance knows of their runs
-	 */
+	/** Returns all methods with their last run. */
 	@ReadOperation
 	public JobsDescriptor jobs() {
 		return new JobsDescriptor(this.runs.status());
@@ -42,7 +35,6 @@ public class LockJobsEndpoint {
 
 	/**
 	 * Returns a method with its last run.
-	 * @param name class and method
 	 * @return the method, {@code null} if there is none of that name
 	 */
 	@ReadOperation
@@ -54,7 +46,6 @@ public class LockJobsEndpoint {
 	 * Runs a method on this instance, whether it is due or not, unless an instance runs
 	 * it already. A method of a role runs only if this instance is the leader. Does not
 	 * wait for its end.
-	 * @param name class and method
 	 * @throws InvalidEndpointRequestException if there is no method of that name
 	 */
 	@WriteOperation

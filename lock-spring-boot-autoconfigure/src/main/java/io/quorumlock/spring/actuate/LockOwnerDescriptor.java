@@ -11,12 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-/**
- * The owner of a lock, as the nodes see it.
- *
- * @param lock the lock
- * @param nodes the owner on each node
- */
+/** The owner of a lock, as the nodes see it. */
 public record LockOwnerDescriptor(String lock, List<NodeDescriptor> nodes) implements OperationResponseBody {
 
 	static LockOwnerDescriptor of(LockName lock, List<NodeOwnerReport> sightings) {

@@ -13,7 +13,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * The locks that an instance holds or waits for.
  *
  * @param instanceId the public id of the instance that was asked
- * @param namespace the namespace of its locks
  * @param quorum how many nodes must grant a lock
  * @param held how many locks it holds
  * @param waiting the number of callers that wait for a lock
@@ -28,10 +27,7 @@ public record LocksDescriptor(String instanceId, String namespace, int quorum, i
 	/**
 	 * A lock that an instance holds or waits for.
 	 *
-	 * @param name the name of the lock
 	 * @param keys its keys, empty if the name alone is locked
-	 * @param scope the scope of the lock
-	 * @param holding the holder on this instance, {@code null} if there is none
 	 * @param waiting the number of callers on this instance that wait for it
 	 */
 	public record LockDescriptor(String name, List<String> keys, String scope, @Nullable HoldingDescriptor holding,
@@ -42,7 +38,6 @@ public record LocksDescriptor(String instanceId, String namespace, int quorum, i
 	/**
 	 * A holder.
 	 *
-	 * @param token the fencing token
 	 * @param holder the name of the thread that asked for the lock
 	 * @param since when it was acquired, by the clock of this instance
 	 * @param held how long it has been held

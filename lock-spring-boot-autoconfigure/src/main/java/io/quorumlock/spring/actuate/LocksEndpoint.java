@@ -54,12 +54,6 @@ public class LocksEndpoint {
 
 	private final Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods;
 
-	/**
-	 * A new endpoint.
-	 * @param engine the engine that has the locks
-	 * @param methods the durations of annotated methods and their sources, by name of the
-	 * lock, method and attribute
-	 */
 	public LocksEndpoint(LockEngine engine, Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods) {
 		this.engine = engine;
 		this.methods = methods;
@@ -93,11 +87,9 @@ public class LocksEndpoint {
 
 	/**
 	 * Asks the nodes for the owner of a lock.
-	 * @param name the name of the lock
 	 * @param key its key or one of its keys, {@code null} if the name alone is locked
 	 * @param scope the scope of the lock, {@code null} for this application
 	 * @return the owner on each node, {@code null} if the nodes did not answer in time
-	 * @throws InterruptedException if interrupted
 	 */
 	@ReadOperation
 	public @Nullable LockOwnerDescriptor lock(@Selector String name, @Nullable String key, @Nullable LockScope scope)
@@ -115,12 +107,8 @@ public class LocksEndpoint {
 	/**
 	 * Takes a lock away from its holder, whose lease is lost. If another instance holds
 	 * the lock, that instance is asked to do so.
-	 * @param name the name of the lock
 	 * @param key its key or one of its keys, {@code null} if the name alone is locked
 	 * @param scope the scope of the lock, {@code null} for this application
-	 * @param token the holder's token, so that a later holder keeps the lock
-	 * @return the outcome
-	 * @throws InterruptedException if interrupted
 	 */
 	@WriteOperation
 	public ForcedRelease forceRelease(@Selector String name, @Nullable String key, @Nullable LockScope scope,

@@ -22,23 +22,11 @@ public class LocksEndpointWebExtension {
 
 	private final LocksEndpoint delegate;
 
-	/**
-	 * A new extension.
-	 * @param delegate the endpoint
-	 */
 	public LocksEndpointWebExtension(LocksEndpoint delegate) {
 		this.delegate = delegate;
 	}
 
-	/**
-	 * Takes a lock away from its holder, or asks the instance of the holder to do so.
-	 * @param name the name of the lock
-	 * @param key its key or one of its keys
-	 * @param scope the scope of the lock
-	 * @param token the holder's token
-	 * @return the outcome
-	 * @throws InterruptedException if interrupted
-	 */
+	/** Takes a lock away from its holder, or asks the instance of the holder to do so. */
 	@WriteOperation
 	public WebEndpointResponse<ForcedRelease> forceRelease(@Selector String name, @Nullable String key,
 			@Nullable LockScope scope, @Nullable Long token) throws InterruptedException {

@@ -7,9 +7,7 @@ import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands that an operator can give for a role.
- */
+/** The commands that an operator can give for a role. */
 enum RoleAction {
 
 	STEP_DOWN("stepDown") {
@@ -59,12 +57,7 @@ enum RoleAction {
 		this.name = name;
 	}
 
-	/**
-	 * Finds an action by its name.
-	 * @param name the name
-	 * @return the action
-	 * @throws IllegalArgumentException if there is no such action
-	 */
+	/** Finds an action by its name. */
 	static RoleAction of(@Nullable String name) {
 		for (RoleAction action : values()) {
 			if (action.name.equals(name)) {
@@ -75,12 +68,6 @@ enum RoleAction {
 				"'action' must be one of " + Arrays.stream(values()).map((action) -> action.name).toList());
 	}
 
-	/**
-	 * Creates the command.
-	 * @param arguments the other arguments
-	 * @return the command
-	 * @throws IllegalArgumentException if an argument is missing or out of range
-	 */
 	abstract LeadershipCommand command(Arguments arguments);
 
 	/**

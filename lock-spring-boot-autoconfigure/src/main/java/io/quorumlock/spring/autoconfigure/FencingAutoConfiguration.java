@@ -27,9 +27,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 @Lazy
 public final class FencingAutoConfiguration {
 
-	/**
-	 * Tokens for other services.
-	 */
+	/** Tokens for other services. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ClientHttpRequestInterceptor.class)
 	static class FencedRequestConfiguration {
@@ -42,9 +40,7 @@ public final class FencingAutoConfiguration {
 
 	}
 
-	/**
-	 * Tokens for other services that are called by a {@code WebClient}.
-	 */
+	/** Tokens for other services that are called by a {@code WebClient}. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ExchangeFilterFunction.class)
 	static class FencedExchangeConfiguration {
@@ -57,9 +53,7 @@ public final class FencingAutoConfiguration {
 
 	}
 
-	/**
-	 * Tokens for values in Redis.
-	 */
+	/** Tokens for values in Redis. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(StringRedisTemplate.class)
 	static class FencedRedisConfiguration {

@@ -6,9 +6,7 @@ import io.quorumlock.spring.method.InvalidAnnotationException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/**
- * Lists all methods with invalid annotations, each with its remedy.
- */
+/** Lists all methods with invalid annotations, each with its remedy. */
 class InvalidAnnotationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidAnnotationException> {
 
 	@Override

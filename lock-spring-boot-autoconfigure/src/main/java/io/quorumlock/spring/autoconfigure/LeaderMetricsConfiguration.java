@@ -9,9 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * Counts the calls that followers skip, if the application has Micrometer.
- */
+/** Counts the calls that followers skip, if the application has Micrometer. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(MeterRegistry.class)
 class LeaderMetricsConfiguration {

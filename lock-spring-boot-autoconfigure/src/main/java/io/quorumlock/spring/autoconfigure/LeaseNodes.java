@@ -19,16 +19,10 @@ public interface LeaseNodes {
 	 */
 	List<LeaseNode> nodes();
 
-	/**
-	 * The settings of the engine that uses these nodes.
-	 * @return the settings
-	 */
+	/** The settings of the engine that uses these nodes. */
 	QuorumSettings settings();
 
-	/**
-	 * The engine's thread, on which the nodes answer.
-	 * @return its timers
-	 */
+	/** The engine's thread, on which the nodes answer. */
 	Timers timers();
 
 }

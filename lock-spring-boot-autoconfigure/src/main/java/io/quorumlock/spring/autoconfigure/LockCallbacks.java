@@ -37,10 +37,7 @@ public final class LockCallbacks implements AutoCloseable {
 		return new LockCallbacks(executor, executor::close);
 	}
 
-	/**
-	 * The executor, for tasks that may block.
-	 * @return the executor
-	 */
+	/** The executor, for tasks that may block. */
 	public Executor executor() {
 		return this.executor;
 	}

@@ -13,9 +13,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * Application events of locks and nodes.
- */
+/** Application events of locks and nodes. */
 @Configuration(proxyBeanMethods = false)
 class LockEventConfiguration {
 

@@ -20,9 +20,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
-/**
- * A lock manager on the nodes of whichever store the application has.
- */
+/** A lock manager on the nodes of whichever store the application has. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSingleCandidate(LeaseNodes.class)
 @Conditional(OnStoreNeeded.class)

@@ -10,9 +10,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * The condition of {@link ConditionalOnSetting}.
- */
+/** The condition of {@link ConditionalOnSetting}. */
 class OnSetting extends SpringBootCondition {
 
 	@Override

@@ -6,19 +6,13 @@ import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.framework.ProxyConfig;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/**
- * Finds out how the application proxies its beans.
- */
+/** Finds out how the application proxies its beans. */
 final class ProxyMode {
 
 	private ProxyMode() {
 	}
 
-	/**
-	 * Whether beans are proxied by subclasses, which is the default of Spring Boot.
-	 * @param beanFactory the bean factory
-	 * @return {@code false} if they are proxied by their interfaces
-	 */
+	/** Whether beans are proxied by subclasses, which is the default of Spring Boot. */
 	static boolean of(ConfigurableListableBeanFactory beanFactory) {
 		// The first one exists since Spring Framework 7
 		return Stream

@@ -11,9 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.TransactionExecutionListener;
 
-/**
- * Locks and transactions, where the application has these.
- */
+/** Locks and transactions, where the application has these. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(TransactionExecutionListener.class)
 class TransactionConfiguration {

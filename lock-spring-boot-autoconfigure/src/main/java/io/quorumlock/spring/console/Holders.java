@@ -10,9 +10,7 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.HeldLock;
 
-/**
- * Who had which lock in the last seconds, and who has it now.
- */
+/** Who had which lock in the last seconds, and who has it now. */
 final class Holders {
 
 	private final Instant now;
@@ -21,12 +19,6 @@ final class Holders {
 
 	private final Map<String, HeldLock> present = new HashMap<>();
 
-	/**
-	 * The holders.
-	 * @param now the time
-	 * @param held the times for which locks were held
-	 * @param locks the locks that are held now
-	 */
 	Holders(Instant now, List<Note> held, List<HeldLock> locks) {
 		this.now = now;
 		this.former = held.stream()
@@ -35,12 +27,7 @@ final class Holders {
 		locks.forEach((lock) -> Note.subjects(lock.lock()).forEach((subject) -> this.present.put(subject, lock)));
 	}
 
-	/**
-	 * Draws the holders of a lock.
-	 * @param subject what they compete for
-	 * @param colors gives the class for the colour of an instance
-	 * @return HTML
-	 */
+	/** Draws the holders of a lock. */
 	String html(String subject, UnaryOperator<String> colors) {
 		Timeline timeline = new Timeline(this.now.minus(Note.Kind.HELD.memory), this.now);
 		List<Note> times = this.former.getOrDefault(subject, List.of());

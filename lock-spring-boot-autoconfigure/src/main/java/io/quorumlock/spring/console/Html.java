@@ -6,9 +6,7 @@ import java.util.stream.Stream;
 
 import org.springframework.web.util.HtmlUtils;
 
-/**
- * The pieces of which the page is made.
- */
+/** The pieces of which the page is made. */
 final class Html {
 
 	private Html() {
@@ -35,23 +33,14 @@ final class Html {
 
 	/**
 	 * A row of a table.
-	 * @param attributes its attributes
 	 * @param title its first cell
-	 * @param cells the other cells, as HTML
 	 */
 	static String row(String attributes, String title, String... cells) {
 		return "<tr " + attributes + "><th scope=\"row\">" + title + "</th><td>" + String.join("</td><td>", cells)
 				+ "</td></tr>";
 	}
 
-	/**
-	 * A button that asks first, and then sends a request.
-	 * @param label what is written on it
-	 * @param subject what it is about, for those who do not see the row
-	 * @param path where to send the request
-	 * @param question what to ask
-	 * @param arguments what to send, as attributes
-	 */
+	/** A button that asks first, and then sends a request. */
 	static String button(String label, String subject, String path, String question, String arguments) {
 		return """
 				<button type="button" data-post="%s" data-question="%s" %s>%s<span class="unseen"> %s</span></button>"""

@@ -65,13 +65,6 @@ public class LockConsoleEndpoint {
 
 	private long readFor;
 
-	/**
-	 * A new endpoint.
-	 * @param engine the engine that has the locks
-	 * @param election the election
-	 * @param history what happened lately
-	 * @param links where the page finds its files and the other endpoints
-	 */
 	public LockConsoleEndpoint(LockEngine engine, LeaderElection election, LockHistory history, ConsoleLinks links) {
 		this.engine = engine;
 		this.election = election;
@@ -86,8 +79,6 @@ public class LockConsoleEndpoint {
 	/**
 	 * Returns the page. If the nodes have many locks, it may be a few seconds old, so
 	 * that they are not busy with it.
-	 * @return HTML
-	 * @throws InterruptedException if interrupted
 	 */
 	@ReadOperation(produces = "text/html")
 	public synchronized WebEndpointResponse<String> page() throws InterruptedException {
@@ -120,9 +111,7 @@ public class LockConsoleEndpoint {
 
 	/**
 	 * Returns a file that the page uses.
-	 * @param name the name of the file
 	 * @return the file, {@code null} if there is none of that name
-	 * @throws IOException if the file cannot be read
 	 */
 	@ReadOperation(produces = { "text/css", "text/javascript", "image/svg+xml" })
 	public @Nullable WebEndpointResponse<String> file(@Selector String name) throws IOException {

@@ -54,10 +54,6 @@ public final class LockHistory {
 
 	private volatile Instant toldAt = Instant.MIN;
 
-	/**
-	 * Begins to remember.
-	 * @param engine the engine that has the locks
-	 */
 	public LockHistory(LockEngine engine) {
 		this.engine = engine;
 		this.channel = "history:" + engine.settings().namespace();
@@ -116,10 +112,7 @@ public final class LockHistory {
 		}
 	}
 
-	/**
-	 * Remembers a leader.
-	 * @param event its term has begun
-	 */
+	/** Remembers a leader. */
 	@EventListener
 	public void onEvent(LeaderChanged event) {
 		add(Note.term(event.role(), event.instanceId(), event.term()));
@@ -143,9 +136,7 @@ public final class LockHistory {
 		return this.notes.computeIfAbsent(kind, (key) -> new ConcurrentHashMap<>());
 	}
 
-	/**
-	 * Asks the other instances for what they remember. Their answers come later.
-	 */
+	/** Asks the other instances for what they remember. Their answers come later. */
 	void ask() {
 		if (this.askedAt.isBefore(now().minus(PAUSE))) {
 			this.askedAt = now();
@@ -189,7 +180,6 @@ public final class LockHistory {
 
 	/**
 	 * The notes of a kind.
-	 * @param kind the kind
 	 * @return the notes, the longest wait first, otherwise the latest
 	 */
 	List<Note> latest(Note.Kind kind) {

@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that happened to a lock or a role, worth telling the other instances.
  *
- * @param kind what happened
  * @param instance the public id of the instance to which it happened
  * @param at when it began, by the clock of that instance
- * @param duration how long it took
  * @param subject the lock with its keys, or the role
  * @param detail the reason of a loss, the term of a leader
  */
@@ -60,11 +58,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 				Long.toString(this.duration.toMillis()), this.subject, this.detail);
 	}
 
-	/**
-	 * Reads a note of another instance.
-	 * @param text the text of the message
-	 * @return the note, {@code null} if the text is not one
-	 */
+	/** Reads a note of another instance. */
 	static @Nullable Note read(String text) {
 		String[] parts = text.split(SEPARATOR, -1);
 		try {
@@ -76,9 +70,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 		}
 	}
 
-	/**
-	 * What instances compete for: each key of a lock, or its name.
-	 */
+	/** What instances compete for: each key of a lock, or its name. */
 	static List<String> subjects(LockName lock) {
 		return (lock.keys().size() < 2) ? List.of(shortened(lock.toString()))
 				: lock.keys().stream().map((key) -> shortened(LockName.of(lock.name(), key).toString())).toList();

@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param instance the public id of the instance that was asked
  * @param namespace the namespace of its locks
- * @param at when it was asked
- * @param health the nodes
  * @param locks the locks that are held, on all instances
- * @param roles the roles
  * @param waits the longest waits, the longest first
  * @param holds who has held which lock in the last seconds
  * @param losses the lost leases, the latest first
@@ -31,7 +28,6 @@ record Overview(String instance, String namespace, Instant at, QuorumHealth heal
 	/**
 	 * A role.
 	 *
-	 * @param name its name
 	 * @param leader its leader, {@code null} if there is none, or none is known
 	 * @param candidates the public ids of the instances that could lead it
 	 */

@@ -19,21 +19,12 @@ final class Timeline {
 
 	private final StringJoiner words = new StringJoiner(", ").setEmptyValue("nobody");
 
-	/**
-	 * A picture without bars.
-	 * @param begin the time at its left side
-	 * @param end the time at its right side
-	 */
 	Timeline(Instant begin, Instant end) {
 		this.begin = begin;
 		this.end = end;
 	}
 
-	/**
-	 * Adds a bar.
-	 * @param instance the public id of the instance
-	 * @param look the class that gives the bar its colour
-	 */
+	/** Adds a bar. */
 	void add(String instance, String look, Instant from, Instant to) {
 		Instant start = from.isBefore(this.begin) ? this.begin : from;
 		String text = instance + " for " + Times.text(Duration.between(from, to));

@@ -3,9 +3,7 @@ package io.quorumlock.spring.console;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * Durations as people read them.
- */
+/** Durations as people read them. */
 final class Times {
 
 	private Times() {

@@ -60,8 +60,6 @@ final class AuditChain {
 	/**
 	 * Reads lines, and verifies them.
 	 * @param lines the lines, the oldest first
-	 * @return the events, with one of the type {@link #BROKEN} where a line is not what
-	 * was written, or does not follow the line before
 	 */
 	static List<AuditEvent> read(List<String> lines) {
 		List<AuditEvent> events = new ArrayList<>();
@@ -87,8 +85,6 @@ final class AuditChain {
 
 	/**
 	 * Reads a line.
-	 * @param line the line
-	 * @param before the time of the line before, for a line whose own cannot be read
 	 * @return the event, {@code null} if the line is not what was written
 	 */
 	static @Nullable AuditEvent parse(String line, Instant before) {

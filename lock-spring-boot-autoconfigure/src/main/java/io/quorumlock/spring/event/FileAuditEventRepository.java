@@ -47,9 +47,7 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 
 	/**
 	 * Opens the file, and goes on after its last event.
-	 * @param file the file, created if it does not exist
 	 * @param maxEvents how many events to keep; the file is cut once it has twice as many
-	 * @param maxAge how long to keep an event; the file is cut a tenth later
 	 * @throws UncheckedIOException if the file cannot be read or created
 	 */
 	public FileAuditEventRepository(Path file, int maxEvents, Duration maxAge) {

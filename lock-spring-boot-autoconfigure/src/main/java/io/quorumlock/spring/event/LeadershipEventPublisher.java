@@ -14,10 +14,6 @@ public final class LeadershipEventPublisher implements LeadershipListener {
 
 	private final ApplicationEventPublisher publisher;
 
-	/**
-	 * A new publisher.
-	 * @param publisher where to publish
-	 */
 	public LeadershipEventPublisher(ApplicationEventPublisher publisher) {
 		this.publisher = publisher;
 	}

@@ -43,11 +43,6 @@ public final class LockAuditor {
 
 	private boolean failing;
 
-	/**
-	 * An auditor.
-	 * @param publisher the publisher of the events
-	 * @param principal the id of this instance
-	 */
 	public LockAuditor(ApplicationEventPublisher publisher, String principal) {
 		this.publisher = publisher;
 		this.principal = principal;

@@ -49,12 +49,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 
 	private volatile boolean closed;
 
-	/**
-	 * A publisher, with its thread.
-	 * @param publisher the publisher of the application
-	 * @param auditor also publishes audit events, {@code null} for none
-	 * @param ticker the clocks
-	 */
+	/** A publisher, with its thread. */
 	public LockEventPublisher(ApplicationEventPublisher publisher, @Nullable LockAuditor auditor, Ticker ticker) {
 		this.publisher = publisher;
 		this.auditor = auditor;
@@ -79,10 +74,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		});
 	}
 
-	/**
-	 * Audits what happens to a role.
-	 * @param event the event
-	 */
+	/** Audits what happens to a role. */
 	@EventListener
 	public void onEvent(LeadershipEvent event) {
 		LockAuditor auditor = this.auditor;
@@ -145,9 +137,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Publishes the events so far, and ends the thread.
-	 */
+	/** Publishes the events so far, and ends the thread. */
 	@Override
 	public void close() {
 		this.closed = true;

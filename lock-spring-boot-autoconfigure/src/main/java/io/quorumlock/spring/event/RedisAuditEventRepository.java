@@ -53,13 +53,6 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 
 	private long count;
 
-	/**
-	 * A repository in a stream.
-	 * @param redis the server that has the stream
-	 * @param key the key of the stream
-	 * @param maxEvents how many events to keep, approximately
-	 * @param maxAge how long to keep an event; removed with a later one
-	 */
 	public RedisAuditEventRepository(StringRedisTemplate redis, String key, int maxEvents, Duration maxAge) {
 		this.streams = redis.opsForStream();
 		this.key = key;

@@ -12,9 +12,6 @@ import org.springframework.web.util.UriUtils;
 /**
  * The header with which a request identifies its lock: the token, and behind it the
  * encoded names by which nodes know the lock, one for each key.
- *
- * @param token the fencing token
- * @param locks the names
  */
 record FencingTokenHeader(FencingToken token, List<String> locks) {
 
@@ -22,10 +19,7 @@ record FencingTokenHeader(FencingToken token, List<String> locks) {
 
 	private static final String SEPARATOR = ";";
 
-	/**
-	 * Reads a header.
-	 * @throws IllegalArgumentException if it has no token or no lock
-	 */
+	/** Reads a header. */
 	static FencingTokenHeader parse(String value) {
 		List<String> parts = Arrays.stream(value.split(SEPARATOR)).map(String::strip).toList();
 		if (parts.size() < 2) {

@@ -30,12 +30,6 @@ public final class LeadershipHealthIndicator implements Callable<HealthReport> {
 
 	private final Function<String, RoleSettings> settings;
 
-	/**
-	 * A new indicator.
-	 * @param election the election
-	 * @param campaigns the roles for which this instance should campaign now
-	 * @param settings the settings of a role
-	 */
 	public LeadershipHealthIndicator(LeaderElection election, Supplier<Set<String>> campaigns,
 			Function<String, RoleSettings> settings) {
 

@@ -31,10 +31,8 @@ public final class LockHealthIndicator implements Callable<HealthReport> {
 
 	/**
 	 * A new indicator.
-	 * @param lockManager the lock manager
 	 * @param failover what a failover of a node may do to locks, {@code null} if nodes do
 	 * not fail over
-	 * @param conflict why a lock may be held twice now
 	 */
 	public LockHealthIndicator(LockManager lockManager, @Nullable String failover,
 			Supplier<@Nullable String> conflict) {

@@ -2,12 +2,7 @@ package io.quorumlock.spring.leader;
 
 import io.quorumlock.spring.method.call.BeanMethod;
 
-/**
- * A method to call when its role is granted.
- *
- * @param role the role
- * @param method the method
- */
+/** A method to call when its role is granted. */
 record GrantedRun(String role, BeanMethod method) {
 
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param onFollower what to do on an instance that does not lead
  * @param runOnGrant whether to run the method at the beginning of each term
  * @param style how to run the method
- * @param job the method if it is scheduled, {@code null} if it is not
  */
 record LeaderDefinition(String role, LockName lock, OnFollower onFollower, boolean runOnGrant, CallStyle style,
 		@Nullable ScheduledJob job) {

@@ -24,20 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
 
-/**
- * Reads the annotation of a method, and reports all mistakes in it.
- */
+/** Reads the annotation of a method, and reports all mistakes in it. */
 public final class LeaderDefinitionReader implements AnnotationReader<LeaderDefinition> {
 
 	private final UnaryOperator<String> placeholders;
 
 	private final ScheduledJobReader schedules;
 
-	/**
-	 * A new reader.
-	 * @param placeholders resolves <code>${…}</code>, failing if it cannot
-	 * @param schedules reads when methods are scheduled
-	 */
 	public LeaderDefinitionReader(UnaryOperator<String> placeholders, ScheduledJobReader schedules) {
 		this.placeholders = placeholders;
 		this.schedules = schedules;

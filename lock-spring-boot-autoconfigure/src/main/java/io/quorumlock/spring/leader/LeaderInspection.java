@@ -28,13 +28,6 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private final ScheduledRuns runs;
 
-	/**
-	 * A new inspection.
-	 * @param reader reads the annotations
-	 * @param proxies how beans are proxied
-	 * @param leaderElection whether there is a leader election
-	 * @param runs takes the methods that are scheduled
-	 */
 	public LeaderInspection(LeaderDefinitionReader reader, ProxyReach proxies, BooleanSupplier leaderElection,
 			ScheduledRuns runs) {
 		super(LeaderOnly.class, reader, proxies);
@@ -42,10 +35,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		this.runs = runs;
 	}
 
-	/**
-	 * The roles found on the methods that were inspected.
-	 * @return the names of the roles
-	 */
+	/** The roles found on the methods that were inspected. */
 	public Set<String> roles() {
 		return Set.copyOf(this.roles);
 	}

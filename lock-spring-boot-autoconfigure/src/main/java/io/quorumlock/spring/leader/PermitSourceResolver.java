@@ -14,9 +14,7 @@ import io.quorumlock.spring.schedule.Trigger;
 
 import org.springframework.util.function.SingletonSupplier;
 
-/**
- * Takes the permits of annotated methods from the leader election.
- */
+/** Takes the permits of annotated methods from the leader election. */
 public final class PermitSourceResolver implements LeaseSourceResolver<LeaderDefinition> {
 
 	private final Supplier<LeaderElection> election;

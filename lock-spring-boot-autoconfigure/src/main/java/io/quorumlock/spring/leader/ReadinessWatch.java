@@ -42,9 +42,7 @@ public final class ReadinessWatch
 
 	/**
 	 * A new watch.
-	 * @param election whose roles to give up
 	 * @param timeout how long readiness must have changed to matter, zero to ignore it
-	 * @param timers the timers that measure that time
 	 */
 	public ReadinessWatch(LeaderElection election, Duration timeout, Timers timers) {
 		this.election = election;

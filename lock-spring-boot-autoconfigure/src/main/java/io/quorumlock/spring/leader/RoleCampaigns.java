@@ -51,12 +51,6 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 
 	private @Nullable ApplicationContext context;
 
-	/**
-	 * New campaigns.
-	 * @param election runs the campaigns
-	 * @param roles what to campaign for, asked when the application accepts traffic
-	 * @param check looks at the settings of the roles then
-	 */
 	public RoleCampaigns(LeaderElection election, Supplier<Set<String>> roles, RoleCheck check) {
 		this.election = election;
 		this.roles = roles;
@@ -123,9 +117,7 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		return this.quiesced ? Set.of() : this.campaigns;
 	}
 
-	/**
-	 * Lets no more work of a leader begin.
-	 */
+	/** Lets no more work of a leader begin. */
 	synchronized void quiesce() {
 		if (!mayStartAgain()) {
 			this.quiesced = true;

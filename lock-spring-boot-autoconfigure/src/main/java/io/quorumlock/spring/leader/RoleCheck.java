@@ -12,9 +12,7 @@ import io.quorumlock.spring.method.DeclaredNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Warns of role settings that have no effect.
- */
+/** Warns of role settings that have no effect. */
 public final class RoleCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(RoleCheck.class);
@@ -25,22 +23,13 @@ public final class RoleCheck {
 
 	private final Duration phaseTimeout;
 
-	/**
-	 * A new check.
-	 * @param settings the settings of a role
-	 * @param configured the roles that have settings of their own
-	 * @param phaseTimeout how long the application waits for a phase of its shutdown
-	 */
 	public RoleCheck(Function<String, RoleSettings> settings, Set<String> configured, Duration phaseTimeout) {
 		this.settings = settings;
 		this.configured = Set.copyOf(configured);
 		this.phaseTimeout = phaseTimeout;
 	}
 
-	/**
-	 * Warns of settings that do not fit the roles.
-	 * @param roles the roles for which this instance campaigns
-	 */
+	/** Warns of settings that do not fit the roles. */
 	void check(Collection<String> roles) {
 		warnOfUnknown(new TreeSet<>(roles));
 		roles.stream()

@@ -8,19 +8,13 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class RoleGates implements SmartLifecycle {
 
-	/**
-	 * The phase to stop in: the first one.
-	 */
+	/** The phase to stop in: the first one. */
 	public static final int PHASE = SmartLifecycle.DEFAULT_PHASE;
 
 	private final RoleCampaigns campaigns;
 
 	private volatile boolean running;
 
-	/**
-	 * New gates.
-	 * @param campaigns the campaigns whose gates to close
-	 */
 	public RoleGates(RoleCampaigns campaigns) {
 		this.campaigns = campaigns;
 	}

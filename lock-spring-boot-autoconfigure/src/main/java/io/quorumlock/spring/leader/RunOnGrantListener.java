@@ -42,10 +42,6 @@ public final class RunOnGrantListener
 
 	/**
 	 * A new listener.
-	 * @param election says when work of the leader may begin
-	 * @param inspection the inspection that found the methods
-	 * @param scheduled makes up for runs of scheduled methods that were missed
-	 * @param beans the beans
 	 * @param virtualThreads whether to call the methods on virtual threads
 	 */
 	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,

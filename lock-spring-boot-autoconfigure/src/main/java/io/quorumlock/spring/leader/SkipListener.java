@@ -1,8 +1,6 @@
 package io.quorumlock.spring.leader;
 
-/**
- * Called for each call that is skipped, as this instance does not lead.
- */
+/** Called for each call that is skipped, as this instance does not lead. */
 @FunctionalInterface
 public interface SkipListener {
 
@@ -10,10 +8,7 @@ public interface SkipListener {
 	SkipListener NONE = (role) -> {
 	};
 
-	/**
-	 * A call was skipped. Called by the thread that called the method.
-	 * @param role the role that this instance does not lead
-	 */
+	/** A call was skipped. Called by the thread that called the method. */
 	void skipped(String role);
 
 }

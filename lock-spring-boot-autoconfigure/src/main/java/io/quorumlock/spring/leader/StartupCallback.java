@@ -28,12 +28,7 @@ final class StartupCallback {
 	private StartupCallback() {
 	}
 
-	/**
-	 * Whether a method is such a callback.
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @return {@code false} if it may also be called later
-	 */
+	/** Whether a method is such a callback. */
 	static boolean is(Class<?> type, Method method) {
 		List<Class<?>> events = events(type, method);
 		return (!events.isEmpty() && events.stream().allMatch(StartupCallback::isOfStart)) || CALLBACKS.entrySet()

@@ -31,31 +31,19 @@ public final class BlockReports {
 
 	private final Map<String, Quiet> quiet = new ConcurrentHashMap<>();
 
-	/**
-	 * New reports. Warns that no lock blocks a call.
-	 * @param publisher takes the event of each call
-	 * @param ticker the clocks
-	 */
+	/** New reports. Warns that no lock blocks a call. */
 	public BlockReports(Consumer<LockWouldHaveBlocked> publisher, Ticker ticker) {
 		this.publisher = publisher;
 		this.ticker = ticker;
 		logger.warn("lock.mode is 'observe': methods run even without their lock");
 	}
 
-	/**
-	 * Reports a call that runs without its lock.
-	 * @param lock the lock it asked for
-	 * @param refusal the exception it would have got
-	 */
+	/** Reports a call that runs without its lock. */
 	void refused(LockName lock, RuntimeException refusal) {
 		report(new LockWouldHaveBlocked(lock, reason(refusal), holder(refusal), refusal.getMessage()));
 	}
 
-	/**
-	 * Reports a call whose lease was lost while it ran.
-	 * @param lock the lock it asked for
-	 * @param message the message of the exception it would have got
-	 */
+	/** Reports a call whose lease was lost while it ran. */
 	void lost(LockName lock, @Nullable String message) {
 		report(new LockWouldHaveBlocked(lock, BlockReason.LOST, null, message));
 	}

@@ -34,10 +34,6 @@ public final class CachedValueInterceptor implements MethodInterceptor {
 
 	private final Map<MethodClassKey, Optional<CacheInterceptor>> caches = new ConcurrentHashMap<>();
 
-	/**
-	 * A new interceptor.
-	 * @param locked takes the lock and runs the method
-	 */
 	public CachedValueInterceptor(MethodInterceptor locked) {
 		this.locked = locked;
 	}
@@ -82,11 +78,7 @@ public final class CachedValueInterceptor implements MethodInterceptor {
 				&& operations.stream().allMatch(CacheableOperation.class::isInstance);
 	}
 
-	/**
-	 * Fails instead of running the method, as its value is not cached.
-	 *
-	 * @param invocation the call
-	 */
+	/** Fails instead of running the method, as its value is not cached. */
 	private record Lookup(MethodInvocation invocation) implements MethodInvocation {
 
 		@Override

@@ -36,9 +36,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.function.SingletonSupplier;
 
-/**
- * Reads the annotation of a method, and reports all mistakes in it.
- */
+/** Reads the annotation of a method, and reports all mistakes in it. */
 public final class LockDefinitionReader implements AnnotationReader<LockDefinition> {
 
 	private final UnaryOperator<String> placeholders;
@@ -51,11 +49,8 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 
 	/**
 	 * A new reader.
-	 * @param placeholders resolves <code>${…}</code>, failing if it cannot
-	 * @param schedules reads when methods are scheduled
 	 * @param overrides the times that are configured for a name, called when the first
 	 * annotation is read
-	 * @param names takes the name of each annotation
 	 */
 	public LockDefinitionReader(UnaryOperator<String> placeholders, ScheduledJobReader schedules,
 			Supplier<Function<String, LockTimes>> overrides, Supplier<DeclaredNames> names) {

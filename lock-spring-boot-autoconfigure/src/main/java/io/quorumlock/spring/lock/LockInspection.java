@@ -46,10 +46,6 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	/**
 	 * A new inspection.
-	 * @param reader reads the annotations
-	 * @param proxies how beans are proxied
-	 * @param leaseTimes the lease times that the lock manager accepts
-	 * @param policy the rules for names and times of locks
 	 * @param runs takes the methods that are scheduled, {@code null} in observe mode
 	 */
 	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, LeaseTimes leaseTimes, LockPolicy policy,
@@ -153,10 +149,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		});
 	}
 
-	/**
-	 * The times of all annotated methods, including the configured ones.
-	 * @return the times of each method, by name of the lock and then by method
-	 */
+	/** The times of all annotated methods, including the configured ones. */
 	public Map<String, Map<String, LockTimes>> times() {
 		Map<String, Map<String, LockTimes>> times = new TreeMap<>();
 		this.used.forEach((name, methods) -> methods.forEach(
@@ -164,22 +157,15 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		return times;
 	}
 
-	/**
-	 * The lease times that the lock manager accepts.
-	 */
+	/** The lease times that the lock manager accepts. */
 	public interface LeaseTimes {
 
-		/**
-		 * Whether there is a lock manager.
-		 * @return {@code false} if there is none
-		 */
+		/** Whether there is a lock manager. */
 		boolean exist();
 
 		/**
 		 * Refuses a lease time that cannot be renewed in time, or outlasts the restart
 		 * guard.
-		 * @param leaseTime the lease time
-		 * @throws IllegalArgumentException if it is too short or too long
 		 */
 		void require(Duration leaseTime);
 

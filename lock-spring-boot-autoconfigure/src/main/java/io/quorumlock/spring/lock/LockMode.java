@@ -1,8 +1,6 @@
 package io.quorumlock.spring.lock;
 
-/**
- * Whether locks block the methods that ask for them.
- */
+/** Whether locks block the methods that ask for them. */
 public enum LockMode {
 
 	/** A method runs only with its lock. */

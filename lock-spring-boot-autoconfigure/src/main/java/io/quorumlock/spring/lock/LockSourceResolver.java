@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
 
-/**
- * Takes the locks of annotated methods from the lock manager.
- */
+/** Takes the locks of annotated methods from the lock manager. */
 public final class LockSourceResolver implements LeaseSourceResolver<LockDefinition> {
 
 	private final Supplier<LockManager> locks;

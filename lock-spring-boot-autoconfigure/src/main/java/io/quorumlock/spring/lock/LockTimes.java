@@ -21,7 +21,6 @@ import org.springframework.boot.convert.DurationStyle;
 public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
 		@Nullable Duration minHold, @Nullable Duration retain) {
 
-	/** No times. */
 	public static final LockTimes UNSET = new LockTimes(null, null, null, null, null);
 
 	private static final Pattern PART = Pattern
@@ -31,7 +30,6 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 	/**
 	 * Whether a duration is a bare number, which would be read as milliseconds although
 	 * its author may have meant seconds.
-	 * @param text the duration as written
 	 * @return {@code false} if it has a unit, or is zero
 	 */
 	public static boolean lacksUnit(String text) {
@@ -41,7 +39,6 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 	/**
 	 * These times, completed by others.
 	 * @param others the times to use instead of {@code null}
-	 * @return the times
 	 */
 	LockTimes or(LockTimes others) {
 		return new LockTimes(or(this.leaseTime, others.leaseTime), or(this.waitTime, others.waitTime),

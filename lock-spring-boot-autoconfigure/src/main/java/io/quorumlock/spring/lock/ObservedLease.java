@@ -8,21 +8,14 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A lease in observe mode: it reports its state, but refuses nothing.
- */
+/** A lease in observe mode: it reports its state, but refuses nothing. */
 final class ObservedLease extends ForwardingLease {
 
 	private ObservedLease(Lease lease) {
 		super(lease);
 	}
 
-	/**
-	 * Observes a lease that was just acquired.
-	 * @param lease the lease
-	 * @param reports takes the report if it is lost
-	 * @return the lease to run the method under
-	 */
+	/** Observes a lease that was just acquired. */
 	static Lease of(Lease lease, BlockReports reports) {
 		lease.onLost(() -> reports.lost(lease.lock(), loss(lease)));
 		return new ObservedLease(lease);
@@ -38,9 +31,7 @@ final class ObservedLease extends ForwardingLease {
 		}
 	}
 
-	/**
-	 * Returns in any case, so that the method can write, return and commit.
-	 */
+	/** Returns in any case, so that the method can write, return and commit. */
 	@Override
 	public void ensureHeld() {
 	}

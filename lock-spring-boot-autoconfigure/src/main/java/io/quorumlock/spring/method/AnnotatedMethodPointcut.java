@@ -17,13 +17,6 @@ public final class AnnotatedMethodPointcut extends StaticMethodMatcherPointcut {
 
 	private final Class<? extends Annotation> annotationType;
 
-	/**
-	 * A new pointcut.
-	 * @param annotationType the annotation
-	 * @param classProxies whether beans are proxied by subclasses. If so, final classes
-	 * do not match: the {@link AnnotatedMethodScanner} reports them in plainer words than
-	 * the failing proxy would
-	 */
 	public AnnotatedMethodPointcut(Class<? extends Annotation> annotationType, boolean classProxies) {
 		this.annotationType = annotationType;
 		setClassFilter(

@@ -34,13 +34,6 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 
 	private final Set<Class<?>> annotated = new LinkedHashSet<>();
 
-	/**
-	 * A new scanner.
-	 * @param beanFactory the beans
-	 * @param inspections one for each annotation
-	 * @param earlyBeans finds beans that Spring could not advise
-	 * @param found takes the name of each bean that has annotated methods
-	 */
 	public AnnotatedMethodScanner(ConfigurableListableBeanFactory beanFactory, List<MethodInspection<?>> inspections,
 			EarlyBeans earlyBeans, Consumer<String> found) {
 		this.beanFactory = beanFactory;

@@ -14,19 +14,12 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * Finds the methods of a class that have an annotation.
- */
+/** Finds the methods of a class that have an annotation. */
 public final class AnnotatedMethods {
 
 	private AnnotatedMethods() {
 	}
 
-	/**
-	 * The classes to search for annotated methods of a bean.
-	 * @param beanType the class of the bean
-	 * @return the class as written in the source, or the interfaces of a JDK proxy
-	 */
 	static Set<Class<?>> typesToSearch(Class<?> beanType) {
 		if (Proxy.isProxyClass(beanType)) {
 			return ClassUtils.getAllInterfacesForClassAsSet(beanType);

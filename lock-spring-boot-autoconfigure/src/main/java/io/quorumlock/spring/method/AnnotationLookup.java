@@ -21,14 +21,7 @@ public final class AnnotationLookup {
 	private AnnotationLookup() {
 	}
 
-	/**
-	 * The annotation that applies to a method.
-	 * @param <A> the annotation
-	 * @param annotationType its type
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @return the annotation, {@code null} if there is none
-	 */
+	/** The annotation that applies to a method. */
 	public static <A extends Annotation> @Nullable A find(Class<A> annotationType, Class<?> type, Method method) {
 		A own = AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
 		return (own == null && isCoveredByType(annotationType, method))

@@ -11,13 +11,6 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface AnnotationReader<D> {
 
-	/**
-	 * Reads a method.
-	 * @param type the class of the bean
-	 * @param method the annotated method
-	 * @param mistakes takes the mistakes in the annotation
-	 * @return the annotation as it was read, not to be used if there are mistakes
-	 */
 	D read(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes);
 
 }

@@ -20,7 +20,6 @@ public final class DeclaredNames {
 
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-	/** The keys under which properties are set. */
 	public DeclaredNames(Collection<String> keys) {
 		this.keys = new TreeSet<>(keys);
 	}
@@ -35,7 +34,6 @@ public final class DeclaredNames {
 		this.names.add(name);
 	}
 
-	/** Whether a name was declared. */
 	public boolean contains(String name) {
 		return this.names.contains(name) || this.keys.contains(keyOf(name));
 	}

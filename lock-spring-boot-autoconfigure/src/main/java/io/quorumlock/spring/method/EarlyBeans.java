@@ -45,9 +45,7 @@ public final class EarlyBeans implements BeanFactoryPostProcessor, PriorityOrder
 		});
 	}
 
-	/**
-	 * Reports a method of a bean that exists but is not advised.
-	 */
+	/** Reports a method of a bean that exists but is not advised. */
 	void check(ConfigurableListableBeanFactory beanFactory, String name, Class<?> type, Method method,
 			Class<? extends Annotation> annotationType, Consumer<InvalidAnnotation> mistakes) {
 		Object bean = this.created.contains(name) ? beanFactory.getSingleton(name) : null;

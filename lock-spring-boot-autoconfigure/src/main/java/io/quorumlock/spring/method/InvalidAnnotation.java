@@ -9,29 +9,17 @@ import org.springframework.util.ClassUtils;
 /**
  * A mistake in the use of an annotation.
  *
- * @param where the class and method
- * @param problem the mistake
  * @param remedy the code to write instead
  */
 public record InvalidAnnotation(String where, String problem, String remedy) {
 
-	/**
-	 * A mistake in a method.
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param problem the mistake
-	 * @param remedy the code to write instead
-	 * @return the mistake
-	 */
+	/** A mistake in a method. */
 	public static InvalidAnnotation of(Class<?> type, Method method, String problem, String remedy) {
 		return new InvalidAnnotation(describe(type, method), problem, remedy);
 	}
 
 	/**
 	 * A method as it reads in messages, such as {@code com.example.Orders.pay(String)}.
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @return the class, the name and the parameter types
 	 */
 	public static String describe(Class<?> type, Method method) {
 		String parameters = Arrays.stream(method.getParameterTypes())

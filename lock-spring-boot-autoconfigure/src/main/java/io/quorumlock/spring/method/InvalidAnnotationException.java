@@ -3,9 +3,7 @@ package io.quorumlock.spring.method;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Annotations are used in a way that cannot work. Carries all mistakes found.
- */
+/** Annotations are used in a way that cannot work. Carries all mistakes found. */
 public final class InvalidAnnotationException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
@@ -21,10 +19,6 @@ public final class InvalidAnnotationException extends RuntimeException {
 		this.mistakes = List.copyOf(mistakes);
 	}
 
-	/**
-	 * The mistakes.
-	 * @return all mistakes found
-	 */
 	public List<InvalidAnnotation> getMistakes() {
 		return this.mistakes;
 	}

@@ -17,12 +17,6 @@ public abstract class MethodInspection<D> {
 
 	private final ProxyReach proxies;
 
-	/**
-	 * A new inspection.
-	 * @param annotationType the annotation
-	 * @param reader reads it
-	 * @param proxies how beans are proxied
-	 */
 	protected MethodInspection(Class<? extends Annotation> annotationType, AnnotationReader<D> reader,
 			ProxyReach proxies) {
 		this.annotationType = annotationType;
@@ -34,13 +28,7 @@ public abstract class MethodInspection<D> {
 		return this.annotationType;
 	}
 
-	/**
-	 * Checks a method.
-	 * @param type the class of the bean
-	 * @param method an annotated method of it, whether or not a proxy can reach it
-	 * @param mistakes takes the mistakes found
-	 * @return the annotation, not to be used if there are mistakes
-	 */
+	/** Checks a method. */
 	public final D inspect(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
 		this.proxies.check(this.annotationType, type, method, mistakes);
 		D definition = this.reader.read(type, method, mistakes);
@@ -48,29 +36,17 @@ public abstract class MethodInspection<D> {
 		return definition;
 	}
 
-	/**
-	 * Checks whether the application can do what the annotation asks for.
-	 * @param definition the annotation
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param mistakes takes the mistakes found
-	 */
+	/** Checks whether the application can do what the annotation asks for. */
 	protected abstract void check(D definition, Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes);
 
 	/**
 	 * Called for each bean that has the method, after the method was checked. Not called
 	 * for the target of a scoped proxy, as the proxy stands for it.
-	 * @param definition the annotation, not to be relied on if there were mistakes
-	 * @param bean the name of the bean
-	 * @param type its class
-	 * @param method the method
 	 */
 	protected void found(D definition, String bean, Class<?> type, Method method) {
 	}
 
-	/**
-	 * Called once all methods have been checked without a mistake.
-	 */
+	/** Called once all methods have been checked without a mistake. */
 	protected void end() {
 	}
 

@@ -26,13 +26,7 @@ public record ProxyReach(boolean classProxies) {
 	public static final String RUN_ON_GRANT = "Write a method without parameters with @LeaderOnly(runOnGrant = true): "
 			+ "it runs each time this instance becomes the leader";
 
-	/**
-	 * Reports a method whose calls no proxy can intercept.
-	 * @param annotationType the annotation
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param mistakes takes the mistakes found
-	 */
+	/** Reports a method whose calls no proxy can intercept. */
 	public void check(Class<? extends Annotation> annotationType, Class<?> type, Method method,
 			Consumer<InvalidAnnotation> mistakes) {
 		int modifiers = method.getModifiers();

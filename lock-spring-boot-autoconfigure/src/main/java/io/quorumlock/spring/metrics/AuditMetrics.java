@@ -36,12 +36,6 @@ public final class AuditMetrics implements MeterBinder {
 
 	private volatile double broken = Double.NaN;
 
-	/**
-	 * Metrics of an audit log.
-	 * @param repository returns the log, {@code null} if there is none
-	 * @param reader reads the log, so that a slow one does not delay other metrics
-	 * @param ticker the clocks
-	 */
 	public AuditMetrics(Supplier<@Nullable AuditEventRepository> repository, Executor reader, Ticker ticker) {
 		this.repository = repository;
 		this.reader = reader;

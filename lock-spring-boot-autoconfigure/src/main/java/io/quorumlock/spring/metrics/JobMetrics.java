@@ -21,19 +21,12 @@ public final class JobMetrics {
 
 	private final ScheduledRuns runs;
 
-	/**
-	 * Metrics of scheduled methods.
-	 * @param registry where to register them
-	 * @param runs the methods
-	 */
 	public JobMetrics(MeterRegistry registry, ScheduledRuns runs) {
 		this.registry = registry;
 		this.runs = runs;
 	}
 
-	/**
-	 * Creates the meters, once all methods have been found.
-	 */
+	/** Creates the meters, once all methods have been found. */
 	@EventListener(ApplicationReadyEvent.class)
 	public void onReady() {
 		this.runs.status().forEach((job) -> register(job.name()));

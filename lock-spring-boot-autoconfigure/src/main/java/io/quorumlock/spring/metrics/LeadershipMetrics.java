@@ -46,13 +46,6 @@ public final class LeadershipMetrics {
 
 	private final Map<String, Departure> departures = new ConcurrentHashMap<>();
 
-	/**
-	 * Metrics of an election.
-	 * @param registry where to register them
-	 * @param election whose roles to look at
-	 * @param roles what this instance campaigns for, asked when the application is ready
-	 * @param ticker the clocks
-	 */
 	public LeadershipMetrics(MeterRegistry registry, LeaderElection election, Supplier<Set<String>> roles,
 			Ticker ticker) {
 		this.registry = registry;
@@ -70,10 +63,7 @@ public final class LeadershipMetrics {
 		this.roles.get().forEach((role) -> this.departures.computeIfAbsent(role, this::register));
 	}
 
-	/**
-	 * Counts an event. Called on the thread of its role, one event after the other.
-	 * @param event what has happened
-	 */
+	/** Counts an event. Called on the thread of its role, one event after the other. */
 	@EventListener
 	public void onEvent(LeadershipEvent event) {
 		String role = event.role();

@@ -71,7 +71,6 @@ final class LeaseMeters {
 
 	/**
 	 * Counts an event.
-	 * @param event the event
 	 * @param counting how long events have been counted: a hold that began before was not
 	 * added, so it must not be subtracted
 	 */

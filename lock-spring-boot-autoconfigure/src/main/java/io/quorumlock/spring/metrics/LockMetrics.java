@@ -20,10 +20,6 @@ public final class LockMetrics implements MeterBinder {
 
 	private final LockEngine engine;
 
-	/**
-	 * Metrics of an engine.
-	 * @param engine takes the leases
-	 */
 	public LockMetrics(LockEngine engine) {
 		this.engine = engine;
 	}

@@ -22,9 +22,7 @@ import io.quorumlock.event.NodeEvent;
 import io.quorumlock.quorum.LockMonitor;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
 
-/**
- * The meters of the nodes that vote.
- */
+/** The meters of the nodes that vote. */
 final class NodeMeters {
 
 	private static final String OPEN = "open";

@@ -5,19 +5,14 @@ import java.util.Map;
 import io.quorumlock.Lease;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The observation of one call that needs a lease. Thread-safe.
- */
+/** The observation of one call that needs a lease. Thread-safe. */
 public interface CallObservation {
 
 	/** Observes nothing. */
 	CallObservation NONE = new CallObservation() {
 	};
 
-	/**
-	 * The call has its lease.
-	 * @param lease the lease
-	 */
+	/** The call has its lease. */
 	default void acquired(Lease lease) {
 	}
 
@@ -29,23 +24,15 @@ public interface CallObservation {
 	default void refused(@Nullable Throwable refusal) {
 	}
 
-	/**
-	 * The call has failed.
-	 * @param failure the exception that the caller gets
-	 */
+	/** The call has failed. */
 	default void failed(Throwable failure) {
 	}
 
-	/**
-	 * The call has ended. A second call changes nothing.
-	 */
+	/** The call has ended. A second call changes nothing. */
 	default void stop() {
 	}
 
-	/**
-	 * The key-values that a publisher of this call finds in its Reactor context.
-	 * @return the observation under Micrometer's key, nothing if there is none
-	 */
+	/** The key-values that a publisher of this call finds in its Reactor context. */
 	default Map<Object, Object> reactorContext() {
 		return Map.of();
 	}
@@ -58,9 +45,7 @@ public interface CallObservation {
 		return Scope.NONE;
 	}
 
-	/**
-	 * The time in which a thread works for the call.
-	 */
+	/** The time in which a thread works for the call. */
 	@FunctionalInterface
 	interface Scope extends AutoCloseable {
 

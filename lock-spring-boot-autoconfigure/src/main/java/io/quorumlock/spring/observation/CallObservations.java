@@ -30,10 +30,8 @@ public final class CallObservations {
 
 	/**
 	 * New observations.
-	 * @param registry the registry
 	 * @param convention names the observations, {@code null} for the registry's own
 	 * convention or else the {@link DefaultLockObservationConvention}
-	 * @param ticker the clock that measures the wait
 	 */
 	public CallObservations(ObservationRegistry registry, @Nullable LockObservationConvention convention,
 			Ticker ticker) {
@@ -44,9 +42,7 @@ public final class CallObservations {
 
 	/**
 	 * Starts the observation of a call that is about to ask for its lease.
-	 * @param context the facts about the call, asked for if it is observed
 	 * @param parent the parent, {@code null} for the current observation of the thread
-	 * @return the observation
 	 */
 	public CallObservation start(Supplier<LockObservationContext> context, @Nullable Observation parent) {
 		if (this.registry.isNoop()) {

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * of its own clock.
  *
  * @param dueAt when the method was due
- * @param startedAt when it was called
- * @param endedAt when its work ended
  * @param succeededAt when a run last ended without an exception, {@code null} if never
  * @param instance the id of the instance that ran it
  */
@@ -58,7 +56,6 @@ public record Run(Instant dueAt, Instant startedAt, Instant endedAt, @Nullable I
 	/**
 	 * The last run of a method, and how long ago it was saved.
 	 *
-	 * @param run the run
 	 * @param age the time since then by the clocks of the nodes, so that those of the
 	 * instances may differ
 	 */

@@ -30,17 +30,11 @@ sealed interface Schedule {
 
 	/**
 	 * When the method is due next.
-	 * @param last the last run
-	 * @param now the clock of this instance
 	 * @return an instant, in the past if the method is overdue; {@code null} for never
 	 */
 	@Nullable Instant next(Run.Last last, Instant now);
 
-	/**
-	 * When the method was due that the scheduler calls now, if it never ran before.
-	 * @param now the clock of this instance
-	 * @return an instant close to now
-	 */
+	/** When the method was due that the scheduler calls now, if it never ran before. */
 	default Instant first(Instant now) {
 		return now;
 	}
@@ -48,23 +42,16 @@ sealed interface Schedule {
 	/**
 	 * Whether an instance that finds the method not due yet calls it when it is. Spring's
 	 * scheduler calls it at the same times on all instances, or after a short while.
-	 * @param left the time until then
-	 * @return {@code true} if the scheduler may call it much later, or was early
 	 */
 	boolean callsWhenDue(Duration left);
 
-	/**
-	 * How much earlier than due Spring's scheduler may call the method.
-	 * @param due when the method is due
-	 * @return the tolerance
-	 */
+	/** How much earlier than due Spring's scheduler may call the method. */
 	Duration tolerance(Instant due);
 
 	/**
 	 * Due at certain times of the day, which all instances know by the same name: if
 	 * their clocks differ, the first one that gets there runs the method.
 	 *
-	 * @param expression the expression
 	 * @param zone the time zone of the expression
 	 */
 	record Cron(CronExpression expression, ZoneId zone) implements Schedule {

@@ -12,16 +12,12 @@ import org.jspecify.annotations.Nullable;
  * A scheduled method that runs once for all instances.
  *
  * @param name class and method, the same on all instances
- * @param schedules when it is due
  * @param onMissed what to do if no instance has run it when it was due
  */
 public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMissed) {
 
 	/**
 	 * Decides whether a call runs the method.
-	 * @param last the last run on any instance, {@code null} if there was none
-	 * @param trigger why the method is called
-	 * @param now the clock of this instance
 	 * @return since when the method is due, {@code null} if it is not
 	 */
 	@Nullable Instant due(Run.@Nullable Last last, Trigger trigger, Instant now) {
@@ -48,8 +44,6 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 
 	/**
 	 * When to call the method again that is not due yet.
-	 * @param last the last run on any instance
-	 * @param now the clock of this instance
 	 * @return the instant, {@code null} to leave it to Spring's scheduler
 	 */
 	@Nullable Instant callAt(Run.Last last, Instant now) {
@@ -65,8 +59,6 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 
 	/**
 	 * When the method is due next.
-	 * @param last the last run on any instance
-	 * @param now the clock of this instance
 	 * @return the earliest instant, {@code null} for never
 	 */
 	@Nullable Instant next(Run.Last last, Instant now) {

@@ -29,19 +29,13 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
-/**
- * Reads when a method is scheduled, as Spring does.
- */
+/** Reads when a method is scheduled, as Spring does. */
 public final class ScheduledJobReader {
 
 	private static final char REPLACEMENT = '_';
 
 	private final StringValueResolver values;
 
-	/**
-	 * A new reader.
-	 * @param values resolves <code>${…}</code> and <code>#{…}</code>
-	 */
 	public ScheduledJobReader(StringValueResolver values) {
 		this.values = values;
 	}
@@ -49,9 +43,6 @@ public final class ScheduledJobReader {
 	/**
 	 * Whether the scheduler only starts a method, which then runs on a thread of its own.
 	 * It is not told apart from other calls there, so it runs on every instance.
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @return {@code true} if the method is scheduled and asynchronous
 	 */
 	public static boolean isAsync(Class<?> type, Method method) {
 		return !annotations(method).isEmpty() && (isPresent(method, Async.class) || isPresent(type, Async.class));
@@ -68,10 +59,6 @@ public final class ScheduledJobReader {
 
 	/**
 	 * Reads a method.
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param onMissed what to do if no instance has run it when it was due
-	 * @param mistakes takes the mistake if the schedule cannot be read
 	 * @return the job, {@code null} if the method is not called again and again
 	 */
 	public @Nullable ScheduledJob read(Class<?> type, Method method, OnMissed onMissed,

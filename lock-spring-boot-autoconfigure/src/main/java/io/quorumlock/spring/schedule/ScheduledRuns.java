@@ -65,11 +65,8 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	/**
 	 * New runs.
-	 * @param beans the beans
 	 * @param instance the id of this instance, asked for at the first run
-	 * @param ticker the clocks
 	 * @param virtualThreads whether to call methods on virtual threads
-	 * @param ending whether the application is being closed
 	 */
 	public ScheduledRuns(BeanFactory beans, Supplier<String> instance, Ticker ticker, boolean virtualThreads,
 			BooleanSupplier ending) {
@@ -85,9 +82,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	/**
 	 * Adds a method. Methods of several beans that have the same class, or of a
 	 * prototype, cannot be told apart, so they run on every instance.
-	 * @param job the method
 	 * @param role the role whose leader runs it, {@code null} if any instance does
-	 * @param method calls it
 	 */
 	public void add(ScheduledJob job, @Nullable String role, BeanMethod method) {
 		if (isPrototype(method.bean())) {
@@ -117,9 +112,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 				: this.beans.containsBean(bean) && this.beans.isPrototype(bean);
 	}
 
-	/**
-	 * Runs what was missed while no instance was there.
-	 */
+	/** Runs what was missed while no instance was there. */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		if (isScheduling()) {
@@ -133,7 +126,6 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	/**
 	 * Runs what was missed while no instance was the leader of a role. Does not wait for
 	 * its end.
-	 * @param role the role, which this instance leads now
 	 */
 	public void granted(String role) {
 		if (isScheduling()) {
@@ -158,7 +150,6 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	/**
 	 * Runs a method now, whether it is due or not, unless it runs already. Does not wait
 	 * for its end.
-	 * @param name the name of the job
 	 * @return {@code false} if there is no such job
 	 */
 	public boolean runNow(String name) {

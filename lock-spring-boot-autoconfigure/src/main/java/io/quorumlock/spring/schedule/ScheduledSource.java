@@ -27,7 +27,6 @@ public final class ScheduledSource implements LeaseSource {
 	/**
 	 * A new source.
 	 * @param lease the source of the lease if the method runs once for all instances
-	 * @param unscheduled the source of the lease if it runs at each call
 	 * @param calls begins a call, {@code null} if the method runs at each call. Asked
 	 * when the lease is acquired: Spring calls a method that returns a publisher only
 	 * once, when it creates the bean
@@ -75,9 +74,7 @@ public final class ScheduledSource implements LeaseSource {
 		return false;
 	}
 
-	/**
-	 * A scheduled run ends when it has been saved, as nobody waits for its thread.
-	 */
+	/** A scheduled run ends when it has been saved, as nobody waits for its thread. */
 	@Override
 	public SharedLease share(Lease acquired) {
 		SharedLease shared = this.lease.share(acquired);

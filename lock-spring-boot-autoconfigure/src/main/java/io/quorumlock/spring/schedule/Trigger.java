@@ -5,9 +5,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Why a scheduled method is called.
- */
+/** Why a scheduled method is called. */
 public enum Trigger {
 
 	/** Spring's scheduler calls it, as it does on all instances. */
@@ -29,10 +27,7 @@ public enum Trigger {
 
 	private static final ThreadLocal<@Nullable Trigger> NEXT_CALL = new ThreadLocal<>();
 
-	/**
-	 * Calls a scheduled method, through its proxy, on this thread.
-	 * @param call the call
-	 */
+	/** Calls a scheduled method, through its proxy, on this thread. */
 	void call(Runnable call) {
 		NEXT_CALL.set(this);
 		try {

@@ -29,9 +29,7 @@ final class FencedTransactions {
 		return this.passed.get().stream().anyMatch((passage) -> passage.dataSource() == dataSource);
 	}
 
-	/**
-	 * Adds a passage, until the present transaction ends.
-	 */
+	/** Adds a passage, until the present transaction ends. */
 	void add(Lease lease, DataSource dataSource) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
 			FencedTransaction passage = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);

@@ -21,10 +21,6 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
-	/**
-	 * A listener.
-	 * @param fence supplies the fence, {@code null} if there is none
-	 */
 	public LeaseTransactionListener(Supplier<@Nullable TransactionFence> fence) {
 		this.fence = fence;
 	}
@@ -89,11 +85,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 		return (transaction.isNested() || LeaseScope.all().isEmpty()) ? null : this.fence.get();
 	}
 
-	/**
-	 * Refuses to commit.
-	 *
-	 * @param reason why
-	 */
+	/** Refuses to commit. */
 	private record Refusal(RuntimeException reason) implements TransactionSynchronization {
 
 		@Override

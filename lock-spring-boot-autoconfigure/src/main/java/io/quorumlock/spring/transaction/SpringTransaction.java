@@ -14,20 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/**
- * The Spring transaction of the calling thread.
- */
+/** The Spring transaction of the calling thread. */
 public final class SpringTransaction implements AmbientTransaction {
 
 	private final WithinTransaction policy;
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
-	/**
-	 * The transaction of the thread that calls.
-	 * @param policy the rule for locks that are taken within a transaction
-	 * @param fence supplies the fence, {@code null} if there is none
-	 */
+	/** The transaction of the thread that calls. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence) {
 		this.policy = policy;
 		this.fence = fence;

@@ -64,10 +64,8 @@ public final class TransactionFence {
 
 	/**
 	 * A fence for transactions.
-	 * @param fence the fence
 	 * @param only the database of the locks, which has the table already, or {@code null}
 	 * for all databases
-	 * @param names gives the names by which nodes know a lock
 	 * @param later runs tasks after a few seconds
 	 */
 	public TransactionFence(Fence fence, @Nullable DataSource only, Function<LockName, List<String>> names,
@@ -80,7 +78,6 @@ public final class TransactionFence {
 
 	/**
 	 * Creates the table of a database if it is missing.
-	 * @param dataSource the database
 	 * @throws SQLException if the table cannot be created, or the database cannot be
 	 * reached; then this is tried again before the first transaction
 	 */
@@ -157,7 +154,6 @@ public final class TransactionFence {
 	 * Lets the running transactions of this thread go on under a lock that it has taken.
 	 * Not if they only read or are about to end, and not for a role, as other
 	 * transactions of the leader would wait for these.
-	 * @param lease the lease
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
@@ -170,9 +166,7 @@ public final class TransactionFence {
 		}
 	}
 
-	/**
-	 * Keeps what a transaction has raised, although it is rolled back.
-	 */
+	/** Keeps what a transaction has raised, although it is rolled back. */
 	void keepRaised(TransactionExecution transaction) {
 		fenced().filter((dataSource) -> isOf(transaction, dataSource) && this.fenced.contains(dataSource))
 			.forEach((dataSource) -> use(dataSource, Fence::rollBackTheRest));
@@ -258,24 +252,16 @@ public final class TransactionFence {
 		}
 	}
 
-	/**
-	 * Runs tasks after a few seconds.
-	 */
+	/** Runs tasks after a few seconds. */
 	@FunctionalInterface
 	public interface Delay {
 
-		/**
-		 * Runs a task later, on another thread.
-		 * @param task the task
-		 * @return keeps the task from being run
-		 */
+		/** Runs a task later, on another thread. */
 		Runnable run(Runnable task);
 
 	}
 
-	/**
-	 * The end of a transaction.
-	 */
+	/** The end of a transaction. */
 	private interface Ending {
 
 		void run(Connection connection) throws SQLException;

@@ -1,8 +1,6 @@
 package io.quorumlock.spring.transaction;
 
-/**
- * The rule for a lock that is taken within a transaction that the caller has begun.
- */
+/** The rule for a lock that is taken within a transaction that the caller has begun. */
 public enum WithinTransaction {
 
 	/**

@@ -8,14 +8,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
-/**
- * Resets the locks, so that test methods do not affect each other.
- */
+/** Resets the locks, so that test methods do not affect each other. */
 class TestLocksTestExecutionListener extends AbstractTestExecutionListener {
 
-	/**
-	 * A context of earlier tests was paused, and has given its roles up.
-	 */
+	/** A context of earlier tests was paused, and has given its roles up. */
 	@Override
 	public void beforeTestClass(TestContext testContext) {
 		with(testContext, TestLocks::reset);

@@ -21,21 +21,12 @@ final class ConfiguredTimes {
 
 	private final LockProperties properties;
 
-	/**
-	 * Durations by properties.
-	 * @param named the durations that are configured for a name
-	 * @param properties the properties for all locks
-	 */
 	ConfiguredTimes(Function<String, LockTimes> named, LockProperties properties) {
 		this.named = named;
 		this.properties = properties;
 	}
 
-	/**
-	 * Adds the sources.
-	 * @param methods the durations of each method, by name of the lock and method
-	 * @return the same with sources, and with the durations for all locks
-	 */
+	/** Adds the sources. */
 	Map<String, Map<String, Map<String, ConfiguredTime>>> of(Map<String, Map<String, LockTimes>> methods) {
 		Map<String, Map<String, Map<String, ConfiguredTime>>> result = new TreeMap<>();
 		methods.forEach((name, times) -> {

@@ -18,9 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
-/**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link LockHealthIndicator}.
- */
+/** {@link EnableAutoConfiguration Auto-configuration} for {@link LockHealthIndicator}. */
 @AutoConfiguration(after = LockAutoConfiguration.class)
 
 @ConditionalOnSingleCandidate(LockManager.class)

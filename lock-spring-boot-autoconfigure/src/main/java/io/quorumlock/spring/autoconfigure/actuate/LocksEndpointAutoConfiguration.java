@@ -25,9 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/**
- * {@link EnableAutoConfiguration Auto-configuration} for the {@link LocksEndpoint}.
- */
+/** {@link EnableAutoConfiguration Auto-configuration} for the {@link LocksEndpoint}. */
 @AutoConfiguration(after = LockAutoConfiguration.class)
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(LocksEndpoint.class)

@@ -27,7 +27,6 @@ final class DatabaseAddress {
 	/**
 	 * The address in a URL.
 	 * @param url the URL for a driver, which may contain secrets
-	 * @param unknown what to return if the URL is not understood
 	 */
 	static String of(String url, String unknown) {
 		Matcher local = LOCAL.matcher(url);

@@ -8,9 +8,7 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * Matches if {@code lock.nodes} names no other node beside the database.
- */
+/** Matches if {@code lock.nodes} names no other node beside the database. */
 class OnDatabaseVotesAlone extends SpringBootCondition {
 
 	@Override

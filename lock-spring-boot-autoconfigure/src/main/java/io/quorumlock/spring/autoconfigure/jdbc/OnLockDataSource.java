@@ -6,9 +6,7 @@ import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 
-/**
- * Matches if it is clear which {@link DataSource} is meant for locks.
- */
+/** Matches if it is clear which {@link DataSource} is meant for locks. */
 class OnLockDataSource extends AnyNestedCondition {
 
 	OnLockDataSource() {

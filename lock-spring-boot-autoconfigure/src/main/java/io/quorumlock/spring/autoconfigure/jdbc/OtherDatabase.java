@@ -20,9 +20,7 @@ import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A database of the application that has no vote. No table is created there.
- */
+/** A database of the application that has no vote. No table is created there. */
 final class OtherDatabase implements OtherStore {
 
 	private final String name;

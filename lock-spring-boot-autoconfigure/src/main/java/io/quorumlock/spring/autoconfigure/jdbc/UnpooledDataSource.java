@@ -71,9 +71,7 @@ final class UnpooledDataSource extends AbstractDataSource {
 		return (inner != outer && inner instanceof DataSource next) ? root(next) : outer;
 	}
 
-	/**
-	 * The URL of the database, which may contain secrets.
-	 */
+	/** The URL of the database, which may contain secrets. */
 	String url() {
 		return Objects.requireNonNull(derive().getUrl());
 	}

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Nodes that have been told to connect, and are closed with the application.
- */
+/** Nodes that have been told to connect, and are closed with the application. */
 public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectedNodes.class);
@@ -38,7 +36,6 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private final Runnable close;
 
-	/** Nodes that share a guard, and what closes them. */
 	public ConnectedNodes(List<? extends LeaseNode> nodes, QuorumSettings settings, Timers timers,
 			Duration maxClockSkew, NodeSetGuard guard, StoreWatch watch, Runnable close) {
 		this.nodes = List.copyOf(nodes);
@@ -91,10 +88,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		return this.timers;
 	}
 
-	/**
-	 * Finds out which nodes cannot be used.
-	 * @return their names, and why
-	 */
+	/** Finds out which nodes cannot be used. */
 	Map<String, NodeProblem> problems() {
 		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), this.timers, Ticker.system())
 			.problems(this.nodes);
@@ -103,8 +97,6 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	/**
 	 * Finds out later which nodes cannot be used. The pause is one of the thread that
 	 * connects, so it is longer if that thread is held up.
-	 * @param pause the time until then
-	 * @return their names, and why
 	 */
 	Map<String, NodeProblem> problemsAfter(Duration pause) {
 		CompletableFuture<Void> over = new CompletableFuture<>();

@@ -5,9 +5,7 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.time.Timers;
 
-/**
- * The database of the application, which votes alone or beside other nodes.
- */
+/** The database of the application, which votes alone or beside other nodes. */
 public interface DatabaseNode {
 
 	/** Stands for the database in {@code lock.nodes}. */
@@ -16,12 +14,7 @@ public interface DatabaseNode {
 	/** Connects to the database. Returns once it has been tried. */
 	Connection connect(NodeSetGuard guard, Timers timers);
 
-	/**
-	 * A connected database.
-	 *
-	 * @param node the node
-	 * @param close closes it
-	 */
+	/** A connected database. */
 	record Connection(LeaseNode node, Runnable close) {
 	}
 

@@ -21,10 +21,7 @@ public interface OtherStore {
 	/** The name of the bean that connects to it. */
 	String name();
 
-	/**
-	 * Finds the instances that should use the same store as this one.
-	 * @param own the nodes of this instance, if others may be told of them
-	 */
+	/** Finds the instances that should use the same store as this one. */
 	RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws Exception;
 
 	/** Takes back what others were told. */

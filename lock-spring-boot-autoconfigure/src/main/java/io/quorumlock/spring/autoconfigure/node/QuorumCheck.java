@@ -9,9 +9,7 @@ import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks at the start of an application whether its nodes can grant locks.
- */
+/** Checks at the start of an application whether its nodes can grant locks. */
 final class QuorumCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(QuorumCheck.class);

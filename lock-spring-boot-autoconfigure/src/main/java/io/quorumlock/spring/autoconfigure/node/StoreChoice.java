@@ -1,8 +1,6 @@
 package io.quorumlock.spring.autoconfigure.node;
 
-/**
- * Why the locks are where they are.
- */
+/** Why the locks are where they are. */
 public enum StoreChoice {
 
 	LISTED("'lock.nodes' says so"),

@@ -6,9 +6,7 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.node.NodeProblem;
 
-/**
- * Thrown when too few nodes are usable at the start of the application.
- */
+/** Thrown when too few nodes are usable at the start of the application. */
 class UnusableNodesException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
@@ -19,12 +17,6 @@ class UnusableNodesException extends RuntimeException {
 
 	private final transient Map<String, NodeProblem> problems;
 
-	/**
-	 * A new exception.
-	 * @param nodes the number of nodes
-	 * @param needed the number of nodes that a lock needs
-	 * @param problems the problem of each unusable node by its name
-	 */
 	UnusableNodesException(int nodes, int needed, Map<String, NodeProblem> problems) {
 		super(message(nodes, needed, problems));
 		this.nodes = nodes;

@@ -5,9 +5,7 @@ import io.quorumlock.node.NodeProblem;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/**
- * Lists the unusable nodes, each with its remedy.
- */
+/** Lists the unusable nodes, each with its remedy. */
 class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodesException> {
 
 	@Override

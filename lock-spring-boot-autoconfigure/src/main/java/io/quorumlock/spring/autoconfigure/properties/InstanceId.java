@@ -7,9 +7,7 @@ import io.quorumlock.time.Entropy;
 
 import org.springframework.core.env.Environment;
 
-/**
- * Generates the id of an instance.
- */
+/** Generates the id of an instance. */
 final class InstanceId {
 
 	private static final int RANDOM_CHARACTERS = 8;

@@ -5,9 +5,7 @@ import java.util.UUID;
 
 import io.quorumlock.LockName;
 
-/**
- * The namespace of an application without one of its own.
- */
+/** The namespace of an application without one of its own. */
 final class Namespace {
 
 	private static final int READABLE = 40;

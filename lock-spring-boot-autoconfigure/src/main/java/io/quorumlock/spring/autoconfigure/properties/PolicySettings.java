@@ -16,28 +16,17 @@ import org.springframework.util.PatternMatchUtils;
 
 import static io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException.checkProperty;
 
-/**
- * Converts the properties to a policy, and refuses properties that violate it.
- */
+/** Converts the properties to a policy, and refuses properties that violate it. */
 public final class PolicySettings {
 
 	private static final String PREFIX = "lock.policy.";
 
 	private final LockProperties properties;
 
-	/**
-	 * A policy by properties.
-	 * @param properties the properties
-	 */
 	public PolicySettings(LockProperties properties) {
 		this.properties = properties;
 	}
 
-	/**
-	 * The policy.
-	 * @param declared whether a name was declared
-	 * @return the policy
-	 */
 	public LockPolicy policy(Predicate<String> declared) {
 		LockProperties.Policy policy = this.properties.policy();
 		Duration maxLeaseTime = policy.maxLeaseTime();

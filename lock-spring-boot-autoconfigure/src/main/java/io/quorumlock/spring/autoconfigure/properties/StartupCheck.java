@@ -1,14 +1,11 @@
 package io.quorumlock.spring.autoconfigure.properties;
 
-/**
- * What to do if too few nodes are usable when the application starts.
- */
+/** What to do if too few nodes are usable when the application starts. */
 public enum StartupCheck {
 
 	/** Nothing: locks work as soon as enough nodes are usable. */
 	NONE,
 
-	/** Warn, and start. */
 	WARN,
 
 	/** Do not start. */

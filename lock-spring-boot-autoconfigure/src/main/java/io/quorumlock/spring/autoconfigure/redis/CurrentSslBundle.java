@@ -9,9 +9,7 @@ import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslOptions;
 import org.springframework.boot.ssl.SslStoreBundle;
 
-/**
- * An SSL bundle that reflects updates.
- */
+/** An SSL bundle that reflects updates. */
 final class CurrentSslBundle implements SslBundle {
 
 	private final Supplier<SslBundle> current;
@@ -20,12 +18,7 @@ final class CurrentSslBundle implements SslBundle {
 		this.current = current;
 	}
 
-	/**
-	 * A bundle that may be updated.
-	 * @param bundles the bundles of the application
-	 * @param name its name
-	 * @return the bundle
-	 */
+	/** A bundle that may be updated. */
 	static CurrentSslBundle of(SslBundles bundles, String name) {
 		// Without a handler, Spring Boot would warn that updates have no effect
 		bundles.addBundleUpdateHandler(name, (updated) -> {

@@ -10,9 +10,7 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
  */
 interface LockNodeConnectionDetails extends ConnectionDetails {
 
-	/**
-	 * The port of a node in its container.
-	 */
+	/** The port of a node in its container. */
 	int PORT = Node.DEFAULT_PORT;
 
 	/**
@@ -21,10 +19,6 @@ interface LockNodeConnectionDetails extends ConnectionDetails {
 	 */
 	String CONNECTION_NAME = "lock";
 
-	/**
-	 * The node.
-	 * @return the node
-	 */
 	Node getNode();
 
 }

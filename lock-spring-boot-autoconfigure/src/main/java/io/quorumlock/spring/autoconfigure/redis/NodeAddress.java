@@ -17,9 +17,7 @@ import reactor.core.publisher.Mono;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.util.StringUtils;
 
-/**
- * Translates the connection details of a node for Lettuce.
- */
+/** Translates the connection details of a node for Lettuce. */
 final class NodeAddress {
 
 	private NodeAddress() {
@@ -27,7 +25,6 @@ final class NodeAddress {
 
 	/**
 	 * The address of a node.
-	 * @param node the node
 	 * @param provider asked before each connection, {@code null} for the credentials of
 	 * the node
 	 */
@@ -78,9 +75,7 @@ final class NodeAddress {
 				StringUtils.hasText(password) ? password : null);
 	}
 
-	/**
-	 * Options that look at the bundle for each new connection, as it may be updated.
-	 */
+	/** Options that look at the bundle for each new connection, as it may be updated. */
 	private static SslOptions sslOptions(SslBundle bundle) {
 		return SslOptions.builder()
 			.sslContext((context) -> context.keyManager(bundle.getManagers().getKeyManagerFactory())

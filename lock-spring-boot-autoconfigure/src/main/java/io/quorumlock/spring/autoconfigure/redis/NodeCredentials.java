@@ -11,9 +11,7 @@ import javax.security.auth.login.CredentialException;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.redis.LockCredentialsProvider.Credentials;
 
-/**
- * Asks for credentials on a thread that may block, unlike the thread that connects.
- */
+/** Asks for credentials on a thread that may block, unlike the thread that connects. */
 final class NodeCredentials {
 
 	private final LockCredentialsProvider provider;
@@ -30,7 +28,6 @@ final class NodeCredentials {
 	/**
 	 * Asks the provider, unless it has not answered the last question yet: otherwise each
 	 * attempt to connect would block another thread of a provider that hangs.
-	 * @param node the node
 	 * @return the node with its current credentials; a failure does not repeat the
 	 * message of the provider, which may hold a secret
 	 */

@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
-/**
- * Credentials and TLS for nodes whose URI has none.
- */
+/** Credentials and TLS for nodes whose URI has none. */
 final class NodeDefaults {
 
 	private static final String USERNAME = "lock.username";
@@ -22,11 +20,6 @@ final class NodeDefaults {
 
 	private final @Nullable SslBundles bundles;
 
-	/**
-	 * Defaults by properties.
-	 * @param properties the properties
-	 * @param bundles the SSL bundles of the application, {@code null} for none
-	 */
 	NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
 		this.properties = properties;
 		this.bundles = bundles;
@@ -36,9 +29,7 @@ final class NodeDefaults {
 		}
 	}
 
-	/**
-	 * Refuses defaults if there are no nodes to which they could apply.
-	 */
+	/** Refuses defaults if there are no nodes to which they could apply. */
 	static void requireNone(LockProperties properties) {
 		requireNone(USERNAME, properties.username());
 		requireNone(PASSWORD, properties.password());
@@ -71,8 +62,6 @@ final class NodeDefaults {
 
 	/**
 	 * A bundle by its name.
-	 * @param name the name
-	 * @param property the property that names the bundle
 	 * @param value the value of that property, without secrets
 	 */
 	SslBundle sslBundle(String name, String property, String value) {

@@ -61,11 +61,7 @@ final class NodeUri {
 		return new NodeUri(property, text, defaults).parse();
 	}
 
-	/**
-	 * Masks everything in a value that could be a credential.
-	 * @param text the value
-	 * @return the text to show
-	 */
+	/** Masks everything in a value that could be a credential. */
 	static String mask(String text) {
 		Matcher scheme = SCHEME.matcher(text.strip());
 		String start = scheme.lookingAt() ? scheme.group() : "";

@@ -9,9 +9,7 @@ import java.util.Map;
 import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 
-/**
- * The Redis servers of {@code lock.nodes}.
- */
+/** The Redis servers of {@code lock.nodes}. */
 final class PropertiesLockConnectionDetails implements LockConnectionDetails {
 
 	private static final String PROPERTY = "lock.nodes";

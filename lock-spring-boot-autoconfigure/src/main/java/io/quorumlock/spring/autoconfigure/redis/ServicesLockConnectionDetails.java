@@ -2,9 +2,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.List;
 
-/**
- * Nodes that run as services, such as containers, started for this application.
- */
+/** Nodes that run as services, such as containers, started for this application. */
 final class ServicesLockConnectionDetails implements LockConnectionDetails {
 
 	private final List<LockNodeConnectionDetails> services;

@@ -56,11 +56,6 @@ public final class KeyExpression {
 
 	/**
 	 * Parses and checks an expression.
-	 * @param text the expression
-	 * @param type the class of the bean
-	 * @param method the method whose arguments it reads
-	 * @param annotated the method that has the annotation, which that may override
-	 * @return the expression
 	 * @throws IllegalArgumentException if it cannot work; the message is the second half
 	 * of a sentence
 	 */
@@ -83,9 +78,6 @@ public final class KeyExpression {
 
 	/**
 	 * The lock that a call needs.
-	 * @param name the name to lock
-	 * @param call the call
-	 * @return the name with the keys of the call
 	 * @throws IllegalLockKeyException if the result cannot be a key
 	 */
 	public LockName lockName(String name, MethodCall call) {

@@ -34,13 +34,6 @@ final class KeySyntax {
 		this.variables = variables;
 	}
 
-	/**
-	 * Checks an expression.
-	 * @param expression the parsed expression
-	 * @param variables the names that it may use
-	 * @return the names that it uses, each with the position of the argument
-	 * @throws IllegalArgumentException if it cannot work
-	 */
 	static Map<String, Integer> check(SpelNode expression, KeyVariables variables) {
 		if (expression instanceof InlineMap) {
 			throw new IllegalArgumentException("it is a map. Write a list such as '{#from, #to}' to lock several");
@@ -60,12 +53,6 @@ final class KeySyntax {
 		}
 	}
 
-	/**
-	 * Visits a node.
-	 * @param node the node
-	 * @param leading whether it is evaluated on the root, not on the node before it
-	 * @param inElement whether it is evaluated on the elements of a collection
-	 */
 	private void visit(SpelNode node, boolean leading, boolean inElement) {
 		refuseSideDoors(node);
 		if (node instanceof VariableReference) {

@@ -68,8 +68,6 @@ final class KeyText {
 	/**
 	 * The text as all instances write it: with dates in UTC, and with sets and maps in
 	 * order.
-	 * @param sources what the text was made of
-	 * @throws IllegalArgumentException if it contains the address of an object
 	 */
 	static String canonical(String text, Supplier<Collection<?>> sources) {
 		if (!DOUBTFUL.matcher(text).find()) {

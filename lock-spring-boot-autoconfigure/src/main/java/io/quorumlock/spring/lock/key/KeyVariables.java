@@ -27,13 +27,6 @@ final class KeyVariables {
 
 	private final boolean named;
 
-	/**
-	 * The names for a call.
-	 * @param type the class of the bean
-	 * @param method the method that is called
-	 * @param annotated the method that has the annotation, whose names take precedence,
-	 * as its author saw these
-	 */
 	KeyVariables(Class<?> type, Method method, Method annotated) {
 		this.type = type;
 		this.method = method;
@@ -60,9 +53,7 @@ final class KeyVariables {
 		return this.positions.get(variable);
 	}
 
-	/**
-	 * The declared type of a variable.
-	 */
+	/** The declared type of a variable. */
 	ResolvableType type(String variable) {
 		Integer position = this.positions.get(variable);
 		if (position != null) {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface AmbientTransaction {
 
-	/** No transaction. */
 	AmbientTransaction NONE = new AmbientTransaction() {
 
 		@Override
@@ -33,15 +32,12 @@ public interface AmbientTransaction {
 
 	/**
 	 * Refuses a lease that may not be taken within a transaction.
-	 * @param lock the lock that is needed
 	 * @throws IllegalStateException if there is a transaction that may not take locks
 	 */
 	void check(LockName lock);
 
 	/**
 	 * A lease that an earlier call in the same transaction has left to it.
-	 * @param source the source of the lease
-	 * @param lock the lock that is needed
 	 * @return a lease that covers it, {@code null} if there is none
 	 */
 	@Nullable SharedLease find(Object source, LockName lock);
@@ -49,7 +45,6 @@ public interface AmbientTransaction {
 	/**
 	 * Asks for a lease to be kept until the transaction is complete, which fails to
 	 * commit if the lease is lost by then.
-	 * @param shared the lease
 	 * @return completes when the transaction is complete, {@code null} if there is none
 	 * to wait for
 	 */

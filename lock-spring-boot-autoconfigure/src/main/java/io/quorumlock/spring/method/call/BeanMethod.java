@@ -17,14 +17,12 @@ import org.springframework.core.ReactiveAdapterRegistry;
  * An annotated method without parameters, to be called in the background.
  *
  * @param bean the name of the bean
- * @param method the method of its class
  */
 public record BeanMethod(String bean, Method method) {
 
 	/**
 	 * Calls the method through the proxy of the bean, and blocks until its work has
 	 * ended.
-	 * @param beans the beans
 	 * @throws Throwable what the method throws, or its stage or publisher fails with
 	 */
 	public void call(BeanFactory beans) throws Throwable {

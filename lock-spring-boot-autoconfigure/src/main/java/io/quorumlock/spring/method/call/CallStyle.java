@@ -9,20 +9,11 @@ import org.jspecify.annotations.Nullable;
  * How to run a method under its lease, and what it returns without one.
  *
  * @param returnStyle when the work of the method ends
- * @param returnType the return type of the method
  * @param onLeaseLost what to do when the lease is lost
- * @param fallback the method to call instead of throwing, {@code null} for none
  */
 public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLost onLeaseLost,
 		@Nullable Fallback fallback) {
 
-	/**
-	 * The style of a method.
-	 * @param method the method
-	 * @param onLeaseLost what to do when the lease is lost
-	 * @param fallback the method to call instead of throwing, {@code null} for none
-	 * @return the style
-	 */
 	public static CallStyle of(Method method, OnLeaseLost onLeaseLost, @Nullable Fallback fallback) {
 		return new CallStyle(ReturnStyle.of(method), method.getReturnType(), onLeaseLost, fallback);
 	}
@@ -37,9 +28,6 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 
 	/**
 	 * The result of a call that cannot have its lease and is not skipped.
-	 * @param call the call
-	 * @param refusal the reason
-	 * @return the result of the fallback
 	 * @throws Throwable the refusal if there is no fallback for it, or the exception of
 	 * the fallback
 	 */

@@ -18,9 +18,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * The fallback methods of one name, for calls that cannot have their lease.
- */
+/** The fallback methods of one name, for calls that cannot have their lease. */
 public final class Fallback {
 
 	/** The methods differ in the exception they take; the most specific comes first. */
@@ -30,15 +28,7 @@ public final class Fallback {
 		this.variants = variants;
 	}
 
-	/**
-	 * Finds a fallback by its name.
-	 * @param name the name
-	 * @param type the class of the bean
-	 * @param method the method it replaces
-	 * @param refusal the exception that is thrown if the lease cannot be acquired
-	 * @param mistakes takes the mistake if no method of that name fits
-	 * @return the fallback, {@code null} if there is none
-	 */
+	/** Finds a fallback by its name. */
 	public static @Nullable Fallback find(String name, Class<?> type, Method method,
 			Class<? extends RuntimeException> refusal, Consumer<InvalidAnnotation> mistakes) {
 		if (name.isEmpty()) {
@@ -96,8 +86,6 @@ public final class Fallback {
 	/**
 	 * One of the methods.
 	 *
-	 * @param method the method
-	 * @param exception the exception it takes, {@code null} for none
 	 * @param position the position of that argument
 	 */
 	private record Variant(Method method, @Nullable Class<?> exception, int position) {

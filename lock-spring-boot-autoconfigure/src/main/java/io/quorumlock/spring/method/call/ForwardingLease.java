@@ -9,17 +9,11 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A lease that does what another one does; subclasses say what they do differently.
- */
+/** A lease that does what another one does; subclasses say what they do differently. */
 public abstract class ForwardingLease implements Lease {
 
 	private final Lease lease;
 
-	/**
-	 * Forwards to a lease.
-	 * @param lease the lease
-	 */
 	protected ForwardingLease(Lease lease) {
 		this.lease = lease;
 	}
@@ -27,7 +21,6 @@ public abstract class ForwardingLease implements Lease {
 	/**
 	 * Told of an exception of the work under this lease, or that it was cancelled, before
 	 * the lease is given back.
-	 * @param failure the exception
 	 */
 	public void failed(Throwable failure) {
 	}

@@ -12,8 +12,6 @@ public interface LeaseSourceResolver<D> {
 
 	/**
 	 * The source for one call.
-	 * @param definition the annotation of the method
-	 * @param call the call
 	 * @return the source, {@code null} to run the method as if it had no annotation
 	 */
 	@Nullable LeaseSource source(D definition, MethodCall call);

@@ -14,10 +14,8 @@ import org.jspecify.annotations.Nullable;
  * One call's use of a lease, which other calls may share. It ends once, and releases the
  * lease if no other call uses it.
  *
- * @param shared all uses of the lease
  * @param transaction the transaction that keeps the lease until it is complete,
  * {@code null} for none
- * @param observation the observation of the call, which ends with this use
  */
 record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction, CallObservation observation) {
 
@@ -31,24 +29,18 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 		return this.shared.lease();
 	}
 
-	/**
-	 * Ends the use. Blocks only if the release is to be confirmed.
-	 */
+	/** Ends the use. Blocks only if the release is to be confirmed. */
 	void end() {
 		endAsync().toCompletableFuture().join();
 	}
 
-	/**
-	 * The call has failed, and is about to end the use.
-	 */
+	/** The call has failed, and is about to end the use. */
 	void failed(Throwable failure) {
 		this.observation.failed(failure);
 		tell(failure);
 	}
 
-	/**
-	 * The call was cancelled before its work had ended, and is about to end the use.
-	 */
+	/** The call was cancelled before its work had ended, and is about to end the use. */
 	void cancelled() {
 		tell(new CancellationException());
 	}
@@ -59,10 +51,7 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 		}
 	}
 
-	/**
-	 * Ends the use by a call that has failed.
-	 * @param failure takes a further failure as suppressed
-	 */
+	/** Ends the use by a call that has failed. */
 	void endAfter(Throwable failure) {
 		try {
 			failed(failure);
@@ -77,10 +66,7 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 		}
 	}
 
-	/**
-	 * Ends the use without blocking.
-	 * @return completes when the call may go on
-	 */
+	/** Ends the use without blocking. */
 	CompletionStage<Void> endAsync() {
 		if (this.transaction != null) {
 			this.observation.stop();

@@ -7,20 +7,11 @@ import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 
-/**
- * Advises the methods of one annotation that need a lease.
- */
+/** Advises the methods of one annotation that need a lease. */
 public final class LeasedMethodAdvisor extends DefaultPointcutAdvisor {
 
 	private static final long serialVersionUID = 1L;
 
-	/**
-	 * A new advisor.
-	 * @param annotationType the annotation
-	 * @param classProxies whether beans are proxied by subclasses
-	 * @param order the place among the other advice of a method; lower is further outside
-	 * @param advice takes the lease and runs the method
-	 */
 	public LeasedMethodAdvisor(Class<? extends Annotation> annotationType, boolean classProxies, int order,
 			MethodInterceptor advice) {
 		super(new AnnotatedMethodPointcut(annotationType, classProxies), advice);

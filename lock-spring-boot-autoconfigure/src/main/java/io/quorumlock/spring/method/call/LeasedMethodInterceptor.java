@@ -41,9 +41,6 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 	/**
 	 * A new interceptor.
 	 * @param reader reads the annotation at the first call of each method
-	 * @param sources where the leases come from
-	 * @param transaction the transaction within which methods are called
-	 * @param observations observes the calls
 	 */
 	public LeasedMethodInterceptor(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			Supplier<AmbientTransaction> transaction, Supplier<CallObservations> observations) {

@@ -16,15 +16,6 @@ public final class LossReaction {
 	private LossReaction() {
 	}
 
-	/**
-	 * The reaction to a lost lease.
-	 * @param annotation the annotation
-	 * @param onLeaseLost its attribute of that name
-	 * @param formerName the name of the deprecated attribute
-	 * @param former the deprecated attribute
-	 * @param mistakes takes the problem and the remedy if the two contradict each other
-	 * @return the reaction
-	 */
 	public static OnLeaseLost of(Annotation annotation, OnLeaseLost onLeaseLost, String formerName, Enum<?> former,
 			BiConsumer<String, String> mistakes) {
 		OnLeaseLost reaction = switch (former.name()) {

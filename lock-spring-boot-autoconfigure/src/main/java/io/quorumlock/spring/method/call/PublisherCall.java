@@ -49,11 +49,7 @@ final class PublisherCall {
 		this.adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(this.style.returnType());
 	}
 
-	/**
-	 * The publisher that the caller subscribes to.
-	 * @return a publisher of the type that the method returns; a {@link Mono} for a
-	 * suspending function of Kotlin, which Spring awaits
-	 */
+	/** The publisher that the caller subscribes to. */
 	Object run() {
 		Flux<Object> leased = Flux.deferContextual(this::subscribed);
 		if (this.adapter == null) {

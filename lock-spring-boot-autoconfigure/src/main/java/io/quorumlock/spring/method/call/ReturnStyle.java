@@ -15,15 +15,11 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ClassUtils;
 
-/**
- * When the work of a method ends, by its return type.
- */
+/** When the work of a method ends, by its return type. */
 public enum ReturnStyle {
 
 	/** When the method returns. */
-	DIRECT,
-	/** When the returned stage is complete. */
-	STAGE,
+	DIRECT, STAGE,
 	/**
 	 * When the returned publisher is complete, after it was subscribed to; also for a
 	 * suspending function of Kotlin, which Spring turns into one.
@@ -35,11 +31,7 @@ public enum ReturnStyle {
 	private static final boolean REACTOR_PRESENT = ClassUtils.isPresent("reactor.core.publisher.Flux",
 			ReturnStyle.class.getClassLoader());
 
-	/**
-	 * When the work of a method ends.
-	 * @param method the method
-	 * @return the style of its return type
-	 */
+	/** When the work of a method ends. */
 	public static ReturnStyle of(Method method) {
 		Class<?> type = method.getReturnType();
 		if (CompletionStage.class.isAssignableFrom(type)) {
@@ -53,13 +45,7 @@ public enum ReturnStyle {
 		return (Future.class.isAssignableFrom(type) || Flow.Publisher.class.isAssignableFrom(type)) ? UNKNOWN : DIRECT;
 	}
 
-	/**
-	 * Reports a method whose end cannot be observed.
-	 * @param annotation the annotation as written, such as {@code @LeaderOnly}
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param mistakes takes the mistakes found
-	 */
+	/** Reports a method whose end cannot be observed. */
 	public static void check(String annotation, Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
 		if (of(method) == UNKNOWN) {
 			mistakes.accept(InvalidAnnotation.of(type, method,
@@ -69,11 +55,7 @@ public enum ReturnStyle {
 		}
 	}
 
-	/**
-	 * Reports a reaction to a lost lease that does not suit the method.
-	 * @param onLeaseLost the reaction
-	 * @param mistakes takes the problem and the remedy
-	 */
+	/** Reports a reaction to a lost lease that does not suit the method. */
 	public void checkOnLeaseLost(OnLeaseLost onLeaseLost, BiConsumer<String, String> mistakes) {
 		if (onLeaseLost == OnLeaseLost.INTERRUPT && this == PUBLISHER) {
 			mistakes.accept("onLeaseLost = INTERRUPT has no thread to interrupt, as the method returns a publisher",

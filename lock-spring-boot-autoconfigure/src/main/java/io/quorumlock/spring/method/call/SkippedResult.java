@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
-/**
- * The result of a method that was skipped.
- */
+/** The result of a method that was skipped. */
 public final class SkippedResult {
 
 	private SkippedResult() {
@@ -23,7 +21,6 @@ public final class SkippedResult {
 
 	/**
 	 * The result of a skipped method.
-	 * @param returnType the return type of the method
 	 * @return {@code null}, zero or {@code false}, an empty {@link Optional} or
 	 * publisher, or a stage completed with {@code null}
 	 */
@@ -42,13 +39,7 @@ public final class SkippedResult {
 		return (adapter != null && adapter.supportsEmpty()) ? adapter.getDescriptor().getEmptyValue() : null;
 	}
 
-	/**
-	 * Reports a method that has to return something even when it is skipped.
-	 * @param attribute the attribute as written, such as {@code onFollower}
-	 * @param type the class of the bean
-	 * @param method the method
-	 * @param mistakes takes the mistakes found
-	 */
+	/** Reports a method that has to return something even when it is skipped. */
 	public static void check(String attribute, Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
 		Class<?> returnType = method.getReturnType();
 		if (returnType.isPrimitive() && returnType != void.class) {

@@ -10,9 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link QuorumLockRegistry}.
- */
+/** {@link EnableAutoConfiguration Auto-configuration} for {@link QuorumLockRegistry}. */
 @AutoConfiguration(afterName = "io.quorumlock.spring.autoconfigure.LockAutoConfiguration")
 @ConditionalOnSingleCandidate(LockManager.class)
 public final class LockRegistryAutoConfiguration {
