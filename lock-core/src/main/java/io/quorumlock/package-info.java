@@ -1,8 +1,9 @@
 /**
  * The API for callers: locks, leases, fencing tokens and exceptions. Internal:
- * {@link HeldLock}, {@link HeldLocks}, {@link LeaseScope}, {@link LockStatus},
- * {@link NodeOwnerReport}, {@link NodeStatistics} and {@link SharedLease}, which may
- * change in any version.
+ * {@link Claim}, {@link HeldLock}, {@link HeldLocks}, {@link InvalidSettingException},
+ * {@link LeaseScope}, {@link LockStatus}, {@link NodeOwnerReport},
+ * {@link NodeStatistics}, {@link Require}, {@link SharedLease} and {@link StackReserve},
+ * which may change in any version.
  */
 @NullMarked
 package io.quorumlock;

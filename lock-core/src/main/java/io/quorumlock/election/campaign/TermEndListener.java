@@ -28,7 +28,7 @@ record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
 	}
 
 	@Override
-	public void announced(Duration cooldown) {
+	public void revokedHandled(Duration cooldown) {
 		this.campaign.campaignAgain(cooldown);
 	}
 

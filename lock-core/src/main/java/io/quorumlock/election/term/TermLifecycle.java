@@ -38,7 +38,7 @@ public final class TermLifecycle {
 
 	private volatile @Nullable StepDownPlan plan;
 
-	private boolean announced;
+	private boolean revokingHandled;
 
 	private boolean released;
 
@@ -53,7 +53,8 @@ public final class TermLifecycle {
 		this.context = context;
 		this.transitions = transitions;
 		this.listener = listener;
-		this.gate = context.gates().create(lease, context.engine()::callBack, () -> context.later(this::drained));
+		this.gate = context.gates()
+			.create(lease, context.engine()::callBack, () -> context.later(this::releaseIfDrained));
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
 		this.begunAt = context.engine().ticker().nanos();
 		this.renewals = new RenewalWatch(context.engine().timers(), lease, context.leaseTime(), this::riskChanged);
@@ -153,8 +154,8 @@ public final class TermLifecycle {
 			.post(this.gate.number(), this.context.self(), () -> !this.over, (stamp) -> new LeadershipRevoking(stamp,
 					plan.cause(), stamp.timestamp().plus(plan.drainTimeout()), inFlight));
 		this.context.afterListeners(() -> {
-			this.announced = true;
-			drained();
+			this.revokingHandled = true;
+			releaseIfDrained();
 		});
 		if (!plan.waitsForPermission()) {
 			drain(plan);
@@ -186,12 +187,12 @@ public final class TermLifecycle {
 	private void drain(StepDownPlan plan) {
 		this.plan = plan;
 		this.context.engine().timers().schedule(plan.drainTimeout().toNanos(), () -> drainedTooLong(plan));
-		drained();
+		releaseIfDrained();
 	}
 
-	private void drained() {
+	private void releaseIfDrained() {
 		StepDownPlan plan = this.plan;
-		if (plan != null && !plan.waitsForPermission() && this.announced && this.gate.inFlight() == 0) {
+		if (plan != null && !plan.waitsForPermission() && this.revokingHandled && this.gate.inFlight() == 0) {
 			if (this.waitingForWork) {
 				this.waitingForWork = false;
 				this.gate.lease().release();
@@ -213,7 +214,7 @@ public final class TermLifecycle {
 			this.log.abandoned(abandoned, plan.drainTimeout());
 		}
 		// A listener that has not returned is work under way, too
-		boolean done = this.announced && abandoned == 0;
+		boolean done = this.revokingHandled && abandoned == 0;
 		if (done || this.context.settings().releaseOnDrainTimeout()) {
 			release(plan);
 		}
@@ -302,7 +303,7 @@ public final class TermLifecycle {
 		this.context.events()
 			.post(this.gate.number(), this.context.self(), this.listener::isFollower,
 					(stamp) -> new LeadershipRevoked(stamp, cause, givenBack, abandoned));
-		this.context.afterListeners(() -> this.listener.announced(cooldown));
+		this.context.afterListeners(() -> this.listener.revokedHandled(cooldown));
 	}
 
 	private void to(LeadershipState state, String reason) {
@@ -325,7 +326,7 @@ public final class TermLifecycle {
 		void ended(boolean planned);
 
 		/** The listeners have handled the end of the term. */
-		void announced(Duration cooldown);
+		void revokedHandled(Duration cooldown);
 
 		/** The role is no longer reserved for a successor. */
 		void reservationEnded(long number, String successor);

@@ -1,5 +1,6 @@
 /**
  * Keeps instances from using nodes with which two of them could win the same lock.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.node.set;

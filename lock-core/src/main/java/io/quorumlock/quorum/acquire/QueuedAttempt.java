@@ -26,6 +26,11 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	@Override
+	boolean enqueues() {
+		return true;
+	}
+
+	@Override
 	void contended() {
 		if (this.votes.fence() >= this.lease.token() && this.roundsLeft > 0) {
 			// With so high a fence, the lease did not enter the queue

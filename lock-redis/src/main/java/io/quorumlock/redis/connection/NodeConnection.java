@@ -156,7 +156,8 @@ final class NodeConnection implements ServerConnection {
 		this.sending = true;
 		try {
 			RedisFuture<List<Object>> sent = this.connection.async()
-				.dispatch(CommandType.EVALSHA, new NestedMultiOutput<>(StringCodec.UTF8), evaluate(batch.arguments()));
+				.dispatch(CommandType.EVALSHA, new NestedMultiOutput<>(StringCodec.UTF8),
+						evalshaArguments(batch.arguments()));
 			if (this.settings.replicas() == 0) {
 				sent.whenComplete((reply, failure) -> arrived(batch, reply, failure));
 			}
@@ -192,10 +193,9 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	/**
-	 * The arguments as bytes, which Lettuce writes as they are: it encodes each text into
-	 * a buffer of its own first.
+	 * Bytes save Lettuce one buffer for each string.
 	 */
-	private CommandArgs<String, String> evaluate(String[] arguments) {
+	private CommandArgs<String, String> evalshaArguments(String[] arguments) {
 		CommandArgs<String, String> args = new CommandArgs<>(StringCodec.UTF8).add(DIGEST).add(1).add(bytes(this.key));
 		for (String argument : arguments) {
 			args.add(bytes(argument));

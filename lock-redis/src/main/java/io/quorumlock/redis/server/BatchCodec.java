@@ -182,19 +182,19 @@ public final class BatchCodec {
 			case "N" -> (fields.length == 1) ? new Answer.NoSession() : null;
 			case "T" -> readTaken(fields);
 			case "S" -> {
-				long fence = readOnly(fields);
+				long fence = readSingleNumber(fields);
 				yield (fence != NOT_A_NUMBER) ? new Answer.Stale(fence) : null;
 			}
 			case "F" -> {
-				long fence = readOnly(fields);
+				long fence = readSingleNumber(fields);
 				yield (fence != NOT_A_NUMBER) ? new Answer.Free(fence) : null;
 			}
 			case "A" -> {
-				long micros = readOnly(fields);
+				long micros = readSingleNumber(fields);
 				yield (micros != NOT_A_NUMBER) ? new Answer.Ahead(micros) : null;
 			}
 			case "Q" -> {
-				long incarnation = readOnly(fields);
+				long incarnation = readSingleNumber(fields);
 				yield (incarnation != NOT_A_NUMBER) ? new Answer.Quarantined(incarnation) : null;
 			}
 			case "X" -> (fields.length == 1) ? new Answer.NotOwner() : null;
@@ -283,7 +283,7 @@ public final class BatchCodec {
 		return new Answer.VotingStatus(numbers[0], numbers[1], numbers[2], numbers[3], QuarantineCause.of(last[1]));
 	}
 
-	private static long readOnly(String[] fields) {
+	private static long readSingleNumber(String[] fields) {
 		return (fields.length == 2) ? readNumber(fields[1]) : NOT_A_NUMBER;
 	}
 

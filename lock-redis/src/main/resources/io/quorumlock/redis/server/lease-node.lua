@@ -41,11 +41,11 @@ local millis = math.floor(now / 1000)
 local answers, at = {}, 5
 
 -- The usual operations take a free name and give it back, with nobody waiting. They are done here, before Lua creates a
--- function; the first other one, and what follows it, is left to the rules below.
-local began, voting, swept, data, of = match(redis.call('HGET', key, 'node') or '',
+-- function; the first other one, and what follows it, is left to the rules below. So is one new name in 64, to sweep.
+local began, voting, swept, data, stored_run = match(redis.call('HGET', key, 'node') or '',
 	'^(%d+) (%d+) %d+ (%d+) %d+ (%x+) (.*)$')
 local replication = tostring(redis.pcall('INFO', 'replication'))
-if of and of == run and tonumber(began) <= now and tonumber(voting) <= now
+if stored_run and stored_run == run and tonumber(began) <= now and tonumber(voting) <= now
 	and string.find(replication, 'master_replid:' .. data, 1, true) then
 	local lowest = math.max(tonumber(voting), tonumber(swept))
 	local alive
@@ -146,11 +146,11 @@ end
 
 -- Why the node may have forgotten grants; nil if it has forgotten nothing. The id of the data changes when the server
 -- becomes a master, but also when it gets its first replica, as for a backup. Only then it has had no other id before.
-local function forgotten(began, data, of)
+local function forgotten(began, data, stored_run)
 	if number(began) > now then
 		return 'clock_set'
 	end
-	if of ~= run then
+	if stored_run ~= run then
 		return 'restarted'
 	end
 	return data ~= data_id and not match(replication, 'master_replid2:0+%s') and 'replica' or nil
@@ -161,14 +161,14 @@ local function node()
 		return status
 	end
 	local value = redis.call('HGET', key, 'node')
-	local began, votes, guard, swept, cursor, data, of = match(value or '', '^(%d+) (%d+) (%d+) (%d+) (%d+) (%x+) (.*)$')
-	if not of then
+	local began, votes, guard, swept, cursor, data, stored_run = match(value or '', '^(%d+) (%d+) (%d+) (%d+) (%d+) (%x+) (.*)$')
+	if not stored_run then
 		local start = upkeep()
 		local since = value and now or start.blank_since()
 		start.begin_incarnation(since == now and 'emptied' or 'new', since, 0, 0)
 		return status
 	end
-	local cause = forgotten(began, data, of)
+	local cause = forgotten(began, data, stored_run)
 	if cause then
 		upkeep().begin_incarnation(cause, now, number(guard), number(swept))
 		return status

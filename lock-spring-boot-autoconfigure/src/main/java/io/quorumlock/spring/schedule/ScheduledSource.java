@@ -70,7 +70,7 @@ public final class ScheduledSource implements LeaseSource {
 	}
 
 	@Override
-	public boolean checksLeaseLast() {
+	public boolean isCheckedOnAcquire() {
 		return false;
 	}
 

@@ -1,7 +1,7 @@
 /**
  * Redis servers as nodes: how to connect to them, and the auto-configuration that does.
- * Internal: {@link FormerTypesAutoConfiguration} and {@link RedisLockAutoConfiguration},
- * which may change in any version.
+ * Internal, except for {@link LockConnectionDetails} and {@link LockCredentialsProvider}:
+ * may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.redis;

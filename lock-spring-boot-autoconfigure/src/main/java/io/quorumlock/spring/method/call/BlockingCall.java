@@ -66,7 +66,7 @@ final class BlockingCall {
 		}
 		observation.acquired(lease);
 		SharedLease shared = this.source.share(lease);
-		return runUnder(new LeaseUse(shared, keep(shared, observation), observation), this.source.checksLeaseLast());
+		return runUnder(new LeaseUse(shared, keep(shared, observation), observation), this.source.isCheckedOnAcquire());
 	}
 
 	// The caller of the method gets the stage
