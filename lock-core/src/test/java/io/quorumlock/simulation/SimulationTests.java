@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import io.quorumlock.quorum.Mutant;
 import io.quorumlock.quorum.Production;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * histories, {@code -Dseed} the first one; if that is not set, each run tries different
  * histories, and prints the seed.
  */
+@Tag("once")
 class SimulationTests {
 
 	private static final long HISTORIES = Long.getLong("histories", 2000);

@@ -16,6 +16,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Databases that were not set up with their defaults.
  */
+@Tag("once")
 class UnusualDatabaseTests {
 
 	@Test

@@ -77,7 +77,10 @@ final class BlockingCall {
 			if (!checked) {
 				use.lease().ensureHeld();
 			}
-			result = use.shared().run(() -> proceed(use));
+			// The check does not read the nullness of type arguments
+			@SuppressWarnings("NullAway")
+			SharedLease.Work<@Nullable Object, Throwable> method = () -> proceed(use);
+			result = use.shared().run(method);
 			if (this.style.isStage() && result instanceof CompletionStage<?> stage) {
 				return LeasedStage.of(use, stage, this.style.onLeaseLost() == OnLeaseLost.CANCEL);
 			}
