@@ -118,6 +118,7 @@ class OfferedTests {
 	static Stream<Path> packages() throws IOException {
 		try (Stream<Path> files = Files.walk(ROOT)) {
 			return files.filter((file) -> file.endsWith("package-info.java"))
+				.filter((file) -> !file.startsWith(ROOT.resolve("target")))
 				.filter((file) -> NAMES.stream().anyMatch((name) -> file.endsWith(pathOf(name))))
 				.sorted()
 				.toList()

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.LeaderElection;
@@ -104,7 +105,8 @@ public final class LeadershipMetrics {
 	private void record(LockMeters meter, String role, @Nullable Instant from, Instant to) {
 		if (from != null) {
 			Duration time = Duration.between(from, to);
-			this.registry.timer(meter.getName(), tags(role)).record(time.isNegative() ? Duration.ZERO : time);
+			Timer timer = Timer.builder(meter.getName()).tags(tags(role)).register(this.registry);
+			timer.record(time.isNegative() ? Duration.ZERO : time);
 		}
 	}
 

@@ -86,7 +86,7 @@ final class NodeMeters {
 	}
 
 	private Timer margin(String node) {
-		return this.registry.timer(LockMeters.RENEWAL_MARGIN.getName(), tags(node));
+		return Timer.builder(LockMeters.RENEWAL_MARGIN.getName()).tags(tags(node)).register(this.registry);
 	}
 
 	private Counter counter(LockMeters meter, String node) {
