@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,6 +54,12 @@ class SimulationTests {
 			assertThat(simulation.handOvers()).isPositive();
 			assertThat(simulation.minSlackNanos()).isPositive();
 		}
+	}
+
+	@ParameterizedTest(name = "{1}")
+	@CsvSource("1798175444687, a late vote of one node while the others are free")
+	void rareHistoryBreaksNothing(long seed, String situation) {
+		assertThat(Simulation.run(new Production(), seed, 1).failures()).as(situation).isEmpty();
 	}
 
 	@ParameterizedTest
