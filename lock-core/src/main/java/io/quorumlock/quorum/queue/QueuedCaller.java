@@ -132,8 +132,16 @@ public final class QueuedCaller {
 
 	/** Ends the wait with a refusal, unless it has ended. */
 	void refuse(AcquireResult outcome) {
-		if (take()) {
-			tell(outcome);
+		if (!take()) {
+			return;
+		}
+		// The caller has waited for longer than the nodes were asked
+		if (outcome instanceof AcquireResult.Contended contended) {
+			tell(new AcquireResult.Contended(waited(), contended.remaining(), contended.holder()));
+		}
+		else {
+			tell((outcome instanceof AcquireResult.Unavailable lacking)
+					? new AcquireResult.Unavailable(waited(), lacking.votes()) : outcome);
 		}
 	}
 

@@ -83,7 +83,7 @@ class BlockReportsTests {
 		});
 		blocks.lost(ORDER, "gone");
 		assertThat(this.appender.list).last()
-			.satisfies((line) -> assertThat(line.getFormattedMessage()).startsWith("A listener failed"));
+			.satisfies((line) -> assertThat(line.getFormattedMessage()).startsWith("A listener threw an exception"));
 	}
 
 	private BlockReports blocks(Consumer<LockWouldHaveBlocked> publisher) {
