@@ -37,6 +37,15 @@ public interface Lease extends AutoCloseable {
 	FencingToken fencingToken();
 
 	/**
+	 * How many may hold the lock at a time. With more than one, the token fences nothing,
+	 * and each permit has checkpoints of its own.
+	 * @return the {@linkplain LeaseRequest#withPermits permits} that were requested
+	 */
+	default int permits() {
+		return 1;
+	}
+
+	/**
 	 * How long this lease is still held if no further renewal succeeds.
 	 * @return the time left, zero if the lease is not held
 	 */

@@ -21,9 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param retain how long this process may keep the lease after its release, so that its
  * next caller needs no round trip; given up at once if another instance waits for the
  * lock, but not for a call without a wait time
+ * @param permits how many may hold the lock at a time, on all instances together
  */
 public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullable Duration waitTime,
-		@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain) {
+		@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain, int permits) {
+
+	/** The most permits that a lock may have. */
+	public static final int MAX_PERMITS = 100;
+
+	private static final int MAX_NAME_LENGTH_WITH_PERMITS = 180;
 
 	/** The longest duration accepted anywhere, as longer ones are mistakes. */
 	public static final Duration MAX_DURATION = Duration.ofDays(365);
@@ -40,6 +46,13 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 		minHold = Duration.ZERO.equals(minHold) ? null : minHold;
 		requirePositive("minHold", minHold);
 		requirePositive("retain", retain);
+		if (permits < 1 || permits > MAX_PERMITS) {
+			throw new IllegalArgumentException("'permits' must be from 1 to " + MAX_PERMITS + ", but was " + permits);
+		}
+		if (permits > 1 && lock.name().length() > MAX_NAME_LENGTH_WITH_PERMITS) {
+			throw new IllegalArgumentException("The name of a lock with permits has at most "
+					+ MAX_NAME_LENGTH_WITH_PERMITS + " characters: shorten it");
+		}
 		if (minHold != null && maxHold != null && minHold.compareTo(maxHold) > 0) {
 			throw new IllegalArgumentException(
 					"'minHold' must be at most 'maxHold', " + maxHold + ", but was " + minHold);
@@ -47,6 +60,20 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 		if (waitTime != null && (waitTime.isNegative() || waitTime.compareTo(MAX_DURATION) > 0)) {
 			throw new IllegalArgumentException("'waitTime' must be between zero and 365 days, but was " + waitTime);
 		}
+	}
+
+	/**
+	 * A request for a lock that has one holder at a time.
+	 * @param lock what to lock
+	 * @param leaseTime how long the lock stays taken after its holder has died
+	 * @param waitTime how long to wait for it
+	 * @param maxHold the longest hold
+	 * @param minHold the shortest hold
+	 * @param retain how long this instance keeps the lease for its next caller
+	 */
+	public LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullable Duration waitTime,
+			@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain) {
+		this(lock, leaseTime, waitTime, maxHold, minHold, retain, 1);
 	}
 
 	/**
@@ -83,7 +110,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * @return a new request
 	 */
 	public LeaseRequest withLeaseTime(Duration leaseTime) {
-		return new LeaseRequest(this.lock, leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain);
+		return new LeaseRequest(this.lock, leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain,
+				this.permits);
 	}
 
 	/**
@@ -92,7 +120,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * @return a new request
 	 */
 	public LeaseRequest withWaitTime(Duration waitTime) {
-		return new LeaseRequest(this.lock, this.leaseTime, waitTime, this.maxHold, this.minHold, this.retain);
+		return new LeaseRequest(this.lock, this.leaseTime, waitTime, this.maxHold, this.minHold, this.retain,
+				this.permits);
 	}
 
 	/**
@@ -101,7 +130,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * @return a new request
 	 */
 	public LeaseRequest withMaxHold(Duration maxHold) {
-		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, maxHold, this.minHold, this.retain);
+		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, maxHold, this.minHold, this.retain,
+				this.permits);
 	}
 
 	/**
@@ -111,7 +141,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * @return a new request
 	 */
 	public LeaseRequest withMinHold(Duration minHold) {
-		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, minHold, this.retain);
+		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, minHold, this.retain,
+				this.permits);
 	}
 
 	/**
@@ -122,7 +153,20 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * @return a new request
 	 */
 	public LeaseRequest withRetain(Duration retain) {
-		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, retain);
+		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, retain,
+				this.permits);
+	}
+
+	/**
+	 * The same request for one of several permits. The tokens of holders that work side
+	 * by side order nothing, so they fence nothing. While instances disagree on the
+	 * number, the highest one counts. A permit is never retained.
+	 * @param permits how many may hold the lock at a time, at most {@value #MAX_PERMITS}
+	 * @return a new request
+	 */
+	public LeaseRequest withPermits(int permits) {
+		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain,
+				permits);
 	}
 
 	private static void requirePositive(String name, @Nullable Duration value) {

@@ -38,6 +38,12 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 */
 	private static final String ROLE = "@role";
 
+	/**
+	 * The name under which instances change what they have saved of a job, which is the
+	 * key.
+	 */
+	private static final String JOB = "@job";
+
 	/** Characters that would break a line of a log, or be invisible in it. */
 	private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
@@ -53,7 +59,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 		if (ROLE.equals(name)) {
 			requireLegal("role", (keys.size() == 1) ? keys.get(0) : null);
 		}
-		else {
+		else if (!JOB.equals(name)) {
 			requireLegal("lock name", name);
 		}
 		for (String key : keys) {
@@ -108,6 +114,33 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 */
 	public static LockName ofRole(String role) {
 		return new LockName(ROLE, List.of(requireLegal("role", role)), LockScope.APPLICATION);
+	}
+
+	/**
+	 * The lock that is held for a moment to pause a job. No other lock name equals it.
+	 * @param job the name of the job
+	 * @return the name
+	 */
+	public static LockName ofJob(String job) {
+		return new LockName(JOB, List.of(job), LockScope.APPLICATION);
+	}
+
+	/**
+	 * Whether this is {@linkplain #ofJob such a lock}.
+	 * @return {@code true} if it is
+	 */
+	public boolean isOfJob() {
+		return JOB.equals(this.name);
+	}
+
+	/**
+	 * The ordinary lock that stands for one permit of this one. The first is this lock
+	 * itself, so that an instance which knows no permits counts as well.
+	 * @param number the number of the permit, from 1
+	 * @return the name
+	 */
+	public LockName permit(int number) {
+		return (number == 1) ? this : new LockName(this.name + ":permit-" + number, this.keys, this.scope);
 	}
 
 	/**

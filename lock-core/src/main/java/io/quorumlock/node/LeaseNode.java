@@ -27,6 +27,14 @@ public interface LeaseNode {
 	}
 
 	/**
+	 * What ordinary event makes the server lose saved texts, such as "a restart". From
+	 * any thread.
+	 */
+	default Optional<String> losesTextsIn() {
+		return Optional.empty();
+	}
+
+	/**
 	 * Registers a listener for each new connection, and for the present one. Called at
 	 * most once.
 	 * @param listener run on the engine's thread; batches that it submits go first

@@ -94,6 +94,9 @@ public class NodeRules {
 		if (operation instanceof Operation.ReadText read) {
 			return noting(connection, read.session(), readText(read, connection, node), node);
 		}
+		if (operation instanceof Operation.QueryText query) {
+			return queryText(query.name(), query.key(), node);
+		}
 		if (operation instanceof Operation.Announce announce) {
 			return announce(announce);
 		}
@@ -340,13 +343,17 @@ public class NodeRules {
 				: Decision.of(new Answer.Ok());
 	}
 
+	private Decision queryText(String name, String key, NodeState node) {
+		NameRecord.Text found = recordOf(name, node).text(key, node.nowMillis());
+		return Decision.of(new Answer.Saved(found.saved(), found.keptUntil() - node.nowMillis()));
+	}
+
 	private Decision readText(Operation.ReadText read, long connection, NodeState node) {
 		NameRecord name = recordOf(read.name(), node);
 		if (!isAskingOwner(read.session(), read.lease(), connection, name, node)) {
 			return Decision.of(new Answer.NotOwner());
 		}
-		NameRecord.Text found = name.text(read.key(), node.nowMillis());
-		return Decision.of(new Answer.Saved(found.saved(), found.keptUntil() - node.nowMillis()));
+		return queryText(read.name(), read.key(), node);
 	}
 
 	private Decision announce(Operation.Announce announce) {

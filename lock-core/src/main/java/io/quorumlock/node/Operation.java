@@ -187,6 +187,13 @@ public sealed interface Operation {
 	record ReadText(SessionId session, long lease, String name, String key) implements Operation {
 	}
 
+	/**
+	 * Reads that text without owning the name, so it may change at any moment:
+	 * {@link Answer.Saved}.
+	 */
+	record QueryText(String name, String key) implements Operation {
+	}
+
 	/** Passes a message on to all who have subscribed to a channel: {@link Answer.Ok}. */
 	record Announce(String channel, String text) implements Operation {
 	}

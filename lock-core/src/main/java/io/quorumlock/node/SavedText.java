@@ -13,6 +13,14 @@ public record SavedText(long token, long revision, String text) implements Compa
 	/** Stands for a text where none was saved. */
 	public static final SavedText NONE = new SavedText(0, 0, "");
 
+	/**
+	 * What the keys of the runs of jobs begin with, which have more room than a
+	 * checkpoint.
+	 */
+	public static final String RUNS = "@runs:";
+
+	public static final int MAX_RUNS_BYTES = 8192;
+
 	private static final Comparator<SavedText> ORDER = Comparator.comparingLong(SavedText::token)
 		.thenComparingLong(SavedText::revision);
 

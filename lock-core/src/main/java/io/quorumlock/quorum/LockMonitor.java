@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
+import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.HeldLocks;
 import io.quorumlock.Lease;
@@ -15,10 +16,12 @@ import io.quorumlock.LossCause;
 import io.quorumlock.NodeOwnerReport;
 import io.quorumlock.NodeStatistics;
 import io.quorumlock.event.LockListener;
+import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.HeldLockQuery;
 import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.LockQueues;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,12 @@ public final class LockMonitor {
 		this.engine.thread()
 			.run(() -> new OwnerQuery(this.nodes).startForEach(name, result::complete), () -> result.cancel(false));
 		return result;
+	}
+
+	/** Reads a checkpoint without its lock. Completes on the engine's thread. */
+	public CompletableFuture<Optional<Checkpoint.Saved>> queryText(LockName lock, String key) {
+		return QuorumCheckpoint.query(lock, new Operation.QueryText(this.engine.settings().fullNames(lock).get(0), key),
+				this.nodes, this.engine.thread());
 	}
 
 	/**

@@ -105,4 +105,9 @@ public interface Variant {
 		return new ClockDrift(0.01, Duration.ofMillis(2));
 	}
 
+	/** How many permits callers ask for if a lock has so many. */
+	default int permits(int agreed) {
+		return agreed;
+	}
+
 }

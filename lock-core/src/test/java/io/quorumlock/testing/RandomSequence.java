@@ -161,7 +161,8 @@ public record RandomSequence(long seed, boolean expiring) {
 						: new Operation.ListHeld("", Operation.ListHeld.BEGINNING);
 			}
 			if (chance < 99) {
-				return new Operation.ReadText(session(), lease(), name(), key());
+				return this.random.nextBoolean() ? new Operation.QueryText(name(), key())
+						: new Operation.ReadText(session(), lease(), name(), key());
 			}
 			if (chance < 102) {
 				SavedText text = new SavedText(1 + this.random.nextInt(3), this.random.nextInt(3), "a b\n" + chance);

@@ -181,6 +181,10 @@ final class JdbcConnection implements AutoCloseable {
 		}
 	}
 
+	Dialect dialect() {
+		return this.dialect;
+	}
+
 	boolean canListen() {
 		return this.tables.canListen();
 	}

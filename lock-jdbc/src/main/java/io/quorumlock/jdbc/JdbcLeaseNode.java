@@ -170,6 +170,15 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	@Override
+	public Optional<String> losesTextsIn() {
+		return Optional.ofNullable(this.connection).map(JdbcConnection::dialect).map((dialect) -> switch (dialect) {
+			case POSTGRESQL -> "a crash or a failover, as the tables are not logged";
+			case H2 -> "a restart, if it is in memory";
+			default -> null;
+		});
+	}
+
+	@Override
 	public void onConnected(Runnable listener) {
 		this.thread.runOrQueue(() -> {
 			this.onConnected = listener;

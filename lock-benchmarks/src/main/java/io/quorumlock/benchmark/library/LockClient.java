@@ -13,6 +13,11 @@ public interface LockClient extends AutoCloseable {
 	 */
 	Runnable acquire(String name) throws InterruptedException;
 
+	/** Waits for one of several permits, if the library has such a thing. */
+	default Runnable acquire(String name, int permits) throws InterruptedException {
+		throw new UnsupportedOperationException("No permits");
+	}
+
 	@Override
 	void close();
 

@@ -23,6 +23,12 @@ final class QuorumLockClient implements LockClient {
 		return acquire(this.manager, name);
 	}
 
+	@Override
+	public Runnable acquire(String name, int permits) throws InterruptedException {
+		return this.manager.share(this.manager
+			.acquire(LeaseRequest.of(name).withPermits(permits).withWaitTime(Duration.ofMinutes(1))))::leave;
+	}
+
 	/**
 	 * Acquires and releases a lock as a locked method does.
 	 */

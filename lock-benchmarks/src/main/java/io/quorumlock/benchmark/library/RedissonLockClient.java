@@ -1,10 +1,13 @@
 package io.quorumlock.benchmark.library;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.redisson.Redisson;
 import org.redisson.RedissonRedLock;
 import org.redisson.api.RLock;
+import org.redisson.api.RSemaphore;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
@@ -14,6 +17,8 @@ import org.redisson.config.Config;
 final class RedissonLockClient implements LockClient {
 
 	private final List<RedissonClient> clients;
+
+	private final Map<String, RSemaphore> semaphores = new ConcurrentHashMap<>();
 
 	RedissonLockClient(List<String> uris) {
 		this.clients = uris.stream().map(RedissonLockClient::connect).toList();
@@ -32,6 +37,17 @@ final class RedissonLockClient implements LockClient {
 		RLock lock = (locks.length == 1) ? locks[0] : new RedissonRedLock(locks);
 		lock.lockInterruptibly();
 		return lock::unlock;
+	}
+
+	@Override
+	public Runnable acquire(String name, int permits) throws InterruptedException {
+		RSemaphore semaphore = this.semaphores.computeIfAbsent(name, (absent) -> {
+			RSemaphore created = this.clients.get(0).getSemaphore(name);
+			created.trySetPermits(permits);
+			return created;
+		});
+		semaphore.acquire();
+		return semaphore::release;
 	}
 
 	@Override

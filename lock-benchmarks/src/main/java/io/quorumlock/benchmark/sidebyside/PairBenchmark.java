@@ -2,10 +2,10 @@ package io.quorumlock.benchmark.sidebyside;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.quorumlock.benchmark.library.LockClient;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -24,7 +24,7 @@ public class PairBenchmark {
 
 	private final Instances instances = Instances.connect();
 
-	private final AtomicBoolean taken = new AtomicBoolean();
+	private final AtomicInteger holders = new AtomicInteger();
 
 	/**
 	 * Disconnects.
@@ -43,13 +43,16 @@ public class PairBenchmark {
 	public void acquireAndRelease(Caller caller) throws InterruptedException {
 		boolean contended = this.instances.workload().isContended();
 		int instance = caller.number % this.instances.clients().size();
-		Runnable release = this.instances.clients().get(instance).acquire(contended ? "hot" : caller.nextKey());
+		LockClient client = this.instances.clients().get(instance);
+		int permits = this.instances.workload().permits();
+		Runnable release = (permits > 1) ? client.acquire("hot", permits)
+				: client.acquire(contended ? "hot" : caller.nextKey());
 		if (contended) {
 			// The figures of a broken lock are worth nothing
-			if (this.taken.getAndSet(true)) {
-				throw new IllegalStateException("Two threads held the same lock");
+			if (this.holders.incrementAndGet() > permits) {
+				throw new IllegalStateException("Too many threads held the same lock");
 			}
-			this.taken.set(false);
+			this.holders.decrementAndGet();
 		}
 		release.run();
 	}

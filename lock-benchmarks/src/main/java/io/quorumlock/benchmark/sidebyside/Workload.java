@@ -23,6 +23,8 @@ enum Workload {
 
 	INSTANCES("4 instances × 4 threads on one key, loopback", 16),
 
+	PERMITS("4 instances × 4 threads on 3 permits, loopback", 16),
+
 	HELD("held leases, loopback", 1),
 
 	DATABASE_FAR("PostgreSQL, 1 thread, distinct keys, 1 ms round trip", 1),
@@ -55,7 +57,7 @@ enum Workload {
 	}
 
 	int instances() {
-		return (this == INSTANCES) ? 4 : 1;
+		return (this == INSTANCES || this == PERMITS) ? 4 : 1;
 	}
 
 	boolean isFar() {
@@ -70,13 +72,20 @@ enum Workload {
 	 * Whether all threads want the same lock.
 	 */
 	boolean isContended() {
-		return this == HOT || this == INSTANCES;
+		return this == HOT || instances() > 1;
+	}
+
+	int permits() {
+		return (this == PERMITS) ? 3 : 1;
 	}
 
 	/**
 	 * All libraries that can do the work, on five nodes and on one.
 	 */
 	List<Contestant> contestants() {
+		if (this == PERMITS) {
+			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1));
+		}
 		List<Library> libraries = Stream.of(Library.values())
 			.filter((library) -> library.isOnDatabase() == isOnDatabase())
 			.filter((library) -> library.canWait() || !(isContended() || this == HELD))

@@ -18,16 +18,19 @@ public record Member(String namespace, String id, Duration lifetime) {
 
 	private static final String THIS_PROCESS = "/" + digits();
 
+	/** Ends an id. Those of version 0.2 have 32 digits, and so lack it. */
+	private static final String VERSION = "03";
+
 	private static final String BY_HAND = "/" + "0".repeat(16);
 
 	/** The lock manager of an application, whose instances all have to use one store. */
 	public static Member ofApplication(String namespace, String instance, Duration longestLease) {
-		return new Member(namespace, instance + THIS_PROCESS + digits(), lifetime(longestLease));
+		return new Member(namespace, instance + THIS_PROCESS + digits() + VERSION, lifetime(longestLease));
 	}
 
 	/** One that code has made for a certain store, perhaps beside others on purpose. */
 	public static Member madeByHand(String namespace, String instance, Duration longestLease) {
-		return new Member(namespace, instance + BY_HAND + digits(), lifetime(longestLease));
+		return new Member(namespace, instance + BY_HAND + digits() + VERSION, lifetime(longestLease));
 	}
 
 	private static String digits() {
@@ -57,4 +60,8 @@ public record Member(String namespace, String id, Duration lifetime) {
 		return !this.id.contains(BY_HAND) && !other.contains(BY_HAND) && !other.contains(THIS_PROCESS);
 	}
 
+	/** Whether an id is that of an instance of version 0.2. */
+	public static boolean isOlder(String id) {
+		return id.matches(".*/[0-9a-f]{32}");
+	}
 }

@@ -62,6 +62,8 @@ public final class NodeSetGuard {
 
 	private volatile @Nullable String conflict;
 
+	private volatile List<String> older = List.of();
+
 	/** A guard of an instance that uses no node yet. */
 	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
@@ -90,6 +92,11 @@ public final class NodeSetGuard {
 	/** Why a lock may be held twice with the nodes in use. From any thread. */
 	public @Nullable String conflict() {
 		return this.conflict;
+	}
+
+	/** The instances of version 0.2 that a node has named last. From any thread. */
+	public List<String> olderInstances() {
+		return this.older;
 	}
 
 	/**
@@ -280,6 +287,7 @@ public final class NodeSetGuard {
 
 	private void record(String node, RegisteredPeers peers) {
 		this.reports.put(node, new Report(peers.others(), this.ticks));
+		this.older = peers.older();
 		if (this.timer == null) {
 			schedule();
 		}

@@ -24,8 +24,10 @@ final class Handshake {
 	static CompletionStage<String> perform(RedisAsyncCommands<String, String> commands, String key, String node,
 			RedisNodeSettings settings, RedisServers servers) {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {
-			String id = ServerInfo.parse(info).requireFit(node, settings);
+			ServerInfo server = ServerInfo.parse(info);
+			String id = server.requireFit(node, settings);
 			servers.claim(id, node);
+			servers.setPersistent(node, "1".equals(server.values().get("aof_enabled")));
 			return id;
 		});
 		CompletionStage<String> digest = commands.scriptLoad(LeaseScript.SOURCE);

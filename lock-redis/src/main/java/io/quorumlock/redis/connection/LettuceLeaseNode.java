@@ -139,6 +139,11 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	@Override
+	public Optional<String> losesTextsIn() {
+		return this.servers.isPersistent(this.name) ? Optional.empty() : Optional.of("a restart, as appendonly is off");
+	}
+
+	@Override
 	public void onConnected(Runnable listener) {
 		this.thread.runOrQueue(() -> {
 			this.onConnected = listener;

@@ -51,6 +51,11 @@ public final class ShardedNode implements LeaseNode {
 	}
 
 	@Override
+	public Optional<String> losesTextsIn() {
+		return this.parts.stream().flatMap((part) -> part.losesTextsIn().stream()).findFirst();
+	}
+
+	@Override
 	public void onConnected(Runnable listener) {
 		this.parts.forEach((part) -> part.onConnected(() -> {
 			if (connected()) {

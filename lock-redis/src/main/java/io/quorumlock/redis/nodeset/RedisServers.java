@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class RedisServers {
 
 	private final Map<String, String> nodes = new HashMap<>();
+
+	private final Map<String, Boolean> persistent = new ConcurrentHashMap<>();
 
 	private final @Nullable NodeSetGuard guard;
 
@@ -73,6 +76,16 @@ public final class RedisServers {
 		if (this.guard != null) {
 			this.guard.release(node);
 		}
+	}
+
+	/** Notes whether a server keeps its data in a restart. */
+	public void setPersistent(String node, boolean persistent) {
+		this.persistent.put(node, persistent);
+	}
+
+	/** The same, as of the last connection. */
+	public boolean isPersistent(String node) {
+		return this.persistent.getOrDefault(node, false);
 	}
 
 }

@@ -68,15 +68,21 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private static RegisteredPeers read(List<Object> answer) {
 		List<PeerNodeSet> others = new ArrayList<>();
+		List<String> older = new ArrayList<>();
 		for (int i = 1; i + 1 < answer.size(); i += 2) {
-			others.add(PeerNodeSet.read(String.valueOf(answer.get(i)), String.valueOf(answer.get(i + 1))));
+			String id = String.valueOf(answer.get(i));
+			PeerNodeSet other = PeerNodeSet.read(id, String.valueOf(answer.get(i + 1)));
+			others.add(other);
+			if (Member.isOlder(id)) {
+				older.add(other.instance());
+			}
 		}
 		String identity = String.valueOf(answer.get(0));
 		if (!identity.matches("[0-9a-f]{1,40}")) {
 			throw new UnfitServerException(Kind.OTHER, "its key " + IDENTITY_KEY
 					+ " does not contain an identity; delete it if no other application uses it");
 		}
-		return new RegisteredPeers(identity, List.copyOf(others));
+		return new RegisteredPeers(identity, List.copyOf(others), List.copyOf(older));
 	}
 
 	@Override

@@ -93,6 +93,9 @@ public final class BatchCodec {
 		else if (operation instanceof Operation.ReadText read) {
 			add(arguments, "m", read.session().reveal(), read.lease(), read.name(), read.key());
 		}
+		else if (operation instanceof Operation.QueryText query) {
+			add(arguments, "t", query.name(), query.key());
+		}
 		else if (operation instanceof Operation.Announce announce) {
 			add(arguments, "p", announce.channel(), announce.text());
 		}
@@ -155,6 +158,9 @@ public final class BatchCodec {
 		}
 		if (operation instanceof Operation.ListHeld) {
 			return answer instanceof Answer.Held;
+		}
+		if (operation instanceof Operation.QueryText) {
+			return answer instanceof Answer.Saved;
 		}
 		if (operation instanceof Operation.ReadText) {
 			return answer instanceof Answer.Saved || answer instanceof Answer.NotOwner;

@@ -636,12 +636,16 @@ local function rare_operations()
 		return 'O'
 	end
 
+	local function query_text(name, text_key)
+		local token, revision, remaining, saved = saved_text('t:' .. text_key .. '/' .. name)
+		return 'M ' .. text(token) .. ' ' .. text(revision) .. ' ' .. text(remaining) .. ' ' .. saved
+	end
+
 	local function read_text(id, lease, name, text_key)
 		if not is_asking_owner(id, lease, name) then
 			return 'X'
 		end
-		local token, revision, remaining, saved = saved_text('t:' .. text_key .. '/' .. name)
-		return 'M ' .. text(token) .. ' ' .. text(revision) .. ' ' .. text(remaining) .. ' ' .. saved
+		return query_text(name, text_key)
 	end
 
 	local function announce(channel, message)
@@ -650,13 +654,13 @@ local function rare_operations()
 	end
 
 	return { h = query_status, c = close, g = regrant, l = query_owner, n = list_held, y = yield_name, s = save_text,
-		m = read_text, p = announce }
+		t = query_text, m = read_text, p = announce }
 end
 
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
 local arguments = { h = 1, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
-	m = 4, p = 2 }
+	t = 2, m = 4, p = 2 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.

@@ -9,7 +9,8 @@
 -- ARGV[4]  how long its entry counts, in milliseconds
 -- ARGV[5]  the hash in which instances of version 0.1 register; left out if there are none
 --
--- Answers the identity, then each instance with another node set, followed by that set. Version 0.1 keeps its locks
+-- Answers the identity, then each instance with another node set or of version 0.2, followed by its set.
+-- Version 0.1 keeps its locks
 -- elsewhere, so neither may use a server beside the other: it refuses one where it finds another format than its own,
 -- which is 1, and its node sets are answered here as those of a format 0.1.
 
@@ -39,7 +40,8 @@ local function meet(key, own, as)
 			redis.call('HDEL', key, instance)
 		else
 			longest = math.max(longest, tonumber(last))
-			if text and instance ~= ARGV[2] and text ~= ARGV[3] then
+			local older = #(string.match(instance, '/(%x+)$') or '') == 32
+			if text and instance ~= ARGV[2] and (text ~= ARGV[3] or older) then
 				answer[#answer + 1] = instance
 				answer[#answer + 1] = text
 			end

@@ -1,0 +1,108 @@
+package io.quorumlock.quorum.queue;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.quorumlock.Claim;
+import io.quorumlock.LockName;
+import io.quorumlock.LockStatus;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionRegistry;
+import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.time.EngineThread;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The queues of this process for locks that have several permits. Thread-safe. */
+final class PermitQueues {
+
+	private static final Logger logger = LoggerFactory.getLogger(PermitQueues.class);
+
+	private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private final LockQueues locks;
+
+	private final BiConsumer<LockName, Consumer<OwnerReport>> owners;
+
+	private final Map<PermitQueue.Key, PermitQueue> queues = new ConcurrentHashMap<>();
+
+	/** The names that were looked at a moment ago, or have been warned of. */
+	private final Set<String> lookedAt = new HashSet<>();
+
+	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners) {
+		this.locks = locks;
+		this.owners = owners;
+	}
+
+	/** Waits for a permit, and returns what ends the wait. */
+	Runnable enter(QueuedCaller caller) {
+		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.request().permits(),
+				caller.leaseTime());
+		thread().run(() -> queue(key).enter(caller), () -> caller.refuse(new AcquireResult.Closed()));
+		return () -> {
+			if (caller.giveUp()) {
+				thread().run(() -> queue(key).removeThoseWhoLeft());
+			}
+		};
+	}
+
+	private PermitQueue queue(PermitQueue.Key key) {
+		return this.queues.computeIfAbsent(key, (absent) -> new PermitQueue(key, this));
+	}
+
+	void idle(PermitQueue.Key key, PermitQueue queue) {
+		this.queues.remove(key, queue);
+	}
+
+	/**
+	 * Says so if another instance holds a permit beyond the last one that is known here.
+	 */
+	void lookForMore(PermitQueue.Key key) {
+		LockName lock = key.lock();
+		if (lock.keys().size() > 1 || !this.lookedAt.add(lock.name())) {
+			return;
+		}
+		this.owners.accept(lock.permit(key.permits() + 1), (report) -> {
+			Claim holder = report.holder();
+			if (holder == null) {
+				thread().schedule(LOOK_NANOS, () -> this.lookedAt.remove(lock.name()));
+				return;
+			}
+			logger.atWarn()
+				.addKeyValue("lock", lock.name())
+				.log("Lock '{}' has {} permits here, but more on instance {}. The higher number counts until all "
+						+ "instances agree", lock.name(), key.permits(), holder.instanceId());
+		});
+	}
+
+	AcquisitionRegistry acquisitions() {
+		return this.locks.acquisitions();
+	}
+
+	EngineThread thread() {
+		return this.locks.thread();
+	}
+
+	HandOverPolicy policy() {
+		return this.locks.policy();
+	}
+
+	Stream<LockStatus> status() {
+		return this.queues.values().stream().flatMap(PermitQueue::status);
+	}
+
+	int size() {
+		return this.queues.size();
+	}
+
+	void close() {
+		this.queues.values().forEach(PermitQueue::close);
+	}
+
+}
