@@ -193,3 +193,17 @@ tests:
             exp_annotations:
               summary: 'The audit log of a was changed after it was written'
               runbook: The endpoint "auditevents" with type=AUDIT_CHAIN_BROKEN shows where. Find out who can write to the log. If the machine has crashed, the last entry before that may only be incomplete. Move the log elsewhere to keep it. The alert ends within an hour.
+  - interval: 1m
+    input_series:
+      - series: 'lock_job_paused_seconds{job="shop", instance="a", exported_job="Catalog.refresh"}'
+        values: '86000+60x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: LockJobPaused
+      - eval_time: 10m
+        alertname: LockJobPaused
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, exported_job: Catalog.refresh}
+            exp_annotations:
+              summary: 'Catalog.refresh of shop has been paused for more than a day'
+              runbook: Resume it in the console, or with the endpoint "lockjobs", unless the pause is meant to last.

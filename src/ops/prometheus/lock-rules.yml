@@ -92,3 +92,11 @@ groups:
         annotations:
           summary: 'The audit log of {{ $labels.instance }} was changed after it was written'
           runbook: The endpoint "auditevents" with type=AUDIT_CHAIN_BROKEN shows where. Find out who can write to the log. If the machine has crashed, the last entry before that may only be incomplete. Move the log elsewhere to keep it. The alert ends within an hour.
+      # Prometheus renames the tag "job" of the meter, as it has such a label itself
+      - alert: LockJobPaused
+        expr: max by (job, exported_job) (lock_job_paused_seconds) > 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.exported_job }} of {{ $labels.job }} has been paused for more than a day'
+          runbook: Resume it in the console, or with the endpoint "lockjobs", unless the pause is meant to last.

@@ -10,9 +10,9 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.shedlock.QuorumLockProvider.LeaseAttempt;
-import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
+import io.quorumlock.spring.schedule.ScheduledLease;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.spring.schedule.Trigger;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class ScheduledLeases implements LeaseAttempt {
 
 	static final String SHEDLOCK = "net.javacrumbs.shedlock.";
-
-	/** ShedLock does not tell whether a method fails, so no run counts as a success. */
-	private static final Exception UNKNOWN = new Exception("unknown");
 
 	private final LockManager manager;
 
@@ -52,11 +49,8 @@ final class ScheduledLeases implements LeaseAttempt {
 		// ends by itself, so there is no need for the limits of ShedLock
 		LeaseRequest unlimited = LeaseRequest.of(request.lock());
 		LeaseRequest scheduled = (trigger == Trigger.SCHEDULER) ? unlimited.withWaitTime(Duration.ZERO) : unlimited;
-		ForwardingLease lease = call.acquire(() -> await(scheduled));
-		if (lease != null) {
-			lease.failed(UNKNOWN);
-		}
-		return Optional.ofNullable(lease);
+		return Optional.ofNullable(call.acquire(request.lock(), () -> await(scheduled)))
+			.map(ScheduledLease::unobserved);
 	}
 
 	private Lease await(LeaseRequest request) {

@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.shedlock.autoconfigure.ShedLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -65,7 +66,9 @@ class SchedulerLockOnceTests {
 		}
 		Map<Long, Integer> seconds = new TreeMap<>();
 		for (int i = 0; i < 6; i++) {
-			seconds.merge(Math.round(nextCall() / 1e3), 1, Integer::sum);
+			long due = nextCall();
+			assertThat(due % 1000).as("milliseconds of the due time").isZero();
+			seconds.merge(due / 1000, 1, Integer::sum);
 		}
 		long first = seconds.keySet().iterator().next();
 		assertThat(seconds).containsOnlyKeys(first, first + 1, first + 2, first + 3, first + 4, first + 5);
@@ -137,7 +140,7 @@ class SchedulerLockOnceTests {
 		@Scheduled(cron = "* * * * * *")
 		@SchedulerLock(name = "every second", lockAtLeastFor = "1m")
 		public void run() {
-			CALLS.add(System.currentTimeMillis());
+			CALLS.add(ScheduledRun.current().dueAt().toEpochMilli());
 		}
 
 	}

@@ -79,6 +79,15 @@ public @interface DistributedLock {
 	LockScope scope() default LockScope.APPLICATION;
 
 	/**
+	 * How many calls may run at a time per name and key, on all instances together. The
+	 * tokens of calls that run side by side fence nothing, so more than one permit is
+	 * refused for a method whose transaction would be fenced, and for a scheduled one.
+	 * While instances disagree on the number, the highest one counts.
+	 * @return from 1 to {@value io.quorumlock.LeaseRequest#MAX_PERMITS}
+	 */
+	int permits() default 1;
+
+	/**
 	 * How long the lock stays taken after its holder has died, such as {@code 30s}. May
 	 * contain <code>${…}</code>. Default: {@code lock.lease-time}.
 	 * @return the duration

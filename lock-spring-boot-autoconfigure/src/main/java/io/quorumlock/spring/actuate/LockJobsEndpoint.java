@@ -2,6 +2,7 @@ package io.quorumlock.spring.actuate;
 
 import java.util.List;
 
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.jspecify.annotations.Nullable;
@@ -19,18 +20,22 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * instances and, where access is unrestricted, runs them.
  */
 @Endpoint(id = "lockjobs", defaultAccess = Access.READ_ONLY)
+
 public class LockJobsEndpoint {
 
 	private final ScheduledRuns runs;
 
-	public LockJobsEndpoint(ScheduledRuns runs) {
+	private final Jobs jobs;
+
+	public LockJobsEndpoint(ScheduledRuns runs, Jobs jobs) {
+		this.jobs = jobs;
 		this.runs = runs;
 	}
 
 	/** Returns all methods with their last run. */
 	@ReadOperation
 	public JobsDescriptor jobs() {
-		return new JobsDescriptor(this.runs.status());
+		return new JobsDescriptor(this.runs.readStatus().join());
 	}
 
 	/**
@@ -39,20 +44,27 @@ public class LockJobsEndpoint {
 	 */
 	@ReadOperation
 	public @Nullable JobStatus job(@Selector String name) {
-		return this.runs.status().stream().filter((job) -> job.name().equals(name)).findFirst().orElse(null);
+		try {
+			String full = this.runs.nameOf(name);
+			return jobs().jobs().stream().filter((job) -> job.name().equals(full)).findFirst().orElse(null);
+		}
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
 	}
 
 	/**
-	 * Runs a method on this instance, whether it is due or not, unless an instance runs
-	 * it already. A method of a role runs only if this instance is the leader. Does not
-	 * wait for its end.
-	 * @throws InvalidEndpointRequestException if there is no method of that name
+	 * Runs a method on this instance, whether it is due or not. Does not wait for its
+	 * end.
 	 */
 	@WriteOperation
 	public void run(@Selector String name) {
-		if (!this.runs.runNow(name)) {
+		try {
+			this.jobs.run(name);
+		}
+		catch (IllegalArgumentException ex) {
 			throw new InvalidEndpointRequestException("There is no scheduled method '" + name + "'",
-					"Known methods: " + this.runs.status().stream().map(JobStatus::name).toList());
+					String.valueOf(ex.getMessage()), ex);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.micrometer.observation.ObservationRegistry;
@@ -8,6 +9,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -22,7 +24,7 @@ import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.CachedValueInterceptor;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
-import io.quorumlock.spring.lock.LockInspection.LeaseTimes;
+import io.quorumlock.spring.lock.LockInspection.Manager;
 import io.quorumlock.spring.lock.LockMode;
 import io.quorumlock.spring.lock.LockSourceResolver;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
@@ -37,7 +39,9 @@ import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.observation.CallObservations;
 import io.quorumlock.spring.observation.LockObservationConvention;
+import io.quorumlock.spring.schedule.JobStore;
 import io.quorumlock.spring.schedule.ScheduledJobReader;
+import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.time.Ticker;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -56,6 +60,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Advice for annotated methods. It is there whether or not there is a lock manager, as a
@@ -109,11 +114,16 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<QuorumLockManager> manager, LockPolicy policy, Environment environment,
 			ConfigurableListableBeanFactory beanFactory, ScheduledRuns runs) {
 		return new LockInspection(reader(settings, names, environment, beanFactory),
-				new ProxyReach(ProxyMode.of(beanFactory)), new LeaseTimes() {
+				new ProxyReach(ProxyMode.of(beanFactory)), new Manager() {
 
 					@Override
-					public boolean exist() {
+					public boolean exists() {
 						return OnStoreNeeded.hasBean(beanFactory, LockManager.class);
+					}
+
+					@Override
+					public boolean fencesTransactions() {
+						return beanFactory.containsBean("lockTransactionFence");
 					}
 
 					@Override
@@ -142,12 +152,19 @@ class AnnotatedMethodConfiguration {
 	@Bean
 	ScheduledRuns lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ConfigurableApplicationContext context,
 			Environment environment) {
-		Supplier<String> instance = () -> {
-			QuorumLockManager found = manager.getIfUnique();
-			return (found != null) ? found.engine().settings().instanceId() : "unknown";
-		};
-		return new ScheduledRuns(context.getBeanFactory(), instance, Ticker.system(),
-				BootLine.hasVirtualThreads(environment), context::isClosed);
+		Supplier<Optional<LockEngine>> engine = SingletonSupplier.of(() -> Optional.ofNullable(manager.getIfUnique())
+			.filter((found) -> !context.containsBean("lockManagerWithoutStore"))
+			.map(QuorumLockManager::engine));
+		JobStore store = new JobStore(() -> engine.get().orElse(null), Ticker.system());
+		return new ScheduledRuns(context.getBeanFactory(), store, BootLine.hasVirtualThreads(environment),
+				context::isClosed);
+	}
+
+	@Bean
+	ScheduledJobs lockJobs(ScheduledRuns runs, ObjectProvider<LeaseNodes> nodes,
+			ConfigurableApplicationContext context) {
+		return new ScheduledJobs(runs, context,
+				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
 	}
 
 	@Bean

@@ -25,4 +25,9 @@ public interface LeaseNodes {
 	/** The engine's thread, on which the nodes answer. */
 	Timers timers();
 
+	/** What may let a job run although it is paused. */
+	default List<String> pauseWarnings() {
+		return List.of();
+	}
+
 }

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import io.quorumlock.spring.schedule.UnlockedJobs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,11 @@ import org.springframework.core.env.Environment;
 public final class LocksDisabledAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocksDisabledAutoConfiguration.class);
+
+	@Bean
+	UnlockedJobs lockJobs() {
+		return new UnlockedJobs();
+	}
 
 	@Bean
 	SmartInitializingSingleton locksDisabledNotice(Environment environment) {

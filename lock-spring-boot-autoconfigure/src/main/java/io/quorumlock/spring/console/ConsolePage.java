@@ -41,6 +41,8 @@ final class ConsolePage {
 
 	private final Overview overview;
 
+	private final JobTable jobs;
+
 	private final String files;
 
 	private final DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
@@ -50,7 +52,8 @@ final class ConsolePage {
 
 	private final Predicate<LockName> isOfJob;
 
-	ConsolePage(Overview overview, String files, Predicate<LockName> isOfJob) {
+	ConsolePage(Overview overview, JobTable jobs, String files, Predicate<LockName> isOfJob) {
+		this.jobs = jobs;
 		this.isOfJob = isOfJob;
 		this.overview = overview;
 		this.files = files;
@@ -65,9 +68,10 @@ final class ConsolePage {
 		Stream<String> noted = Stream.of(overview.terms(), overview.losses(), overview.waits(), overview.holds())
 			.flatMap(List::stream)
 			.map(Note::instance);
-		this.instances = List.copyOf(Stream.of(holders, candidates, noted, Stream.of(overview.instance()))
-			.flatMap(Function.identity())
-			.collect(Collectors.toCollection(TreeSet::new)));
+		this.instances = List
+			.copyOf(Stream.of(holders, candidates, noted, jobs.instances(), Stream.of(overview.instance()))
+				.flatMap(Function.identity())
+				.collect(Collectors.toCollection(TreeSet::new)));
 	}
 
 	String html() {
@@ -92,8 +96,8 @@ final class ConsolePage {
 				</body>
 				</html>
 				""".formatted(Html.escape(this.overview.namespace()), this.files, badge(this.overview.instance()),
-				this.overview.at(), this.clock.format(this.overview.at()),
-				String.join("\n", summary(), nodes(), roles(), locks(), waits(), losses()));
+				this.overview.at(), this.clock.format(this.overview.at()), String.join("\n", summary(), nodes(),
+						roles(), this.jobs.html(this::badge), locks(), waits(), losses()));
 	}
 
 	private String summary() {
@@ -115,20 +119,20 @@ final class ConsolePage {
 			.toList();
 		int led = roles - leaderless.size();
 		return "<dl id=\"lock-summary\">"
-				+ tile((voting < needed) ? "bad" : (voting < nodes) ? "warn" : "good", "Nodes",
+				+ Html.tile((voting < needed) ? "bad" : (voting < nodes) ? "warn" : "good", "Nodes",
 						voting + " of " + nodes + " vote",
 						(voting < needed) ? "no lock can be acquired" : needed + " are needed for a lock")
-				+ tile("", "Locks", isComplete() ? held + " held" : held + " or more held",
+				+ Html.tile("", "Locks", isComplete() ? held + " held" : held + " or more held",
 						!isComplete() ? "some nodes have not answered in full"
 								: (waiting == 0) ? "nobody waits" : waiting + " contended")
-				+ tile((led == roles) ? "good" : "bad", "Roles", led + " of " + roles + " led",
+				+ Html.tile((led == roles) ? "good" : "bad", "Roles", led + " of " + roles + " led",
 						(led == roles) ? ""
 								: (isComplete() ? "no leader: " : "unknown: ")
 										+ Html.escape(String.join(", ", leaderless)))
-				+ tile((losses == 0) ? "good" : "bad", "Lost leases",
+				+ Html.tile((losses == 0) ? "good" : "bad", "Lost leases",
 						(losses == 0) ? "none" : (losses > MAX_LOSSES) ? "more than " + MAX_LOSSES : "" + losses,
 						"in the last hour")
-				+ "</dl>";
+				+ this.jobs.tile() + "</dl>";
 	}
 
 	/** Without those that too few nodes have granted, which nobody holds yet. */
@@ -142,11 +146,6 @@ final class ConsolePage {
 
 	private boolean isComplete() {
 		return this.overview.locks().complete();
-	}
-
-	private static String tile(String mood, String title, String text, String detail) {
-		return "<div class=\"%s\"><dt>%s</dt><dd><b>%s</b> <span>%s</span></dd></div>".formatted(mood, title, text,
-				detail);
 	}
 
 	private String nodes() {

@@ -52,4 +52,9 @@ final class Html {
 		return HtmlUtils.htmlEscape(text, "UTF-8").replace("\r", "&#13;");
 	}
 
+	static String tile(String mood, String title, String text, String detail) {
+		return "<div class=\"%s\"><dt>%s</dt><dd><b>%s</b> <span>%s</span></dd></div>".formatted(mood, title, text,
+				detail);
+	}
+
 }

@@ -22,6 +22,8 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -35,7 +37,8 @@ import org.springframework.util.MimeType;
 /**
  * {@link WebEndpoint @WebEndpoint} that shows the locks and roles of all instances as a
  * web page. The page changes nothing by itself: its buttons use the endpoints
- * {@code locks} and {@code leadership}, and are there only if these allow it.
+ * {@code locks}, {@code lockjobs} and {@code leadership}, and are there only if these
+ * allow it.
  */
 @WebEndpoint(id = "lockconsole", defaultAccess = Access.READ_ONLY)
 public class LockConsoleEndpoint {
@@ -57,6 +60,8 @@ public class LockConsoleEndpoint {
 
 	private final LockHistory history;
 
+	private final ScheduledRuns runs;
+
 	private final ConsoleLinks links;
 
 	private String page = "";
@@ -65,7 +70,9 @@ public class LockConsoleEndpoint {
 
 	private long readFor;
 
-	public LockConsoleEndpoint(LockEngine engine, LeaderElection election, LockHistory history, ConsoleLinks links) {
+	public LockConsoleEndpoint(LockEngine engine, LeaderElection election, LockHistory history, ScheduledRuns runs,
+			ConsoleLinks links) {
+		this.runs = runs;
 		this.engine = engine;
 		this.election = election;
 		this.history = history;
@@ -93,11 +100,15 @@ public class LockConsoleEndpoint {
 
 	private String read() throws InterruptedException {
 		this.history.ask();
+		CompletableFuture<List<JobStatus>> jobs = this.runs.readStatus();
 		CompletableFuture<QuorumHealth> health = new CompletableFuture<>();
 		this.engine.probe(health::complete);
 		Overview overview = overview(await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false)),
 				await(health, new QuorumHealth(this.engine.settings().quorum(), List.of())));
-		return new ConsolePage(overview, this.links.files(), this.history::isOfJob).html();
+		return new ConsolePage(overview,
+				new JobTable(await(jobs, this.runs.status()), overview.at(), this.links.jobs()), this.links.files(),
+				this.history::isOfJob)
+			.html();
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {

@@ -16,6 +16,7 @@ import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LeaseEvent.Source;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
+import io.quorumlock.spring.schedule.JobCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +85,15 @@ public final class LockAuditor {
 		}
 		else if (event instanceof LeadershipRevoked revoked) {
 			role("LEADERSHIP_REVOKED", event, revoked.cause());
+		}
+	}
+
+	void onEvent(Instant time, JobCommand command) {
+		if (command.until() != null) {
+			publish(time, command.type().name(), "job", command.job(), "until", command.until().toString());
+		}
+		else {
+			publish(time, command.type().name(), "job", command.job());
 		}
 	}
 

@@ -14,6 +14,7 @@ import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
+import io.quorumlock.spring.schedule.JobCommand;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +81,16 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		LockAuditor auditor = this.auditor;
 		if (auditor != null) {
 			submit(() -> auditor.onEvent(event));
+		}
+	}
+
+	/** Audits what people do to a job. */
+	@EventListener
+	public void onEvent(JobCommand command) {
+		LockAuditor auditor = this.auditor;
+		Instant time = this.ticker.now().truncatedTo(ChronoUnit.MILLIS);
+		if (auditor != null) {
+			submit(() -> auditor.onEvent(time, command));
 		}
 	}
 

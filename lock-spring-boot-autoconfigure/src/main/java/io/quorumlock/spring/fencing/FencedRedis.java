@@ -69,6 +69,10 @@ public final class FencedRedis {
 	 */
 	public void set(String key, String value) {
 		Lease lease = Lease.current();
+		if (lease.permits() > 1) {
+			throw new IllegalStateException("Lock '" + lease.lock() + "' has " + lease.permits()
+					+ " permits, so its tokens fence nothing. Set the value under a lock without permits");
+		}
 		if (!set(key, value, lease.fencingToken())) {
 			throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
 					"has ended, as a later holder has set '" + key + "'");

@@ -17,8 +17,8 @@ import org.springframework.http.client.ClientHttpResponse;
 /**
  * Sends the fencing token of the {@linkplain Lease#current() current} lease with each
  * request of a {@code RestClient} or {@code RestTemplate}, so that a
- * {@link FencingTokenFilter} can refuse requests of former holders. Without a lock, the
- * request stays as it is.
+ * {@link FencingTokenFilter} can refuse requests of former holders. Without a lock, or
+ * with one of several permits, the request stays as it is.
  */
 public final class FencingTokenInterceptor implements ClientHttpRequestInterceptor {
 
@@ -51,7 +51,7 @@ public final class FencingTokenInterceptor implements ClientHttpRequestIntercept
 	 */
 	void addTo(HttpHeaders headers, Lease lease) {
 		lease.ensureHeld();
-		if (lease != LeaseScope.unlocked()) {
+		if (lease != LeaseScope.unlocked() && lease.permits() == 1) {
 			headers.set(FencingTokenHeader.NAME,
 					new FencingTokenHeader(lease.fencingToken(), this.names.apply(lease.lock())).value());
 		}

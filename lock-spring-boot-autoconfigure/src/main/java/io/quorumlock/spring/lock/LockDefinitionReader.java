@@ -83,7 +83,8 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 		Fallback fallback = Fallback.find(annotation.fallbackMethod(), type, method, LockException.class, mistakes);
 		String name = name(annotation, here);
 		return new LockDefinition(name, annotation.scope(), key(annotation, type, method, annotated, here),
-				times(name, annotation, here), annotation.onContention(), annotation.onUnavailable(),
+				times(name, annotation, here), permits(name, annotation.permits(), here), annotation.onContention(),
+				annotation.onUnavailable(),
 				CallStyle.of(method, onLeaseLost(annotation, ReturnStyle.of(method), here), fallback),
 				// The leader decides whether a method of both annotations is due
 				(AnnotationLookup.find(LeaderOnly.class, type, method) == null)
@@ -126,6 +127,16 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 								+ "what is inside"
 						: "Correct the key, so that calls for the same data have the same text, such as \"#order.id\"");
 			return null;
+		}
+	}
+
+	private static int permits(String name, int permits, Mistakes mistakes) {
+		try {
+			return LeaseRequest.of(name.isEmpty() ? "any" : name).withPermits(permits).permits();
+		}
+		catch (IllegalArgumentException ex) {
+			mistakes.add(String.valueOf(ex.getMessage()), "Write how many calls may run at a time: permits = 3");
+			return 1;
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.lock;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+
 /**
  * Finds mistakes in the use of {@link DistributedLock}, and configured names that no
  * method uses.
@@ -30,7 +34,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockInspection.class);
 
-	private final LeaseTimes leaseTimes;
+	private final Manager manager;
 
 	private final LockPolicy policy;
 
@@ -48,10 +52,10 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 * A new inspection.
 	 * @param runs takes the methods that are scheduled, {@code null} in observe mode
 	 */
-	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, LeaseTimes leaseTimes, LockPolicy policy,
+	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, Manager manager, LockPolicy policy,
 			@Nullable ScheduledRuns runs) {
 		super(DistributedLock.class, reader, proxies);
-		this.leaseTimes = leaseTimes;
+		this.manager = manager;
 		this.policy = policy;
 		this.reader = reader;
 		this.runs = runs;
@@ -64,7 +68,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 			.put(InvalidAnnotation.describe(type, method), () -> this.reader.read(type, method, (reported) -> {
 			}).times());
 		Duration leaseTime = definition.times().leaseTime();
-		if (!this.leaseTimes.exist()) {
+		if (!this.manager.exists()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LockManager bean",
 					"Add lock-spring-boot-starter, define a LockManager bean, or set lock.enabled=false to run "
 							+ "without locks"));
@@ -72,14 +76,38 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		else if (leaseTime != null) {
 			checkLeaseTime(leaseTime, definition.name(), type, method, mistakes);
 		}
-		checkPolicy(definition,
-				(problem, remedy) -> mistakes.accept(InvalidAnnotation.of(type, method, problem, remedy)));
+		BiConsumer<String, String> here = (problem, remedy) -> mistakes
+			.accept(InvalidAnnotation.of(type, method, problem, remedy));
+		checkPolicy(definition, here);
+		if (definition.permits() > 1) {
+			checkPermits(definition, type, method, here);
+		}
+	}
+
+	private void checkPermits(LockDefinition definition, Class<?> type, Method method,
+			BiConsumer<String, String> mistakes) {
+		if (definition.job() != null) {
+			mistakes.accept("it is @Scheduled, so it runs once for all instances and has no use for permits",
+					"Remove permits, or put them on a method of another bean that this one calls");
+		}
+		if (this.manager.fencesTransactions() && (isTransactional(method) || isTransactional(type))) {
+			mistakes.accept(
+					"its transaction cannot be fenced, as the tokens of " + definition.permits()
+							+ " holders at a time order nothing",
+					"Remove permits, or move @Transactional to a method of another bean, which runs without a fence");
+		}
+	}
+
+	private static boolean isTransactional(AnnotatedElement element) {
+		MergedAnnotations found = MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY);
+		return found.isPresent("org.springframework.transaction.annotation.Transactional")
+				|| found.isPresent("jakarta.transaction.Transactional");
 	}
 
 	private void checkLeaseTime(Duration leaseTime, String name, Class<?> type, Method method,
 			Consumer<InvalidAnnotation> mistakes) {
 		try {
-			this.leaseTimes.require(leaseTime);
+			this.manager.require(leaseTime);
 		}
 		catch (IllegalArgumentException ex) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "its lease time cannot be used: " + ex.getMessage(),
@@ -157,11 +185,13 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		return times;
 	}
 
-	/** The lease times that the lock manager accepts. */
-	public interface LeaseTimes {
+	/** What has to be known of the lock manager. */
+	public interface Manager {
 
 		/** Whether there is a lock manager. */
-		boolean exist();
+		boolean exists();
+
+		boolean fencesTransactions();
 
 		/**
 		 * Refuses a lease time that cannot be renewed in time, or outlasts the restart

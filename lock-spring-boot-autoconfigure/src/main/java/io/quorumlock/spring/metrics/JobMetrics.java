@@ -12,8 +12,8 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * Measures how long ago each scheduled method last succeeded on any instance, as far as
- * this one knows.
+ * Measures how long ago each scheduled method last succeeded on any instance, and for how
+ * long it has been paused.
  */
 public final class JobMetrics {
 
@@ -33,6 +33,11 @@ public final class JobMetrics {
 	}
 
 	private void register(String name) {
+		TimeGauge
+			.builder(LockMeters.JOB_PAUSED.getName(), this.runs, TimeUnit.MILLISECONDS,
+					(source) -> source.pausedFor(name).toMillis())
+			.tag(Tag.JOB.asString(), name)
+			.register(this.registry);
 		TimeGauge
 			.builder(LockMeters.JOB_SUCCESS_AGE.getName(), this.runs, TimeUnit.MILLISECONDS,
 					(source) -> source.status()

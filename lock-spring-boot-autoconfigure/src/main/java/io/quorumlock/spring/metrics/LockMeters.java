@@ -77,6 +77,9 @@ public enum LockMeters implements MeterDocumentation {
 	JOB_SUCCESS_AGE("lock.job.success.age", "Time since a scheduled method last succeeded on any instance", Type.GAUGE,
 			Tag.JOB),
 
+	JOB_PAUSED("lock.job.paused", "For how long a scheduled method has been paused, 0 if it is not", Type.GAUGE,
+			Tag.JOB),
+
 	LEADER_STATUS("lock.leader.status", "1 if this instance leads a role, else 0", Type.GAUGE, Tag.ROLE),
 
 	LEADER_TERM("lock.leader.term", "The latest known term of a role", Type.GAUGE, Tag.ROLE),

@@ -2,8 +2,12 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.BeanMethod;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,16 @@ final class JobState {
 	private long seenAt;
 
 	private @Nullable FencingToken seenUnder;
+
+	private @Nullable FencingToken historyUnder;
+
+	private volatile RunHistory history = RunHistory.EMPTY;
+
+	private volatile @Nullable LockName lock;
+
+	private volatile @Nullable JobPause pause;
+
+	private final AtomicBoolean awaitsResume = new AtomicBoolean();
 
 	JobState(ScheduledJob job, @Nullable String role, BeanMethod method) {
 		this.job = job;
@@ -140,15 +154,54 @@ final class JobState {
 				: null;
 	}
 
-	JobStatus status(Instant now, long nanos) {
+	/** The lock with which the runs are saved, once the method has been called. */
+	@Nullable LockName lock() {
+		return this.lock;
+	}
+
+	void runsUnder(LockName name) {
+		this.lock = name;
+	}
+
+	/** Whether a run only opens a round, in which all instances run items. */
+	boolean hasItems() {
+		return LockName.ofJob(this.job.name()).equals(this.lock);
+	}
+
+	RunHistory history() {
+		return this.history;
+	}
+
+	synchronized boolean knowsHistoryUnder(FencingToken token) {
+		return token.equals(this.historyUnder);
+	}
+
+	CompletionStage<Void> save(RunHistory changed, Lease lease) {
+		synchronized (this) {
+			this.history = changed;
+			this.historyUnder = lease.fencingToken();
+		}
+		return changed.save(lease, this.job);
+	}
+
+	void sawPause(@Nullable JobPause seen) {
+		this.pause = seen;
+	}
+
+	AtomicBoolean awaitsResume() {
+		return this.awaitsResume;
+	}
+
+	JobStatus status(Instant now, long nanos, RunHistory runs) {
 		Run.Last known = last(nanos);
 		if (known == null) {
-			return new JobStatus(this.job.name(), this.role, null, null, null);
+			return new JobStatus(this.job.name(), this.role, null, null, null, this.pause, runs.runs());
 		}
 		Run run = known.run();
 		Duration sinceSuccess = (run.succeededAt() != null)
 				? Duration.between(run.succeededAt(), run.endedAt()).plus(known.age()) : null;
-		return new JobStatus(this.job.name(), this.role, run, this.job.next(known, now), sinceSuccess);
+		return new JobStatus(this.job.name(), this.role, run, this.job.next(known, now), sinceSuccess, this.pause,
+				runs.runs());
 	}
 
 }

@@ -39,6 +39,18 @@ sealed interface Schedule {
 		return now;
 	}
 
+	/** The last due time up to a limit, given one that is not after it. */
+	default Instant latest(Instant due, Instant limit) {
+		return due;
+	}
+
+	/**
+	 * The first due time after that of a run, if it lies before the one that is run now.
+	 */
+	default @Nullable Instant missed(Run last, Instant due) {
+		return null;
+	}
+
 	/**
 	 * Whether an instance that finds the method not due yet calls it when it is. Spring's
 	 * scheduler calls it at the same times on all instances, or after a short while.
@@ -67,8 +79,40 @@ sealed interface Schedule {
 
 		@Override
 		public Instant first(Instant now) {
-			Instant due = after(now.minusMillis(1));
-			return (due != null && due.isBefore(now.plus(TIMER_ERROR))) ? due : now;
+			Instant limit = now.plus(TIMER_ERROR);
+			Instant due = after(now.minus(Run.RETENTION));
+			return (due != null && !due.isAfter(limit)) ? latest(due, limit) : now;
+		}
+
+		/**
+		 * By bisection, as an expression only knows its next time, and a million may have
+		 * been missed.
+		 */
+		@Override
+		public Instant latest(Instant due, Instant limit) {
+			Instant found = due;
+			Instant end = limit;
+			while (isUpTo(after(found), end)) {
+				Instant middle = found.plusMillis(Duration.between(found, end).toMillis() / 2);
+				Instant next = after(middle);
+				if (next != null && isUpTo(next, end)) {
+					found = next;
+				}
+				else {
+					end = middle;
+				}
+			}
+			return found;
+		}
+
+		private static boolean isUpTo(@Nullable Instant time, Instant limit) {
+			return time != null && !time.isAfter(limit);
+		}
+
+		@Override
+		public @Nullable Instant missed(Run last, Instant due) {
+			Instant first = after(last.dueAt());
+			return (first != null && first.isBefore(due)) ? first : null;
 		}
 
 		/**
@@ -105,6 +149,21 @@ sealed interface Schedule {
 			// A late start does not delay the next run
 			long covered = periods(run.dueAt(), run.startedAt()) + periods(run.startedAt(), run.endedAt());
 			return now.minus(last.sinceDue()).plus(this.period.multipliedBy(covered + 1));
+		}
+
+		@Override
+		public Instant latest(Instant due, Instant limit) {
+			return due.plus(this.period.multipliedBy(periods(due, limit)));
+		}
+
+		/**
+		 * Half a period, as due times are counted by the clocks of the nodes, and so are
+		 * not exactly a period apart.
+		 */
+		@Override
+		public @Nullable Instant missed(Run last, Instant due) {
+			Instant first = last.dueAt().plus(this.period);
+			return first.plus(this.period.dividedBy(2)).isBefore(due) ? first : null;
 		}
 
 		private long periods(Instant from, Instant to) {

@@ -2,10 +2,14 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.ScheduledRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,29 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * The run that begins now, for a method that has been {@linkplain #due due} since a
+	 * time.
+	 */
+	ScheduledRun run(Run.@Nullable Last last, Instant since, Instant now) {
+		Instant due = since;
+		for (Schedule schedule : this.schedules) {
+			Instant next = (last != null) ? schedule.next(last, now) : null;
+			if (next != null && !next.isAfter(now)) {
+				due = Collections.max(List.of(due, schedule.latest(next, now)));
+			}
+		}
+		return runAfter((last != null) ? last.run() : null, due.truncatedTo(ChronoUnit.MILLIS));
+	}
+
+	ScheduledRun runAfter(@Nullable Run last, Instant due) {
+		return new ScheduledRun(due,
+				(last == null || this.onMissed == OnMissed.SKIP) ? Optional.empty()
+						: this.schedules.stream()
+							.flatMap((schedule) -> Stream.ofNullable(schedule.missed(last, due)))
+							.min(Instant::compareTo));
 	}
 
 	/**

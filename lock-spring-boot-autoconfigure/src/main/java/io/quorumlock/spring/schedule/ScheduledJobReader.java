@@ -49,7 +49,7 @@ public final class ScheduledJobReader {
 	}
 
 	/** Spring does not look at the methods that this one overrides or implements. */
-	private static Set<Scheduled> annotations(Method method) {
+	static Set<Scheduled> annotations(Method method) {
 		return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
 	}
 

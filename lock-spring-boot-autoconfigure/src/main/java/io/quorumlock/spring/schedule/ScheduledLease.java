@@ -2,14 +2,13 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
-import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.job.RunScope;
+import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,14 +21,9 @@ import org.springframework.core.NestedExceptionUtils;
  * the other instances. If that fails, the lease is released all the same, and another
  * instance may repeat the run.
  */
-final class ScheduledLease extends ForwardingLease {
+public final class ScheduledLease extends ForwardingLease implements RunScope.Carrier {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledLease.class);
-
-	/** A node that does not answer in time often does so a moment later. */
-	private static final int ATTEMPTS = 5;
-
-	private static final Duration PAUSE = Duration.ofMillis(100);
 
 	private final JobState job;
 
@@ -41,23 +35,55 @@ final class ScheduledLease extends ForwardingLease {
 
 	private final AtomicBoolean ended = new AtomicBoolean();
 
-	private volatile boolean failed;
+	private final ScheduledRun run;
 
-	/** Whether the work failed because the application ends. */
-	private volatile boolean cutShort;
+	private volatile PastRun.Outcome outcome = PastRun.Outcome.SUCCEEDED;
 
-	ScheduledLease(Lease lease, JobState job, ScheduledRuns runs, Run started) {
+	private volatile @Nullable String error;
+
+	private @Nullable RunScope scope;
+
+	/** Begins the run, and adds it to the history. */
+	ScheduledLease(Lease lease, JobState job, ScheduledRuns runs, ScheduledRun run) {
 		super(lease);
 		this.job = job;
 		this.runs = runs;
-		this.started = started;
+		this.run = run;
 		this.checkpoint = lease.checkpoint(job.job().name());
+		Instant now = runs.now();
+		RunHistory history = job.knowsHistoryUnder(lease.fencingToken()) ? job.history()
+				: RunHistory.of(lease.checkpoint(RunHistory.key(job.job())).read());
+		Run.Last last = job.last(runs.nanos());
+		Instant succeededAt = (last != null) ? last.run().succeededAt() : null;
+		this.started = new Run(run.dueAt(), now, now,
+				job.hasItems() ? history.succeededAt().orElse(succeededAt) : succeededAt, runs.instance());
+		// Rounds of items may overlap. Any other run has ended, or this one had no lease
+		job.save((job.hasItems() ? history : history.end(null, PastRun.Outcome.CUT_SHORT, null)).begin(this.started),
+				lease);
+		if (job.hasItems()) {
+			this.outcome = PastRun.Outcome.RUNNING;
+		}
+	}
+
+	@Override
+	public ScheduledRun run() {
+		return this.run;
+	}
+
+	/**
+	 * For a method that other code runs on this thread, which then closes the lease
+	 * without telling how it went.
+	 */
+	public Lease unobserved() {
+		this.outcome = PastRun.Outcome.ENDED;
+		this.scope = new RunScope(this.run);
+		return this;
 	}
 
 	@Override
 	public void failed(Throwable failure) {
-		this.failed = true;
-		this.cutShort = this.runs.isEnding();
+		this.error = PastRun.describe(failure);
+		this.outcome = this.runs.isEnding() ? PastRun.Outcome.CUT_SHORT : PastRun.Outcome.FAILED;
 	}
 
 	@Override
@@ -78,6 +104,10 @@ final class ScheduledLease extends ForwardingLease {
 
 	@Override
 	public void close() {
+		if (this.scope != null) {
+			this.scope.close();
+			this.scope = null;
+		}
 		release().toCompletableFuture().join();
 	}
 
@@ -86,27 +116,17 @@ final class ScheduledLease extends ForwardingLease {
 	 * end of the application cut short is left to another instance.
 	 */
 	private CompletionStage<Void> save() {
-		if (this.cutShort) {
-			return CompletableFuture.completedFuture(null);
+		if (this.outcome != PastRun.Outcome.RUNNING) {
+			CompletionStage<Void> noted = this.job
+				.save(this.job.history().end(this.runs.now(), this.outcome, this.error), this);
+			if (this.outcome == PastRun.Outcome.CUT_SHORT) {
+				return noted;
+			}
 		}
-		return save(run(), ATTEMPTS).handle((done, failure) -> {
+		Run last = endedRun();
+		return last.save(this.checkpoint, Run.RETENTION, () -> this.job.isLast(last)).handle((done, failure) -> {
 			saved(failure);
 			return done;
-		});
-	}
-
-	/**
-	 * Saves the run, and tries again if too few nodes have confirmed it, unless the next
-	 * run has ended meanwhile.
-	 */
-	private CompletionStage<Void> save(Run run, int attempts) {
-		return this.checkpoint.saveAsync(run.text(), Run.RETENTION).exceptionallyCompose((failure) -> {
-			Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-			if (attempts == 1 || !(cause instanceof QuorumUnavailableException) || !this.job.isLast(run)) {
-				return CompletableFuture.failedFuture(failure);
-			}
-			return new CompletableFuture<Void>().completeOnTimeout(null, PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-				.thenCompose((done) -> save(run, attempts - 1));
 		});
 	}
 
@@ -124,10 +144,11 @@ final class ScheduledLease extends ForwardingLease {
 		super.release();
 	}
 
-	private Run run() {
+	private Run endedRun() {
 		Instant now = this.runs.now();
 		Run run = new Run(this.started.dueAt(), this.started.startedAt(), now,
-				this.failed ? this.started.succeededAt() : now, this.started.instance());
+				(this.outcome == PastRun.Outcome.SUCCEEDED) ? now : this.started.succeededAt(),
+				this.started.instance());
 		this.job.saw(new Run.Last(run, Duration.ZERO), fencingToken(), this.runs.nanos());
 		return run;
 	}

@@ -6,16 +6,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
+import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +44,11 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+	private static final Duration RESUME_INTERVAL = Duration.ofSeconds(2);
+
 	private final BeanFactory beans;
 
-	private final Supplier<String> instance;
-
-	private final Ticker ticker;
+	private final JobStore store;
 
 	private final BooleanSupplier ending;
 
@@ -63,16 +63,9 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	private boolean stopped;
 
-	/**
-	 * New runs.
-	 * @param instance the id of this instance, asked for at the first run
-	 * @param virtualThreads whether to call methods on virtual threads
-	 */
-	public ScheduledRuns(BeanFactory beans, Supplier<String> instance, Ticker ticker, boolean virtualThreads,
-			BooleanSupplier ending) {
+	public ScheduledRuns(BeanFactory beans, JobStore store, boolean virtualThreads, BooleanSupplier ending) {
 		this.beans = beans;
-		this.instance = instance;
-		this.ticker = ticker;
+		this.store = store;
 		this.ending = ending;
 		this.threads.setThreadNamePrefix(THREADS);
 		this.threads.setDaemon(true);
@@ -147,17 +140,21 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 				|| singletons.containsSingleton(job.method().bean());
 	}
 
-	/**
-	 * Runs a method now, whether it is due or not, unless it runs already. Does not wait
-	 * for its end.
-	 * @return {@code false} if there is no such job
-	 */
-	public boolean runNow(String name) {
-		JobState job = this.jobs.get(name);
-		if (job != null) {
-			call(job, Trigger.OPERATOR);
+	public String nameOf(String end) {
+		return find(end).job().name();
+	}
+
+	/** The job of a name, or of an end of a name that is unique. */
+	JobState find(String name) {
+		List<JobState> found = this.jobs.values()
+			.stream()
+			.filter((job) -> this.jobs.containsKey(name) ? job.job().name().equals(name)
+					: job.job().name().endsWith("." + name))
+			.toList();
+		if (found.size() != 1) {
+			throw new IllegalArgumentException("Name one of the scheduled methods " + this.jobs.keySet());
 		}
-		return job != null;
+		return found.get(0);
 	}
 
 	/**
@@ -165,7 +162,53 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	 * @return a snapshot, in the order of their names
 	 */
 	public List<JobStatus> status() {
-		return this.jobs.values().stream().map((job) -> job.status(now(), nanos())).toList();
+		return this.jobs.values().stream().map((job) -> job.status(now(), nanos(), job.history())).toList();
+	}
+
+	/**
+	 * The same, with the pauses and the runs that the nodes have now, as far as they
+	 * answer.
+	 */
+	public CompletableFuture<List<JobStatus>> readStatus() {
+		List<CompletableFuture<JobStatus>> all = this.jobs.values()
+			.stream()
+			.map((job) -> this.store.isPaused(job)
+				.thenCombine(this.store.history(job), (paused, history) -> history)
+				.handle((history, failure) -> job.status(now(), nanos(), (failure == null) ? history : job.history())))
+			.toList();
+		return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+			.thenApply((done) -> all.stream().map(CompletableFuture::join).toList());
+	}
+
+	/**
+	 * For how long a job has been paused. Does not wait for the nodes: their answer is
+	 * for the next call.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public Duration pausedFor(String name) {
+		JobState job = find(name);
+		this.store.isPaused(job);
+		JobPause pause = job.status(now(), nanos(), RunHistory.EMPTY).paused();
+		return (pause != null) ? Duration.between(pause.since(), now()) : Duration.ZERO;
+	}
+
+	/**
+	 * Calls a method that is due when its pause has ended, on whichever instance that was
+	 * asked for.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void awaitResume(JobState job) {
+		if (job.job().onMissed() == OnMissed.RUN && job.awaitsResume().compareAndSet(false, true)) {
+			runAt(now().plus(RESUME_INTERVAL), () -> this.store.isPaused(job).whenComplete((paused, failure) -> {
+				job.awaitsResume().set(false);
+				if (failure != null || paused) {
+					awaitResume(job);
+				}
+				else {
+					call(job, Trigger.RETRY);
+				}
+			}));
+		}
 	}
 
 	/**
@@ -197,18 +240,22 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		}
 	}
 
+	private void callAt(JobState job, Trigger trigger, Instant at) {
+		runAt(at, () -> {
+			if (!postpones(job, trigger)) {
+				trigger.call(() -> run(job));
+			}
+		});
+	}
+
 	// The thread logs exceptions
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void callAt(JobState job, Trigger trigger, Instant at) {
+	void runAt(Instant at, Runnable task) {
 		try {
-			this.threads.schedule(() -> {
-				if (!postpones(job, trigger)) {
-					trigger.call(() -> run(job));
-				}
-			}, at);
+			this.threads.schedule(task, at);
 		}
 		catch (TaskRejectedException ex) {
-			logger.debug("{} is not called again, as the application ends", job.method());
+			logger.debug("Scheduled methods are not called again, as the application ends");
 		}
 	}
 
@@ -232,15 +279,19 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	}
 
 	Instant now() {
-		return this.ticker.now();
+		return this.store.ticker().now();
 	}
 
 	long nanos() {
-		return this.ticker.nanos();
+		return this.store.ticker().nanos();
 	}
 
 	String instance() {
-		return this.instance.get();
+		return this.store.instance();
+	}
+
+	JobStore store() {
+		return this.store;
 	}
 
 	Executor threads() {

@@ -40,13 +40,13 @@ public final class ScheduledSource implements LeaseSource {
 	@Override
 	public @Nullable Lease acquire() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquire(this.lease::acquire) : this.unscheduled.acquire();
+		return (call != null) ? call.acquire(lock(), this.lease::acquire) : this.unscheduled.acquire();
 	}
 
 	@Override
 	public CompletionStage<? extends @Nullable Lease> acquireAsync() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquireAsync(this.lease::acquire) : this.unscheduled.acquireAsync();
+		return (call != null) ? call.acquireAsync(lock(), this.lease::acquire) : this.unscheduled.acquireAsync();
 	}
 
 	@Override

@@ -131,7 +131,7 @@ public final class TransactionFence {
 	void begin(TransactionExecution transaction) {
 		List<Lease> leases = LeaseScope.all()
 			.stream()
-			.filter((lease) -> lease != LeaseScope.unlocked())
+			.filter((lease) -> lease != LeaseScope.unlocked() && lease.permits() == 1)
 			.distinct()
 			.sorted(Comparator.comparing((lease) -> lease.lock().toString()))
 			.toList();
@@ -158,7 +158,7 @@ public final class TransactionFence {
 	 */
 	void join(Lease lease) {
 		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& !LeaseTransactionListener.isCommitting() && !lease.lock().isRole()) {
+				&& !LeaseTransactionListener.isCommitting() && !lease.lock().isRole() && lease.permits() == 1) {
 			fenced().filter((dataSource) -> !this.fenced.contains(lease, dataSource)).forEach((dataSource) -> {
 				enter(lease, Fence.State.RUNNING, dataSource);
 				this.fenced.add(lease, dataSource);

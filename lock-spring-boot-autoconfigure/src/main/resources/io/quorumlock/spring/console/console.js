@@ -71,7 +71,7 @@ async function press(button) {
 		const response = await fetch(new URL(button.dataset.post, source), { method: 'POST', headers: headers(),
 			body: JSON.stringify(Object.fromEntries(values)), signal: AbortSignal.timeout(LIMIT_MILLIS) });
 		const answer = await response.json().catch(() => ({}));
-		tell('lock-answer', answer.message ?? problem(response.status));
+		tell('lock-answer', answer.message ?? (response.ok ? 'The instance was asked.' : problem(response.status)));
 	}
 	catch {
 		tell('lock-answer', 'The instance does not answer.');

@@ -16,6 +16,7 @@ import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class FirstWeekTests {
 				Leadership role = context.getBean(LeaderElection.class).campaign("head");
 				Await.until("it leads", role::isLeader);
 				context.stop();
-				runs.runNow(runs.status().get(0).name());
+				context.getBean(ScheduledJobs.class).run(runs.status().get(0).name());
 				Await.until("it leads no more", () -> !role.isLeader());
 				assertThat(calls.tryAcquire(500, TimeUnit.MILLISECONDS)).isFalse();
 				context.start();

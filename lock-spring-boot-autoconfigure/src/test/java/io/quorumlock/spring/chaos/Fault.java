@@ -17,9 +17,9 @@ record Fault(Kind kind, String target, long from, long until) {
 	/**
 	 * Whether the fault may be why a run was not saved, so that another pod repeated it.
 	 */
-	boolean mayHaveHit(JobRun run) {
-		return (this.kind == Kind.NODE_RESTART || this.target.equals(run.pod())) && this.until >= run.begunAt()
-				&& this.from <= run.endedAt() + SAVING;
+	boolean mayHaveHit(String pod, long begunAt, long endedAt) {
+		return (this.kind == Kind.NODE_RESTART || this.target.equals(pod)) && this.until >= begunAt
+				&& this.from <= endedAt + SAVING;
 	}
 
 	enum Kind {

@@ -98,7 +98,9 @@ final class JobFigures {
 	}
 
 	private Optional<Fault> reason(JobRun run) {
-		return this.faults.stream().filter((fault) -> fault.mayHaveHit(run)).findFirst();
+		return this.faults.stream()
+			.filter((fault) -> fault.mayHaveHit(run.pod(), run.begunAt(), run.endedAt()))
+			.findFirst();
 	}
 
 	int ticks() {

@@ -18,6 +18,8 @@ final class Records {
 
 	private final Map<String, JobRun> runs = new ConcurrentHashMap<>();
 
+	private final Queue<Period> periods = new ConcurrentLinkedQueue<>();
+
 	private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
 
 	/**
@@ -25,6 +27,9 @@ final class Records {
 	 * @return {@code false} if the line is something else
 	 */
 	boolean addRun(String line) {
+		if (line.startsWith(Period.PREFIX)) {
+			return this.periods.add(Period.parse(line));
+		}
 		if (!JobRun.isReport(line)) {
 			return false;
 		}
@@ -44,6 +49,10 @@ final class Records {
 			.filter((run) -> run.job() == job)
 			.sorted(Comparator.comparingLong(JobRun::begunAt))
 			.toList();
+	}
+
+	List<Period> periods() {
+		return List.copyOf(this.periods);
 	}
 
 	List<Fault> faults() {

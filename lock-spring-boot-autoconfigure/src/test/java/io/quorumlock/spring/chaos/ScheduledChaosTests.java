@@ -12,7 +12,9 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 import io.quorumlock.testkit.Nemesis;
+import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisQuorum;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Pods start, stop, die and stand still, and nodes restart, while scheduled methods run:
- * each tick has one run.
+ * each tick has one run. With {@code -Dpostgres}, the locks are in a database.
  */
 @Tag("once")
 @Tag("slow")
@@ -40,12 +42,18 @@ class ScheduledChaosTests {
 
 	private final RedisQuorum quorum = RedisQuorum.start(3, "--appendonly", "yes");
 
+	private final @Nullable PostgresServer database = (System.getProperty("postgres") != null) ? PostgresServer.start()
+			: null;
+
 	private final List<PodSeat> pods = new ArrayList<>();
 
 	@AfterEach
 	void close() {
 		this.pods.forEach(PodSeat::close);
 		this.quorum.close();
+		if (this.database != null) {
+			this.database.close();
+		}
 	}
 
 	@Test
@@ -64,6 +72,9 @@ class ScheduledChaosTests {
 		figures.forEach(System.out::println);
 		List<String> repeated = figures.stream().flatMap((each) -> each.repeated().stream()).toList();
 		repeated.forEach(System.out::println);
+		PeriodFigures periods = new PeriodFigures(this.records);
+		System.out.println(periods);
+		assertThat(periods.errors()).as("errors with seed %d", this.nemesis.seed()).isEmpty();
 		assertThat(figures).flatMap(JobFigures::errors).as("errors with seed %d", this.nemesis.seed()).isEmpty();
 		int ticks = figures.stream().mapToInt(JobFigures::ticks).sum();
 		assertThat(repeated).as("ticks with several runs")
@@ -74,15 +85,17 @@ class ScheduledChaosTests {
 		Files.createDirectories(LOGS);
 		Semaphore mayFail = new Semaphore(PODS - 1);
 		for (int i = 0; i < PODS; i++) {
-			this.pods
-				.add(new PodSeat("pod-" + i, this.quorum.nodes(), LOGS, this.nemesis.dice(), mayFail, this.records));
+			this.pods.add(new PodSeat("pod-" + i, (this.database != null) ? this.database.url() : this.quorum.nodes(),
+					LOGS, this.nemesis.dice(), mayFail, this.records));
 		}
 		this.pods.forEach(PodSeat::awaitReady);
 	}
 
 	private void suffer() throws Exception {
 		List<Callable<Void>> lives = new ArrayList<>(this.pods);
-		lives.add(new NodeRestarts(this.quorum, this.nemesis.dice(), this.records));
+		if (this.database == null) {
+			lives.add(new NodeRestarts(this.quorum, this.nemesis.dice(), this.records));
+		}
 		this.nemesis.strike(lives);
 	}
 

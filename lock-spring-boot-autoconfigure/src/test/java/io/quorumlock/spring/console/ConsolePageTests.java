@@ -133,7 +133,7 @@ class ConsolePageTests {
 		return new ConsolePage(
 				new Overview("a", "shop", NOW, health, new HeldLocks(this.locks, this.complete), this.roles, this.waits,
 						this.holds, this.losses, this.terms, null, null),
-				"console", (lock) -> lock.name().equals("nightly"))
+				new JobTable(List.of(), NOW, null), "console", (lock) -> lock.name().equals("nightly"))
 			.html();
 	}
 

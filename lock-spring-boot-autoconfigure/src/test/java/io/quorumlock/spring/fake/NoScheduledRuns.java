@@ -1,5 +1,6 @@
 package io.quorumlock.spring.fake;
 
+import io.quorumlock.spring.schedule.JobStore;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.time.Ticker;
 
@@ -18,7 +19,8 @@ public final class NoScheduledRuns {
 	 * @return the runs
 	 */
 	public static ScheduledRuns create() {
-		return new ScheduledRuns(new StaticListableBeanFactory(), () -> "test", Ticker.system(), false, () -> false);
+		return new ScheduledRuns(new StaticListableBeanFactory(), new JobStore(() -> null, Ticker.system()), false,
+				() -> false);
 	}
 
 }

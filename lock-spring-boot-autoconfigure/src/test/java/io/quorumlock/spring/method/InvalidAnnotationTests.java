@@ -19,7 +19,7 @@ import io.quorumlock.quorum.NamePattern;
 import io.quorumlock.spring.fake.NoScheduledRuns;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
-import io.quorumlock.spring.lock.LockInspection.LeaseTimes;
+import io.quorumlock.spring.lock.LockInspection.Manager;
 import io.quorumlock.spring.lock.LockTimes;
 import io.quorumlock.spring.schedule.ScheduledJobReader;
 import jakarta.annotation.PostConstruct;
@@ -32,6 +32,8 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -46,6 +48,9 @@ class InvalidAnnotationTests {
 
 	static Stream<Arguments> mistakes() {
 		return Stream.of(arguments("noName", "the lock has no name", "@DistributedLock(\"orders\")"),
+				arguments("noPermits", "'permits' must be from 1 to 100", "permits = 3"),
+				arguments("fencedPermits", "its transaction cannot be fenced", "Remove permits"),
+				arguments("scheduledPermits", "has no use for permits", "Remove permits"),
 				arguments("blankName", "the lock has no name", "@DistributedLock(\"orders\")"),
 				arguments("illegalName", "name = \"my orders\" cannot be used", "put values of arguments"),
 				arguments("expressionInName", "name = \"#{order}\" cannot be used", "into 'key'"),
@@ -161,10 +166,15 @@ class InvalidAnnotationTests {
 		LockDefinitionReader reader = new LockDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
 				new ScheduledJobReader((value) -> value), () -> (name) -> LockTimes.UNSET,
 				() -> new DeclaredNames(Set.of()));
-		return new LockInspection(reader, proxies, new LeaseTimes() {
+		return new LockInspection(reader, proxies, new Manager() {
 
 			@Override
-			public boolean exist() {
+			public boolean fencesTransactions() {
+				return true;
+			}
+
+			@Override
+			public boolean exists() {
 				return lockManager;
 			}
 
@@ -194,6 +204,20 @@ class InvalidAnnotationTests {
 
 		@DistributedLock("  ")
 		public void blankName() {
+		}
+
+		@DistributedLock(name = "a", permits = 0)
+		public void noPermits() {
+		}
+
+		@Transactional
+		@DistributedLock(name = "a", permits = 2)
+		public void fencedPermits() {
+		}
+
+		@Scheduled(fixedRate = 1000)
+		@DistributedLock(name = "a", permits = 2)
+		public void scheduledPermits() {
 		}
 
 		@DistributedLock("my orders")

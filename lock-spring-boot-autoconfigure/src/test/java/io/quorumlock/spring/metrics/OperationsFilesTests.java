@@ -37,7 +37,8 @@ class OperationsFilesTests {
 	private static final Path PAGE = SRC.resolve("docs/operations.adoc");
 
 	/** Gauges of a time, to whose names Prometheus adds the unit. */
-	private static final Set<LockMeters> TIMES = Set.of(LockMeters.NODE_LATENCY, LockMeters.LEADER_TRUST);
+	private static final Set<LockMeters> TIMES = Set.of(LockMeters.NODE_LATENCY, LockMeters.LEADER_TRUST,
+			LockMeters.JOB_PAUSED);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ops/prometheus/lock-rules.yml", "ops/prometheus/lock-rules-test.yml",
@@ -65,6 +66,7 @@ class OperationsFilesTests {
 				.orElseThrow();
 			assertThat(Pattern.compile("(\\w+)=").matcher(each.group(2)).results().map((label) -> label.group(1)))
 				.filteredOn((label) -> !Set.of("job", "instance").contains(label))
+				.map((label) -> label.replace("exported_", ""))
 				.containsExactlyInAnyOrderElementsOf(
 						Arrays.stream(meter.getKeyNames()).map(KeyName::asString).toList());
 		});
@@ -106,7 +108,7 @@ class OperationsFilesTests {
 			.results()
 			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
 			.toList();
-		assertThat(lines).hasSize(12);
+		assertThat(lines).hasSize(13);
 		assertThat(Files.readString(PAGE)).contains(lines);
 	}
 

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LeaseScope;
+import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.node.SavedText;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.ForwardingLease;
@@ -35,8 +37,8 @@ class ScheduledCallTests {
 	private final ScheduledJob job = new ScheduledJob("Jobs.run", List.of(new Schedule.Rate(Duration.ofHours(1))),
 			OnMissed.RUN);
 
-	private final ScheduledRuns runs = new ScheduledRuns(new StaticListableBeanFactory(), () -> "test", Ticker.system(),
-			false, () -> false);
+	private final ScheduledRuns runs = new ScheduledRuns(new StaticListableBeanFactory(),
+			new JobStore(() -> null, Ticker.system()), false, () -> false);
 
 	private final AtomicInteger released = new AtomicInteger();
 
@@ -72,7 +74,7 @@ class ScheduledCallTests {
 		Instant last = Instant.parse("2020-06-01T00:00:00Z");
 		try (RecordedLog log = new RecordedLog(ScheduledCall.class.getName())) {
 			ScheduledCall.of(this.runs, yearly, Trigger.START)
-				.acquire(() -> new SavedLease(new Run(last, last, last, last, "a").text()));
+				.acquire(LockName.of("jobs"), () -> new SavedLease(new Run(last, last, last, last, "a").text()));
 			assertThat(log.lines()).singleElement()
 				.asString()
 				.contains("Jobs.yearly was due at 2021-01-01T00:00", "runs now", "onMissed = SKIP");
@@ -87,7 +89,7 @@ class ScheduledCallTests {
 
 	private @Nullable ForwardingLease call(Trigger trigger, @Nullable String saved) {
 		ScheduledCall call = ScheduledCall.of(this.runs, this.job, trigger);
-		return call.acquire(() -> new SavedLease(saved));
+		return call.acquire(LockName.of("jobs"), () -> new SavedLease(saved));
 	}
 
 	/** A lease under which a text was saved. */
@@ -102,7 +104,7 @@ class ScheduledCallTests {
 
 		@Override
 		public Checkpoint checkpoint(String name) {
-			return this;
+			return name.startsWith(SavedText.RUNS) ? super.checkpoint(name) : this;
 		}
 
 		@Override

@@ -4,9 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.ScheduledRun;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +178,30 @@ class ScheduledJobTests {
 
 	private static Instant at(String time) {
 		return Instant.parse("2026-12-18T" + time + "Z");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			@daily      | RUN  | 02T00:00:03 | 02T00:00:00 |
+			@daily      | RUN  | 02T23:59:59 | 02T00:00:00 |
+			@daily      | RUN  | 05T00:10:00 | 05T00:00:00 | 02T00:00:00
+			@daily      | SKIP | 05T00:00:00 | 05T00:00:00 |
+			* * * * * * | RUN  | 31T12:34:56 | 31T12:34:56 | 01T00:00:01
+			PT1H        | RUN  | 01T01:20:00 | 01T01:00:00 |
+			PT1H        | RUN  | 01T03:20:00 | 01T03:00:00 | 01T01:00:00
+			""")
+	void runStandsForAllDueTimesSinceTheLast(String schedule, OnMissed onMissed, String now, String due,
+			String missed) {
+		ScheduledJob job = new ScheduledJob("job",
+				List.of(schedule.startsWith("P") ? new Schedule.Rate(Duration.parse(schedule))
+						: new Schedule.Cron(CronExpression.parse(schedule), ZoneOffset.UTC)),
+				onMissed);
+		Function<String, Instant> january = (time) -> Instant.parse("2030-01-" + time + "Z");
+		Instant first = january.apply("01T00:00:00");
+		Instant at = january.apply(now);
+		Run.Last last = new Run.Last(new Run(first, first, first, first, "a"), Duration.between(first, at));
+		assertThat(job.run(last, job.due(last, Trigger.SCHEDULER, at), at))
+			.isEqualTo(new ScheduledRun(january.apply(due), Optional.ofNullable(missed).map(january)));
 	}
 
 }

@@ -14,6 +14,8 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.node.SavedText;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.time.Ticker;
@@ -47,7 +49,6 @@ class ScheduledLeaseTests {
 		assertThat(this.events).containsExactly("released");
 	}
 
-	/** ShedLock does not tell how a run ends, so it counts as failed from the start. */
 	@Test
 	void runThatHadFailedBeforeTheApplicationEndedIsSaved() throws Exception {
 		ScheduledLease lease = lease(0);
@@ -61,9 +62,9 @@ class ScheduledLeaseTests {
 		Schedule hourly = new Schedule.Rate(Duration.ofHours(1));
 		JobState job = new JobState(new ScheduledJob("Jobs.run", List.of(hourly), OnMissed.RUN), null,
 				new BeanMethod("jobs", Runnable.class.getMethod("run")));
-		Run run = new Run(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, null, "a");
-		ScheduledRuns runs = new ScheduledRuns(new StaticListableBeanFactory(), () -> "test", Ticker.system(), false,
-				this.ending::get);
+		ScheduledRun run = new ScheduledRun(Instant.EPOCH, Optional.empty());
+		ScheduledRuns runs = new ScheduledRuns(new StaticListableBeanFactory(),
+				new JobStore(() -> null, Ticker.system()), false, this.ending::get);
 		return new ScheduledLease(new UnconfirmedLease(failures), job, runs, run);
 	}
 
@@ -81,7 +82,7 @@ class ScheduledLeaseTests {
 
 		@Override
 		public Checkpoint checkpoint(String name) {
-			return this;
+			return name.startsWith(SavedText.RUNS) ? super.checkpoint(name) : this;
 		}
 
 		@Override

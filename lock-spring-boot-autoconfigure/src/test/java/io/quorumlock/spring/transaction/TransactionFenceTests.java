@@ -486,4 +486,25 @@ class TransactionFenceTests {
 		return this.jdbc.queryForObject("select balance from account", Integer.class);
 	}
 
+	@Test
+	void holdersOfPermitsDoNotFenceEachOther() throws Exception {
+		use("h2", "READ_COMMITTED", true);
+		deposit(2, () -> {
+		});
+		Lease earlier = new FakeLease(LOCK, 1, null, (released) -> {
+		}) {
+
+			@Override
+			public int permits() {
+				return 2;
+			}
+
+		};
+		new SharedLease(this, earlier).run(() -> {
+			this.transactions.executeWithoutResult((status) -> deposit());
+			return null;
+		});
+		assertThat(balance()).isEqualTo(2);
+	}
+
 }

@@ -3,10 +3,12 @@ package io.quorumlock.spring.autoconfigure.actuate;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.actuate.LeadershipEndpointWebExtension;
+import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.console.ConsoleLinks;
 import io.quorumlock.spring.console.LockConsoleEndpoint;
 import io.quorumlock.spring.console.LockHistory;
+import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -50,14 +52,16 @@ public final class LockConsoleEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	LockConsoleEndpoint lockConsoleEndpoint(QuorumLockManager lockManager, LeaderElection election, LockHistory history,
+			ScheduledRuns runs, ObjectProvider<LockJobsEndpointWebExtension> jobs,
 			ObjectProvider<LocksEndpointWebExtension> locks, ObjectProvider<LeadershipEndpointWebExtension> leadership,
 			ObjectProvider<EndpointAccessResolver> access, Environment environment) {
 		String console = path("lockconsole", environment);
 		// The address of the page ends with its own path, which may have several parts
 		String up = "../".repeat((int) console.chars().filter((mark) -> mark == '/').count());
 		ConsoleLinks links = new ConsoleLinks(console.substring(console.lastIndexOf('/') + 1),
-				path(up, "locks", locks, access, environment), path(up, "leadership", leadership, access, environment));
-		return new LockConsoleEndpoint(lockManager.engine(), election, history, links);
+				path(up, "locks", locks, access, environment), path(up, "leadership", leadership, access, environment),
+				path(up, "lockjobs", jobs, access, environment));
+		return new LockConsoleEndpoint(lockManager.engine(), election, history, runs, links);
 	}
 
 	private static @Nullable String path(String up, String id, ObjectProvider<?> endpoint,

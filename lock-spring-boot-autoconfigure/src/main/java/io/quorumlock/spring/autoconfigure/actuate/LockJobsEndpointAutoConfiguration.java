@@ -1,11 +1,15 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.actuate.LockJobsEndpoint;
+import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -24,8 +28,20 @@ public final class LockJobsEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	LockJobsEndpoint lockJobsEndpoint(ScheduledRuns runs) {
-		return new LockJobsEndpoint(runs);
+	LockJobsEndpoint lockJobsEndpoint(ScheduledRuns runs, Jobs jobs) {
+		return new LockJobsEndpoint(runs, jobs);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs) {
+		return new LockJobsEndpointWebExtension(jobs);
+	}
+
+	@Bean
+	OperationInvokerAdvisor lockJobsContentAdvisor() {
+		return LockJobsEndpointWebExtension.refusingOtherContent();
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +72,21 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	/** Why a lock may be held twice now, if it may. */
 	public @Nullable String conflict() {
 		return this.guard.conflict();
+	}
+
+	@Override
+	public List<String> pauseWarnings() {
+		List<String> warnings = new ArrayList<>();
+		this.nodes.forEach((node) -> node.losesTextsIn()
+			.ifPresent((event) -> warnings.add(node.name() + " may lose the pause in " + event)));
+		List<String> older = this.guard.olderInstances();
+		if (!older.isEmpty()) {
+			warnings.add("Instances of version 0.2 know no pause, and still run the job: " + String.join(", ", older));
+		}
+		else if (this.guard.nodeSet().nodes().values().stream().allMatch(DatabaseNode.NAME::equals)) {
+			warnings.add("Instances of version 0.2 know no pause; a database does not show whether any are left");
+		}
+		return warnings;
 	}
 
 	@Override

@@ -42,7 +42,7 @@ import org.springframework.util.ReflectionUtils;
  * Finds what makes the text of a key differ although its data is equal. Only what stands
  * in the text counts, so a {@code toString()} may leave out anything.
  */
-final class KeyText {
+public final class KeyText {
 
 	/**
 	 * An address, a time of the day or a nested collection. All other texts are taken as
@@ -63,6 +63,18 @@ final class KeyText {
 	private static final int MAX_PARTS = 2000;
 
 	private KeyText() {
+	}
+
+	/** The key of an item of a job. */
+	public static String ofItem(@Nullable Object item) {
+		if (item == null || !overrides(item.getClass(), "toString")) {
+			throw new IllegalArgumentException(
+					"An item is "
+							+ ((item != null) ? "of type " + item.getClass().getSimpleName()
+									+ ", whose toString() differs between instances" : "null")
+							+ ": pass the ids of the items");
+		}
+		return canonical(item.toString(), () -> List.of(item));
 	}
 
 	/**

@@ -36,6 +36,11 @@ public abstract class ForwardingLease implements Lease {
 	}
 
 	@Override
+	public int permits() {
+		return this.lease.permits();
+	}
+
+	@Override
 	public Duration remaining() {
 		return this.lease.remaining();
 	}

@@ -9,6 +9,7 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.job.RunScope;
 import io.quorumlock.spring.observation.CallObservation;
 import io.quorumlock.spring.observation.CallObservations;
 import org.jspecify.annotations.Nullable;
@@ -110,13 +111,26 @@ final class PublisherCall {
 	private Publisher<Object> proceed(LeaseUse use) {
 		Lease lease = use.lease();
 		lease.ensureHeld();
-		Flux<Object> work = Flux.from(call(LeaseScope.open(use.shared()), use.observation()));
+		Flux<Object> work = Flux.from(withRun(call(LeaseScope.open(use.shared()), use.observation()), lease));
 		if (this.style.onLeaseLost() == OnLeaseLost.CANCEL) {
 			work = work.takeUntilOther(lost(use.shared()));
 		}
 		return work.doOnComplete(lease::ensureHeld)
 			.contextWrite((context) -> ReactiveLease.with(context, use.shared())
 				.putAllMap(use.observation().reactorContext()));
+	}
+
+	/** A suspending function only begins when it is subscribed to. */
+	private static Publisher<Object> withRun(Publisher<Object> work, Lease lease) {
+		if (!(lease instanceof RunScope.Carrier carrier)) {
+			return work;
+		}
+		return (subscriber) -> {
+			RunScope scope = new RunScope(carrier.run());
+			try (scope) {
+				work.subscribe(subscriber);
+			}
+		};
 	}
 
 	private static Mono<Object> lost(SharedLease shared) {

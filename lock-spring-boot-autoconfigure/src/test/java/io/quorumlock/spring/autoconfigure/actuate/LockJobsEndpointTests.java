@@ -1,5 +1,10 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -72,6 +77,29 @@ class LockJobsEndpointTests {
 
 	private static JsonNode get(ApplicationContext context, String path) {
 		return JsonMapper.shared().readTree(Requests.get(context, path).join().body());
+	}
+
+	@Test
+	void mistakeInACommandNeverRunsTheMethod() {
+		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
+			for (String body : List.of("{'action':'stop'}", "{'until':'2h'}", "{'action':'pause','until':'soon'}",
+					"{'action':'pause','until':'30'}", "{'action':'pause','until':'2020-01-01T00:00:00Z'}")) {
+				HttpResponse<String> answer = Requests.post(context, PATH + "/" + NAME, body.replace('\'', '"'));
+				assertThat(answer.statusCode()).as(body).isEqualTo(400);
+				assertThat(answer.body()).containsAnyOf("'action'", "'until'");
+			}
+			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:"
+					+ context.getEnvironment().getProperty("local.server.port") + PATH + "/" + NAME));
+			HttpClient client = HttpClient.newHttpClient();
+			assertThat(client
+				.send(request.POST(HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.discarding())
+				.statusCode()).as("without a body").isEqualTo(204);
+			request.header("Content-Type", "application/x-www-form-urlencoded")
+				.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"pause\"}"));
+			assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+				.as("as curl -d sends it")
+				.isIn(400, 415);
+		});
 	}
 
 	@EnableScheduling

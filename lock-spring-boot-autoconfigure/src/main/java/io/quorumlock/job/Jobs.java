@@ -1,0 +1,77 @@
+package io.quorumlock.job;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads the items of a scheduled method over all instances, and steers scheduled
+ * methods. A job is named by its class and method, such as
+ * {@code com.example.Catalog.refresh}, or by an end of that which is unique, such as
+ * {@code Catalog.refresh}. Thread-safe.
+ */
+public interface Jobs {
+
+	/**
+	 * Runs an action once for each item, four at a time on each instance.
+	 * @param <T> the type of the items
+	 * @param name the name of the lock, of which the items are the keys
+	 * @param items the ids of the items
+	 * @param action the work for one item
+	 * @see #forEach(String, Collection, int, Consumer)
+	 */
+	default <T> void forEach(String name, Collection<? extends T> items, Consumer<? super T> action) {
+		forEach(name, items, 4, action);
+	}
+
+	/**
+	 * Runs an action for each item on one of the instances, each time the calling
+	 * {@code @Scheduled} method is due. Returns at once: the actions run in the
+	 * background, each under the lock of its item, and their exceptions are logged. So
+	 * that all instances take part, the method is also called when it is due for all of
+	 * them; it should do nothing else.
+	 * <p>
+	 * If the method is called by hand, or has a lock of its own, the items run one after
+	 * the other on the calling thread, and the first exception is thrown after the last
+	 * item.
+	 * @param <T> the type of the items
+	 * @param name the name of the lock, of which the items are the keys
+	 * @param items the ids of the items: texts, numbers, or other values that may be the
+	 * key of a lock
+	 * @param threads how many items each instance runs at a time
+	 * @param action the work for one item
+	 * @throws IllegalArgumentException if the name or an item cannot name a lock
+	 */
+	<T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action);
+
+	/**
+	 * Pauses a job on all instances, new ones included. A run that has begun goes on.
+	 * @param job the name of the job
+	 * @param until when the pause ends by itself, {@code null} for never
+	 * @return what may let the job run all the same, as sentences for people
+	 * @throws IllegalArgumentException if there is no such job, or the time has passed
+	 * @throws io.quorumlock.LockException if the nodes have not confirmed the pause
+	 */
+	List<String> pause(String job, @Nullable Instant until);
+
+	/**
+	 * Ends a pause. Whether the job makes up for what it has missed is decided by its
+	 * {@code onMissed}.
+	 * @param job the name of the job
+	 * @throws IllegalArgumentException if there is no such job
+	 * @throws io.quorumlock.LockException if the nodes have not confirmed it
+	 */
+	void resume(String job);
+
+	/**
+	 * Runs a job on this instance, even if it is paused or not due, and does not wait for
+	 * its end. A job of a role runs only if this instance leads.
+	 * @param job the name of the job
+	 * @throws IllegalArgumentException if there is no such job
+	 */
+	void run(String job);
+
+}

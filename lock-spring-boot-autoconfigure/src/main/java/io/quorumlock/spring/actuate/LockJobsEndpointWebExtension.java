@@ -1,0 +1,114 @@
+package io.quorumlock.spring.actuate;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LockException;
+import io.quorumlock.election.CommandResult;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.lock.LockTimes;
+import io.quorumlock.time.Ticker;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.lang.Nullable;
+import org.springframework.util.Assert;
+
+/**
+ * {@link EndpointWebExtension @EndpointWebExtension} that also pauses and resumes
+ * scheduled methods.
+ */
+@EndpointWebExtension(endpoint = LockJobsEndpoint.class)
+@SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
+public class LockJobsEndpointWebExtension {
+
+	private final Jobs jobs;
+
+	public LockJobsEndpointWebExtension(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	/** Runs, pauses or resumes a method. A run has no answer, and is not waited for. */
+	@WriteOperation
+	public WebEndpointResponse<CommandOutcome> command(@Selector String name, @Nullable String action,
+			@Nullable String until) {
+		try {
+			Assert.isTrue(until == null || "pause".equals(action), "'until' belongs to the action pause");
+			return switch (Objects.requireNonNullElse(action, "run")) {
+				case "run" -> {
+					this.jobs.run(name);
+					yield new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+				}
+				case "pause" -> done(pause(name, (until != null) ? time(until) : null));
+				case "resume" -> {
+					this.jobs.resume(name);
+					yield done("Resumed on all instances");
+				}
+				default -> throw new IllegalArgumentException("'action' must be one of [run, pause, resume]");
+			};
+		}
+		catch (IllegalArgumentException ex) {
+			return new WebEndpointResponse<>(
+					new CommandOutcome(CommandOutcome.INVALID, String.valueOf(ex.getMessage())),
+					WebEndpointResponse.STATUS_BAD_REQUEST);
+		}
+		catch (LockException ex) {
+			return new WebEndpointResponse<>(
+					new CommandOutcome(CommandOutcome.NO_ANSWER,
+							"Not confirmed, so send the command again: " + ex.getMessage()),
+					WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		}
+	}
+
+	private String pause(String name, @Nullable Instant until) {
+		return Stream
+			.concat(Stream.of("Paused until " + Objects.toString(until, "it is resumed")),
+					this.jobs.pause(name, until).stream())
+			.collect(Collectors.joining(". "));
+	}
+
+	private static Instant time(String text) {
+		try {
+			Assert.isTrue(!LockTimes.lacksUnit(text), "It has no unit");
+			return text.contains(":") ? ZonedDateTime.parse(text).toInstant()
+					: Ticker.system().now().plus(DurationStyle.detectAndParse(text)).truncatedTo(ChronoUnit.MILLIS);
+		}
+		catch (DateTimeException | IllegalArgumentException | ArithmeticException ex) {
+			throw new IllegalArgumentException(
+					"'until' must be a time with its offset, such as 2030-01-31T06:00:00+01:00, "
+							+ "or a duration such as 2h",
+					ex);
+		}
+	}
+
+	private static WebEndpointResponse<CommandOutcome> done(String message) {
+		return new WebEndpointResponse<>(new CommandOutcome(CommandResult.DONE.name(), message));
+	}
+
+	/**
+	 * A command that is not sent as JSON would be taken for a request without a body, and
+	 * run what was to be paused.
+	 */
+	public static OperationInvokerAdvisor refusingOtherContent() {
+		return (endpoint, type, parameters, invoker) -> (!endpoint.toString().equals("lockjobs")
+				|| type != OperationType.WRITE || parameters.getParameterCount() > 1) ? invoker : (context) -> {
+					if (context.getArguments().keySet().stream().anyMatch((name) -> name.contains("action"))) {
+						String remedy = "Send the command with Content-Type: application/json";
+						throw new InvalidEndpointRequestException(remedy, remedy);
+					}
+					return invoker.invoke(context);
+				};
+	}
+
+}

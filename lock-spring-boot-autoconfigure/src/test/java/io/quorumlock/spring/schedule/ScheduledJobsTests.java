@@ -1,0 +1,353 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.sync.RedisCommands;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.Assert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Due times, pauses, histories and items, for several instances on a real Redis. */
+@Timeout(60)
+class ScheduledJobsTests {
+
+	private final RedisQuorum redis = RedisQuorum.start(1);
+
+	private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
+
+	private final Shared shared = new Shared();
+
+	@AfterEach
+	void close() {
+		this.shared.slowMayEnd.complete(null);
+		this.instances.forEach(ConfigurableApplicationContext::close);
+		this.redis.close();
+	}
+
+	@Test
+	void methodOfEachKindKnowsItsDueTime() {
+		ConfigurableApplicationContext instance = start(Kinds.class);
+		for (String kind : List.of("blocking", "subscribed", "operator", "leader")) {
+			Await.until(kind + " has run", () -> !this.shared.of(kind).isEmpty());
+			assertThat(this.shared.of(kind).get(0).run().dueAt().getNano()).as(kind).isZero();
+		}
+		Instant before = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+		assertThat(instance.getBean(Kinds.class).blocking().dueAt()).as("by hand").isBetween(before, Instant.now());
+	}
+
+	@Test
+	void pauseOutlastsAllInstancesAndWhatWasMissedRunsAfterIt() {
+		ConfigurableApplicationContext first = start(Kinds.class);
+		Await.until("it has run", () -> status(first, "blocking").last() != null);
+		assertThat(first.getBean(Jobs.class).pause("blocking", null)).singleElement()
+			.asString()
+			.endsWith("may lose the pause in a restart, as appendonly is off");
+		first.close();
+		int runs = this.shared.of("blocking").size();
+		int others = this.shared.of("other").size();
+		ConfigurableApplicationContext second = start(Kinds.class);
+		Await.until("another job has run a few times", () -> this.shared.of("other").size() >= others + 3);
+		assertThat(this.shared.of("blocking")).hasSize(runs);
+		assertThat(status(second, "blocking").paused().instance()).isEqualTo("pod-0");
+		assertThat(second.getBean(ScheduledRuns.class).pausedFor("blocking")).isPositive();
+		second.getBean(Jobs.class).resume("blocking");
+		Await.until("it runs again", () -> this.shared.of("blocking").size() > runs);
+		assertThat(this.shared.of("blocking").get(runs).run().missedSince())
+			.contains(this.shared.of("blocking").get(runs - 1).run().dueAt().plusSeconds(1));
+	}
+
+	@Test
+	void pauseNamesInstancesThatDoNotKnowIt() {
+		start(Nightly.class);
+		RedisServer server = this.redis.servers().get(0);
+		try (RedisClient client = RedisClient.create(server.uri())) {
+			RedisCommands<String, String> commands = client.connect().sync();
+			String members = ScriptNodeSetRegistry.PEERS_KEY + "shop";
+			commands.hset(members, "old/" + "a".repeat(32), commands.hvals(members).get(0));
+		}
+		assertThat(start(Nightly.class).getBean(Jobs.class).pause("report", null))
+			.contains("Instances of version 0.2 know no pause, and still run the job: old");
+	}
+
+	@Test
+	void allInstancesSeeWhatRunsAndWhatHasFailed() {
+		Jobs jobs = start(Nightly.class).getBean(Jobs.class);
+		ConfigurableApplicationContext other = start(Nightly.class);
+		jobs.run("report");
+		awaitOutcome(other, "report", PastRun.Outcome.RUNNING);
+		other.getBean(Jobs.class).pause("report", null);
+		this.shared.slowMayEnd.complete(null);
+		PastRun failed = awaitOutcome(other, "report", PastRun.Outcome.FAILED);
+		assertThat(failed.error()).isEqualTo("IllegalStateException: No paper");
+		assertThat(failed.instance()).isEqualTo("pod-0");
+	}
+
+	@Test
+	void runOfADeadInstanceIsNotSaidToRun() {
+		ConfigurableApplicationContext dying = start(Nightly.class);
+		ConfigurableApplicationContext other = start(Nightly.class);
+		dying.getBean(Jobs.class).run("report");
+		awaitOutcome(other, "report", PastRun.Outcome.RUNNING);
+		dying.getBean(QuorumLockManager.class).close(Duration.ZERO);
+		assertThat(awaitOutcome(other, "report", PastRun.Outcome.CUT_SHORT).duration()).isNull();
+	}
+
+	@Test
+	void slowOrFailingItemDelaysOnlyItselfAndItemsComeAndGo() {
+		this.shared.items = List.of("slow", "failing", "a");
+		ConfigurableApplicationContext instance = start(Tenants.class);
+		start(Tenants.class);
+		Await.until("a has run often", () -> this.shared.of("a").size() >= 3);
+		this.shared.items = List.of("slow", "failing", "b");
+		Await.until("b has run", () -> this.shared.of("b").size() >= 2);
+		int gone = this.shared.of("a").size();
+		Await.until("b has run again", () -> this.shared.of("b").size() >= 4);
+		assertThat(this.shared.of("a")).hasSize(gone).extracting(Seen::run).doesNotHaveDuplicates();
+		assertThat(this.shared.of("slow")).hasSize(1);
+		assertThat(status(instance, "sync").runs()).extracting(PastRun::error)
+			.contains("sync/failing: IllegalStateException: No answer");
+	}
+
+	@Test
+	void itemOfADeadInstanceIsTakenOverForTheSameDueTime() {
+		this.shared.items = List.of("slow");
+		ConfigurableApplicationContext dying = start(Tenants.class, "--delay=1h");
+		Await.until("it runs", () -> this.shared.of("slow").size() == 1);
+		ConfigurableApplicationContext other = start(Tenants.class, "--delay=1h");
+		dying.getBean(QuorumLockManager.class).close(Duration.ZERO);
+		Await.until("it is taken over", () -> this.shared.of("slow").size() == 2);
+		assertThat(this.shared.of("slow").get(1)).isEqualTo(new Seen("pod-1", this.shared.of("slow").get(0).run()));
+		this.shared.slowMayEnd.complete(null);
+		awaitOutcome(other, "sync", PastRun.Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void itemsOfAMethodThatIsCalledByHandRunBeforeItReturns() {
+		this.shared.items = List.of("failing", "a");
+		ConfigurableApplicationContext instance = start(Tenants.class, "--first=1h");
+		assertThatIllegalStateException().isThrownBy(instance.getBean(Tenants.class)::sync).withMessage("No answer");
+		assertThat(this.shared.of("a")).hasSize(1);
+		assertThat(status(instance, "sync").runs()).as("known before it was ever due").isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("once")
+	void thousandItemsAreSharedByFourInstances() {
+		for (int i = 0; i < 4; i++) {
+			start(Tenants.class, "--delay=5s", "--work=50");
+		}
+		Instant from = Instant.now();
+		this.shared.items = IntStream.range(0, 1000).mapToObj(Integer::toString).toList();
+		Function<String, Stream<Seen>> later = (
+				item) -> this.shared.of(item).stream().filter((seen) -> seen.run().dueAt().isAfter(from));
+		Await.until("all have run",
+				() -> this.shared.items.stream().allMatch((item) -> later.apply(item).findAny().isPresent()));
+		Map<String, Long> shares = this.shared.items.stream()
+			.flatMap((item) -> later.apply(item).limit(1))
+			.collect(Collectors.groupingBy(Seen::instance, Collectors.counting()));
+		System.out.println("Shares of 1000 items: " + shares);
+		assertThat(shares.values()).hasSize(4).allSatisfy((share) -> assertThat(share).isBetween(200L, 300L));
+		this.shared.items.forEach((item) -> assertThat(this.shared.of(item)).extracting((seen) -> seen.run().dueAt())
+			.doesNotHaveDuplicates());
+		assertThat(this.shared.of("overlap")).isEmpty();
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "load", matches = ".*")
+	void costOfAnItemBesideThatOfALock() {
+		this.shared.items = IntStream.range(0, 1000).mapToObj(Integer::toString).toList();
+		ConfigurableApplicationContext instance = start(Tenants.class, "--first=1h", "--delay=1h", "--threads=1");
+		for (int round = 1; round <= 10; round++) {
+			long begun = System.nanoTime();
+			instance.getBean(Tenants.class).sync();
+			long locks = System.nanoTime() - begun;
+			instance.getBean(Jobs.class).run("sync");
+			int rounds = round;
+			Await.until("the round has begun", () -> status(instance, "sync").runs().size() == rounds);
+			System.out.printf("Item: %d us, plain lock: %d us%n",
+					awaitOutcome(instance, "sync", PastRun.Outcome.SUCCEEDED).duration().toMillis(), locks / 1_000_000);
+		}
+		assertThat(this.shared.of("999")).hasSize(20);
+	}
+
+	private static PastRun awaitOutcome(ApplicationContext instance, String method, PastRun.Outcome outcome) {
+		Await.until("the run is " + outcome,
+				() -> status(instance, method).runs().stream().limit(1).anyMatch((run) -> run.outcome() == outcome));
+		return status(instance, method).runs().get(0);
+	}
+
+	private static JobStatus status(ApplicationContext instance, String method) {
+		return instance.getBean(ScheduledRuns.class)
+			.readStatus()
+			.join()
+			.stream()
+			.filter((job) -> job.name().endsWith(method))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private ConfigurableApplicationContext start(Class<?> jobs, String... arguments) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, jobs)
+			.web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF)
+			.initializers((starting) -> starting.getBeanFactory().registerSingleton("shared", this.shared))
+			.properties("lock.nodes=" + this.redis.nodes(), "lock.namespace=shop", "lock.lease-time=3s",
+					"lock.restart-guard=0", "lock.instance-id=pod-" + this.instances.size())
+			.run(arguments);
+		this.instances.add(context);
+		return context;
+	}
+
+	record Seen(String instance, ScheduledRun run) {
+	}
+
+	static class Shared {
+
+		final CompletableFuture<Void> slowMayEnd = new CompletableFuture<>();
+
+		final Set<String> running = ConcurrentHashMap.newKeySet();
+
+		private final Map<String, List<Seen>> seen = new ConcurrentHashMap<>();
+
+		volatile List<String> items = List.of();
+
+		List<Seen> of(String what) {
+			return this.seen.computeIfAbsent(what, (key) -> new CopyOnWriteArrayList<>());
+		}
+
+		ScheduledRun add(String what, ScheduledRun run) {
+			of(what).add(new Seen("", run));
+			return run;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableScheduling
+	@ImportAutoConfiguration({ AopAutoConfiguration.class, LockAutoConfiguration.class,
+			RedisLockAutoConfiguration.class })
+	static class Application {
+
+	}
+
+	static class Kinds {
+
+		@Autowired
+		private Shared shared;
+
+		@Scheduled(cron = "* * * * * *")
+		@DistributedLock("blocking")
+		ScheduledRun blocking() {
+			return this.shared.add("blocking", ScheduledRun.current());
+		}
+
+		@Scheduled(cron = "* * * * * *")
+		@DistributedLock("other")
+		void other() {
+			this.shared.add("other", ScheduledRun.current());
+		}
+
+		@Scheduled(cron = "* * * * * *")
+		@DistributedLock("reactive")
+		Mono<ScheduledRun> reactive() {
+			return Mono.fromRunnable(() -> this.shared.add("subscribed", ScheduledRun.current()))
+				.then(Mono.delay(Duration.ofMillis(1)))
+				.then(ReactiveLease.current())
+				.map((lease) -> this.shared.add("operator", ScheduledRun.of(lease)));
+		}
+
+		@Scheduled(cron = "* * * * * *")
+		@LeaderOnly
+		void leader() {
+			this.shared.add("leader", ScheduledRun.current());
+		}
+
+	}
+
+	static class Nightly {
+
+		@Autowired
+		private Shared shared;
+
+		@Scheduled(initialDelayString = "1h", fixedDelayString = "1d")
+		@DistributedLock("report")
+		void report() {
+			this.shared.slowMayEnd.join();
+			throw new IllegalStateException("No paper\nin tray 2");
+		}
+
+	}
+
+	record Tenants(Jobs jobs, Shared shared, Environment environment) {
+
+		@Scheduled(fixedDelayString = "${delay:300ms}", initialDelayString = "${first:0}")
+		void sync() {
+			this.jobs.forEach("sync", this.shared.items, this.environment.getProperty("threads", Integer.class, 4),
+					this::sync);
+		}
+
+		private void sync(String item) {
+			Seen seen = new Seen(this.environment.getProperty("lock.instance-id"), ScheduledRun.current());
+			this.shared.of(item).add(seen);
+			Assert.state(!item.equals("failing"), "No answer");
+			if (item.equals("slow")) {
+				this.shared.slowMayEnd.join();
+			}
+			if (!this.shared.running.add(item)) {
+				this.shared.of("overlap").add(seen);
+			}
+			LockSupport.parkNanos(this.environment.getProperty("work", Long.class, 0L) * 1_000_000);
+			this.shared.running.remove(item);
+		}
+
+	}
+
+}
