@@ -60,6 +60,8 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** How many pages of names it looks at in a minute, if there is little to remove. */
 	private static final int PAGES = 20;
 
+	private static final long COMPANY_NANOS = Long.getLong("company", 50_000);
+
 	private final String name;
 
 	private final DataSource dataSource;
@@ -326,8 +328,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** Runs all batches that came while the last ones were run, as one. */
 	private void runWaiting() {
 		List<Batch> batches = new ArrayList<>();
-		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
-			batches.add(next);
+		takeWaiting(batches);
+		if (batches.size() == 1 && batches.get(0).isLoneRelease()) {
+			awaitCompany();
+			takeWaiting(batches);
 		}
 		if (!batches.isEmpty()) {
 			BatchResult result = run(batches.stream().flatMap((batch) -> batch.operations().stream()).toList());
@@ -339,6 +343,24 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 					from = to;
 				}
 			});
+		}
+	}
+
+	private void takeWaiting(List<Batch> batches) {
+		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
+			batches.add(next);
+		}
+	}
+
+	/**
+	 * The next acquire often follows a release at once, and would wait for a whole round
+	 * trip. To park takes longer than this waits.
+	 */
+	@SuppressWarnings("ThreadPriorityCheck")
+	private void awaitCompany() {
+		long begun = this.ticker.nanos();
+		while (this.waiting.isEmpty() && this.ticker.nanos() - begun < COMPANY_NANOS) {
+			Thread.yield();
 		}
 	}
 
@@ -429,6 +451,11 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	private record Batch(List<Operation> operations, Consumer<BatchResult> result) {
+
+		boolean isLoneRelease() {
+			return this.operations.size() == 1 && this.operations.get(0) instanceof Operation.Release;
+		}
+
 	}
 
 }

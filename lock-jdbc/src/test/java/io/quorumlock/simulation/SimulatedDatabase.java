@@ -265,17 +265,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
-		return decide(requests, connection);
-	}
-
-	@Override
-	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
-		return decide(requests, connection);
-	}
-
-	/** The simple cases, for which PostgreSQL has statements. */
-	private Set<String> decide(List<? extends Operation> requests, long connection) throws SQLException {
+	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
 		requireWritable();
 		Set<String> done = new HashSet<>();
 		for (Operation request : requests) {

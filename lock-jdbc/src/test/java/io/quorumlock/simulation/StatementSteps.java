@@ -139,13 +139,8 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
-		return step(() -> this.database.acquireIfFree(requests, connection));
-	}
-
-	@Override
-	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
-		return step(() -> this.database.releaseIfUnwanted(requests, connection));
+	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+		return step(() -> this.database.acquireAndRelease(requests, connection));
 	}
 
 	@Override

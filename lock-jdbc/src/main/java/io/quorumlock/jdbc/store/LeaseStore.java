@@ -3,9 +3,13 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -43,6 +47,9 @@ public class LeaseStore {
 	/** A name that was released before its message came is not removed. */
 	private static final int MAX_WANTED = 1000;
 
+	/** Rows stay locked until their statement ends, also those that it refuses. */
+	private static final int MAX_MERGED = 100;
+
 	private final LeaseTables tables;
 
 	private final NodeRules rules;
@@ -69,36 +76,45 @@ public class LeaseStore {
 	 * @throws SQLException if a statement failed; any operation may have had an effect
 	 */
 	public final List<Answer> run(List<Operation> operations, long connection) throws SQLException {
-		Set<String> done = new HashSet<>();
-		List<Operation.Acquire> acquires = only(Operation.Acquire.class, operations);
-		List<Operation.Release> releases = only(Operation.Release.class, operations);
-		if (acquires.size() + releases.size() == operations.size() && areDistinct(operations)) {
-			releases = releases.stream().filter((each) -> !this.wanted.remove(each.name())).toList();
-			if (!releases.isEmpty()) {
-				done.addAll(this.tables.releaseIfUnwanted(releases, connection));
+		Answer[] answers = new Answer[operations.size()];
+		// All instances lock rows in the order of their names, so none waits for another
+		// in a circle
+		SortedMap<String, Integer> merged = new TreeMap<>();
+		for (int i = 0; i < answers.length; i++) {
+			Operation operation = operations.get(i);
+			String name = operation.name();
+			if (name == null || merged.containsKey(name) || merged.size() == MAX_MERGED) {
+				runMerged(merged, operations, connection, answers);
 			}
-			if (!acquires.isEmpty()) {
-				done.addAll(this.tables.acquireIfFree(acquires, connection));
-			}
-		}
-		List<Answer> answers = new ArrayList<>(operations.size());
-		for (Operation operation : operations) {
-			if (!done.contains(operation.name())) {
-				answers.add(run(operation, connection));
+			if (operation instanceof Operation.Acquire
+					|| (operation instanceof Operation.Release && !this.wanted.remove(name))) {
+				merged.put(name, i);
 			}
 			else {
-				answers.add((operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok());
+				answers[i] = run(operation, connection);
 			}
 		}
-		return answers;
+		runMerged(merged, operations, connection, answers);
+		return List.of(answers);
 	}
 
-	private static <T extends Operation> List<T> only(Class<T> type, List<Operation> operations) {
-		return operations.stream().filter(type::isInstance).map(type::cast).toList();
-	}
-
-	private static boolean areDistinct(List<Operation> operations) {
-		return operations.stream().map(Operation::name).distinct().count() == operations.size();
+	private void runMerged(SortedMap<String, Integer> merged, List<Operation> operations, long connection,
+			Answer[] answers) throws SQLException {
+		Map<SessionId, List<Operation>> bySession = new LinkedHashMap<>();
+		for (int position : merged.values()) {
+			Operation operation = operations.get(position);
+			bySession.computeIfAbsent(operation.session(), (session) -> new ArrayList<>()).add(operation);
+		}
+		Set<String> done = new HashSet<>();
+		for (List<Operation> requests : bySession.values()) {
+			done.addAll(this.tables.acquireAndRelease(requests, connection));
+		}
+		for (int position : new TreeSet<>(merged.values())) {
+			Operation operation = operations.get(position);
+			answers[position] = !done.contains(operation.name()) ? run(operation, connection)
+					: (operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok();
+		}
+		merged.clear();
 	}
 
 	/** Runs an operation after a look at the rows that it is about. */

@@ -142,19 +142,13 @@ public interface LeaseTables {
 			List<Decision.Message> messages) throws SQLException;
 
 	/**
-	 * Grants names that are free in a single statement, if the database can do that.
-	 * @param requests what is asked for, each name once
+	 * Grants the names that are free, and releases those for which nobody waits, in one
+	 * pass if the database can do that.
+	 * @param requests acquires and releases of one session, in the order of their names,
+	 * each name once
+	 * @return the names for which that was done; the rules decide about all others
 	 */
-	default Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
-		return Set.of();
-	}
-
-	/**
-	 * Releases names for which nobody waits in a single statement, if the database can do
-	 * that.
-	 * @param requests what is released, each name once
-	 */
-	default Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
+	default Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
 		return Set.of();
 	}
 

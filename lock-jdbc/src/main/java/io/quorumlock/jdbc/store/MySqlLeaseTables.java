@@ -3,11 +3,18 @@ package io.quorumlock.jdbc.store;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 
 /**
@@ -25,6 +32,36 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	private static final String STARTED = "unix_timestamp() - cast(cast((select variable_value from %s.global_status "
 			+ "where variable_name = 'Uptime') as unsigned) as signed)";
 
+	/**
+	 * Each assignment sees those before it, or in some modes does not. So the condition
+	 * is true before and after any of them but the last, and a release leaves the number
+	 * of its lease.
+	 */
+	private static final String ACQUIRE_AND_RELEASE = """
+			insert into lock_name (name, holder, token, since, session_id, lease, fence, fence_kept_until,
+				queue_kept_until, kept_until, version)
+			select q.name, if(q.token > 0, s.holder, null), nullif(q.token, 0), current_timestamp,
+				if(q.token > 0, s.id, null), q.lease, q.fence, %2$s, 0, %2$s, %1$s
+			from (ROWS) q, lock_session s, lock_node n, lock_name m
+			where s.id = ? and s.connection_number = ? and s.expires_at > %1$s / 1000
+				and n.id = 1 and s.incarnation = n.started_at and n.server = @@hostname
+				and m.name = '' and m.next_session_id = %3$s and m.fence <= n.started_at
+				and greatest(n.started_at, n.votes_from) <= %1$s
+				and (q.token = 0 or q.token > n.votes_from and q.token <= %1$s + %4$s)
+			order by q.position %5$s
+			on duplicate key update %6$s
+			""";
+
+	private static final String APPLIES = "lock_name.queue is null and if(values(token) is null, "
+			+ "lock_name.session_id = ? and lock_name.lease = values(lease), lock_name.session_id is null and "
+			+ "(lock_name.fence < values(token) or lock_name.token = values(token)))";
+
+	private static final List<String> CHANGES = List.of("version=lock_name.version + 1", "holder=values(holder)",
+			"since=values(since)", "successor=null", "fence_kept_until=values(fence_kept_until)",
+			"kept_until=greatest(if(lock_name.texts is null, 0, lock_name.kept_until), values(kept_until))",
+			"lease=values(lease)", "token=values(token)", "fence=greatest(lock_name.fence, values(fence))",
+			"session_id=values(session_id)");
+
 	private static final int MEMBERS = 16;
 
 	private final String prefix;
@@ -33,11 +70,61 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final String started;
 
-	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix) {
+	private final String acquireAndRelease;
+
+	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) {
 		super(connection, dialect, prefix);
 		this.prefix = prefix;
 		this.cachesCreateTime = dialect == Dialect.MYSQL;
 		this.started = STARTED.formatted((dialect == Dialect.MARIADB) ? "information_schema" : "performance_schema");
+		String now = dialect.clockMicros();
+		this.acquireAndRelease = ACQUIRE_AND_RELEASE.formatted(now, now + " div 1000 + " + MergedRows.retention(rules),
+				dialect.origin("m", "name", prefix), rules.maxSkewMicros(), dialect.shared(),
+				CHANGES.stream()
+					.map((change) -> change.replaceFirst("(\\w+)=(.*)",
+							"lock_name.$1 = if(" + APPLIES + ", $2, lock_name.$1)"))
+					.collect(Collectors.joining(", ")));
+	}
+
+	@Override
+	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+		MergedRows rows = new MergedRows(requests, this);
+		List<Object> values = new ArrayList<>();
+		for (int i = 0; i < requests.size(); i++) {
+			Collections.addAll(values, i, rows.names[i], rows.leases[i], rows.tokens[i], rows.fences[i]);
+		}
+		Collections.addAll(values, rows.session, connection);
+		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
+		int count = prepare(this.acquireAndRelease.replace("ROWS",
+				"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
+						+ " union all select ?, ?, ?, ?, ?".repeat(requests.size() - 1)),
+				values.toArray())
+			.executeUpdate();
+		// A row that was changed counts twice; one that was added or refused, once at
+		// most
+		if (count == 2 * requests.size()) {
+			return IntStream.range(0, requests.size()).mapToObj(rows::name).collect(Collectors.toSet());
+		}
+		return (count > 0) ? findDone(rows) : Set.of();
+	}
+
+	private Set<String> findDone(MergedRows rows) throws SQLException {
+		Set<String> done = new HashSet<>();
+		try (ResultSet row = prepare(
+				"select name, session_id, lease, token from lock_name where queue is null and name in (?"
+						+ ", ?".repeat(rows.names.length - 1) + ")",
+				(Object[]) rows.names)
+			.executeQuery()) {
+			while (row.next()) {
+				int i = rows.positionOf(row.getString("name"));
+				String owner = row.getString("session_id");
+				if (i >= 0 && ((rows.tokens[i] == 0) ? owner == null : rows.session.equals(owner)
+						&& row.getLong("lease") == rows.leases[i] && row.getLong("token") == rows.tokens[i])) {
+					done.add(rows.name(i));
+				}
+			}
+		}
+		return done;
 	}
 
 	@Override

@@ -5,10 +5,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 import io.quorumlock.node.Decision;
@@ -20,37 +18,42 @@ import org.postgresql.PGConnection;
 /**
  * The tables in PostgreSQL, where the usual cases take one round trip: what is free is
  * granted, and what nobody waits for is released, without a look at the row first. Many
- * names take one round trip too. They are locked in alphabetical order, so that two
- * instances never wait for each other.
+ * names take one statement too.
  */
 public class PostgresLeaseTables extends SqlLeaseTables {
 
-	private static final String NOW = Dialect.POSTGRESQL.clockMicros();
-
-	private static final String ACQUIRE = """
+	/**
+	 * The arrays are subqueries, or the server would plan the statement anew for each
+	 * length.
+	 */
+	private static final String ACQUIRE_AND_RELEASE = """
+			with caller as materialized (
+				select s.id, s.holder, n.votes_from, c.micros
+				from (select %1$s as micros) c, lock_session s, lock_node n
+				where s.id = ? and s.connection_number = ? and s.expires_at > c.micros / 1000
+					and s.incarnation = n.started_at and n.server = %2$s and n.written_by = %3$s
+					and n.started_at >= (select m.fence from lock_name m
+						where m.name = '' and m.next_session_id = m.xmin::text limit 1)
+					and greatest(n.started_at, n.votes_from) <= c.micros
+				for share of s)
 			insert into lock_name as l (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
-			select ?, s.holder, r.token, current_timestamp, s.id, ?, ?, %1$s / 1000 + ?, 0, %1$s / 1000 + ?, %1$s
-			from (select ?::bigint as token) r, lock_session s, lock_node n, lock_name m
-			where s.id = ? and s.connection_number = ? and s.expires_at > %1$s / 1000 and s.incarnation = n.started_at
-				and n.server = %2$s and n.written_by = %3$s
-				and m.name = '' and m.next_session_id = m.xmin::text and m.fence <= n.started_at
-				and greatest(n.started_at, n.votes_from) <= %1$s and r.token > n.votes_from and r.token <= %1$s + ?
-			for share of s
+			select q.name, case when q.token > 0 then c.holder end, nullif(q.token, 0), current_timestamp,
+				case when q.token > 0 then c.id end, q.lease, q.fence, %4$s, 0, %4$s, c.micros
+			from caller c, unnest((select ?::text[]), (select ?::int8[]), (select ?::int8[]), (select ?::int8[]))
+				with ordinality q(name, lease, token, fence, position)
+			where q.token = 0 or q.token > c.votes_from and q.token <= c.micros + %5$s
+			order by q.position
 			on conflict (name) do update set holder = excluded.holder, token = excluded.token, since = excluded.since,
-				session_id = excluded.session_id, lease = excluded.lease, fence = excluded.fence,
-				fence_kept_until = excluded.fence_kept_until,
-				kept_until = greatest(l.kept_until, excluded.kept_until), version = l.version + 1
-			where l.session_id is null and l.fence < excluded.token and l.queue is null
-			""".formatted(NOW, Dialect.POSTGRESQL.server(), Dialect.POSTGRESQL.writtenBy());
-
-	private static final String RELEASE = """
-			update lock_name set holder = null, token = null, since = current_timestamp, session_id = null,
-				lease = null, successor = null, fence_kept_until = %1$s / 1000 + ?,
-				kept_until = case when texts is null then %1$s / 1000 + ? else kept_until end, version = version + 1
-			where name = ? and session_id = ? and lease = ? and queue is null
-				and exists (select 1 from lock_session s where s.id = session_id and s.connection_number = ?)
-			""".formatted(NOW);
+				session_id = excluded.session_id, lease = case when excluded.token > 0 then excluded.lease end,
+				successor = null, fence = greatest(l.fence, excluded.fence),
+				fence_kept_until = excluded.fence_kept_until, version = l.version + 1,
+				kept_until = greatest(case when l.texts is not null then l.kept_until end, excluded.kept_until)
+			where l.queue is null and case when excluded.token > 0
+				then l.session_id is null and l.fence < excluded.token
+				else l.session_id = ? and l.lease = excluded.lease end
+			returning l.name
+			""";
 
 	/**
 	 * How long the server was down is known until its first checkpoint after the start.
@@ -70,7 +73,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				and backend_type = 'client backend')
 			""";
 
-	private final NodeRules rules;
+	private final String acquireAndRelease;
 
 	private final boolean pooled;
 
@@ -79,7 +82,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	public PostgresLeaseTables(Connection connection, String prefix, NodeRules rules) throws SQLException {
 		super(connection, Dialect.POSTGRESQL, prefix);
-		this.rules = rules;
+		Dialect dialect = Dialect.POSTGRESQL;
+		this.acquireAndRelease = ACQUIRE_AND_RELEASE.formatted(dialect.clockMicros(), dialect.server(),
+				dialect.writtenBy(), "c.micros / 1000 + " + MergedRows.retention(rules), rules.maxSkewMicros());
 		this.members = prefix + "members";
 		PGConnection server = connection.unwrap(PGConnection.class);
 		this.pooled = isPooled(connection, server);
@@ -198,53 +203,20 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireIfFree(List<Operation.Acquire> requests, long connection) throws SQLException {
-		return run(requests,
-				(each) -> prepare(ACQUIRE, column(each.name()), each.lease(), each.token() + each.block() - 1,
-						NodeRules.HELD_RETENTION_MILLIS, NodeRules.HELD_RETENTION_MILLIS, each.token(),
-						each.session().reveal(), connection, this.rules.maxSkewMicros()));
-	}
-
-	@Override
-	public Set<String> releaseIfUnwanted(List<Operation.Release> requests, long connection) throws SQLException {
-		return run(requests,
-				(each) -> prepare(RELEASE, this.rules.fenceRetentionMillis(), this.rules.fenceRetentionMillis(),
-						column(each.name()), each.session().reveal(), each.lease(), connection));
-	}
-
-	private <T extends Operation> Set<String> run(List<T> requests, Request<T> statement) throws SQLException {
-		if (requests.size() == 1) {
-			T only = requests.get(0);
-			return (statement.prepare(only).executeUpdate() > 0) ? Set.of(name(only)) : Set.of();
-		}
-		if (this.pooled) {
-			// The driver prepares what it runs as a batch, and others run one by one
-			return Set.of();
-		}
-		List<T> sorted = requests.stream().sorted(Comparator.comparing(PostgresLeaseTables::name)).toList();
-		PreparedStatement batch = null;
-		for (T each : sorted) {
-			batch = statement.prepare(each);
-			batch.addBatch();
-		}
-		int[] counts = Objects.requireNonNull(batch).executeBatch();
+	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+		MergedRows rows = new MergedRows(requests, this);
 		Set<String> done = new HashSet<>();
-		for (int i = 0; i < counts.length; i++) {
-			if (counts[i] > 0) {
-				done.add(name(sorted.get(i)));
+		try (ResultSet changed = prepare(this.acquireAndRelease, rows.session, connection, rows.names, rows.leases,
+				rows.tokens, rows.fences, rows.session)
+			.executeQuery()) {
+			while (changed.next()) {
+				int position = rows.positionOf(changed.getString(1));
+				if (position >= 0) {
+					done.add(rows.name(position));
+				}
 			}
 		}
 		return done;
-	}
-
-	private static String name(Operation operation) {
-		return Objects.requireNonNull(operation.name());
-	}
-
-	private interface Request<T> {
-
-		PreparedStatement prepare(T request) throws SQLException;
-
 	}
 
 }

@@ -58,7 +58,7 @@ public class SqlLeaseTables implements LeaseTables {
 			throws SQLException {
 		return switch (dialect) {
 			case POSTGRESQL -> new PostgresLeaseTables(connection, prefix, rules);
-			case MYSQL, MARIADB -> new MySqlLeaseTables(connection, dialect, prefix);
+			case MYSQL, MARIADB -> new MySqlLeaseTables(connection, dialect, prefix, rules);
 			case H2 -> new H2LeaseTables(connection, prefix);
 		};
 	}

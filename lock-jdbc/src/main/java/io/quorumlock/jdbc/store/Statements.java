@@ -160,7 +160,11 @@ final class Statements {
 				+ "(select * from lock_name where name > ? order by name limit " + PAGE + ") p";
 		this.raiseFloor = "update lock_node set votes_from = ?, written_by = " + dialect.transaction()
 				+ " where votes_from < ? and " + isPresent.replace("n.", "");
-		this.removeUnusedNames = "delete from lock_name where name > ? and name <= ? and fence <= ? and " + unused;
+		String page = "from lock_name where name > ? and name <= ? and fence <= ? and " + unused;
+		// PostgreSQL would lock the rows in an order of its own, and find the deadlock
+		// after a second
+		this.removeUnusedNames = (dialect != Dialect.POSTGRESQL) ? "delete " + page
+				: "delete from lock_name where name = any(array(select name " + page + " for update skip locked))";
 	}
 
 	private static String session(String table, String role) {

@@ -1,0 +1,213 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Nemesis;
+import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The statement for many names, on each server that is installed, and on the empty
+ * database of {@code -Durl}. {@code -Dminutes} says how long batches overlap.
+ */
+@Tag("once")
+class MergedStatementTests {
+
+	private static final NodeRules RULES = new NodeRules();
+
+	private static final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+	private static final List<String> urls = new ArrayList<>();
+
+	private static final AtomicInteger prefixes = new AtomicInteger();
+
+	@BeforeAll
+	static void start() {
+		PostgresServer postgres = open(PostgresServer.start());
+		urls.add(postgres.url());
+		InstalledServer.find("pgbouncer")
+			.ifPresent((found) -> urls.add(open(InstalledServer.pgBouncer(postgres)).url()));
+		InstalledServer.find("mariadbd")
+			.map((found) -> open(InstalledServer.mariaDb()).url())
+			.ifPresent((url) -> Collections.addAll(urls, url,
+					url + "&useAffectedRows=true&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT"));
+		Optional.ofNullable(System.getProperty("url")).ifPresent(urls::add);
+	}
+
+	@AfterAll
+	static void stop() throws Exception {
+		while (!opened.isEmpty()) {
+			opened.pop().close();
+		}
+	}
+
+	private static <T extends AutoCloseable> T open(T resource) {
+		opened.push(resource);
+		return resource;
+	}
+
+	static List<String> urls() {
+		return urls;
+	}
+
+	@ParameterizedTest
+	@MethodSource("urls")
+	void randomBatchesAreAnsweredAsTheRulesDo(String url) throws SQLException {
+		LeaseStore merged = new LeaseStore(tables(url, create(url)), RULES);
+		String h2 = "jdbc:h2:mem:rules";
+		LeaseStore ruled = new LeaseStore(tables(h2, create(h2)), RULES);
+		List<SessionId> sessions = List.of(new SessionId("ann"), new SessionId("bob"), new SessionId("never"));
+		for (SessionId session : sessions.subList(0, 2)) {
+			begin(merged, session);
+			begin(ruled, session);
+		}
+		SplittableRandom random = new SplittableRandom(37);
+		long first = Ticker.system().wallMicros();
+		Set<String> kinds = new HashSet<>();
+		for (int i = 0; i < 150; i++) {
+			long token = first + 2L * i;
+			List<Operation> batch = Stream.generate(() -> any(random, sessions.get(random.nextInt(9) / 4), token))
+				.limit(1 + random.nextInt(8))
+				.toList();
+			long connection = (i < 100) ? 1 : 1 + random.nextInt(2);
+			List<Answer> expected = new ArrayList<>();
+			for (Operation operation : batch) {
+				expected.addAll(ruled.run(List.of(operation), connection));
+			}
+			assertThat(withoutTimes(merged.run(batch, connection))).as("batch %d: %s", i, batch)
+				.isEqualTo(withoutTimes(expected));
+			expected.forEach((answer) -> kinds.add(answer.getClass().getSimpleName()));
+		}
+		assertThat(kinds).contains("Granted", "Taken", "Stale", "Ahead", "NoSession", "Free");
+	}
+
+	private static Operation any(SplittableRandom random, SessionId session, long token) {
+		String name = List.of("a", "A", "ä😀", "a ", "b'\\?{,", "x".repeat(800)).get(random.nextInt(6));
+		int kind = random.nextInt(20);
+		if (kind < 7) {
+			return new Operation.Acquire(session, random.nextInt(2), name,
+					token + ((kind == 0) ? 1L << 40 : random.nextInt(30)), 1 + random.nextInt(20), false);
+		}
+		return (kind < 18) ? new Operation.Release(session, random.nextInt(2), name) : new Operation.QueryOwner(name);
+	}
+
+	private static String withoutTimes(List<Answer> answers) {
+		return answers.toString().replaceAll("(Millis|Micros)=\\d+", "");
+	}
+
+	@ParameterizedTest
+	@MethodSource("urls")
+	void nameThatSomebodyWaitsForIsLeftToTheRules(String url) throws SQLException {
+		SqlLeaseTables tables = tables(url, create(url));
+		LeaseStore store = new LeaseStore(tables, RULES);
+		SessionId ann = new SessionId("ann");
+		begin(store, ann);
+		long token = Ticker.system().wallMicros();
+		assertThat(tables.acquireAndRelease(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true),
+				new Operation.Acquire(ann, 1, "b", token, 1, true)), 1))
+			.containsOnly("a", "b");
+		store.run(List.of(new Operation.Acquire(ann, 2, "a", token + 1, 1, true)), 1);
+		assertThat(tables.acquireAndRelease(List.of(new Operation.Release(ann, 1, "a"),
+				new Operation.Release(ann, 1, "b"), new Operation.Acquire(ann, 1, "c", token, 1, true)), 1))
+			.containsOnly("b", "c");
+	}
+
+	/** Nothing is repeated here, so a deadlock would end the test with its exception. */
+	@ParameterizedTest
+	@MethodSource("urls")
+	void overlappingBatchesNeitherDeadlockNorGrantTwice(String url) throws Exception {
+		String prefix = create(url);
+		Nemesis nemesis = new Nemesis(Duration.ofSeconds(1));
+		Set<String> held = ConcurrentHashMap.newKeySet();
+		LongAdder grants = new LongAdder();
+		List<Callable<Void>> instances = new ArrayList<>();
+		for (int i = 0; i < 3; i++) {
+			LeaseStore store = new LeaseStore(tables(url, prefix), RULES);
+			SessionId session = new SessionId("instance" + i);
+			begin(store, session);
+			Nemesis.Dice dice = nemesis.dice();
+			instances.add(() -> {
+				grants.add(compete(store, session, dice, held));
+				return null;
+			});
+		}
+		nemesis.strike(instances);
+		System.out.println(grants + " grants in overlapping batches with " + nemesis);
+		assertThat(grants.sum()).isPositive();
+	}
+
+	private static long compete(LeaseStore store, SessionId session, Nemesis.Dice dice, Set<String> held)
+			throws Exception {
+		List<String> names = IntStream.range(0, 60).mapToObj((i) -> "name" + i).toList();
+		Set<String> own = new HashSet<>();
+		long grants = 0;
+		do {
+			List<Operation> batch = new ArrayList<>();
+			for (String name : dice.shuffled(names).subList(0, 40)) {
+				batch.add((own.remove(name) && held.remove(name)) ? new Operation.Release(session, 1, name)
+						: new Operation.Acquire(session, 1, name, Ticker.system().wallMicros(), 1, false));
+			}
+			List<Answer> answers = store.run(batch, 1);
+			for (int i = 0; i < batch.size(); i++) {
+				if (answers.get(i) instanceof Answer.Granted) {
+					assertThat(held.add(batch.get(i).name())).as("nobody else holds it").isTrue();
+					own.add(batch.get(i).name());
+					grants++;
+				}
+			}
+		}
+		while (dice.await(0, 1));
+		return grants;
+	}
+
+	private static String create(String url) throws SQLException {
+		String prefix = "m" + prefixes.incrementAndGet() + "_";
+		Connection connection = open(
+				DriverManager.getConnection(url.contains("postgresql") ? url + "&prepareThreshold=0" : url));
+		Schema.create(connection, Dialect.of(connection), prefix);
+		// Behind a pooler, new tables are only taken for new if nobody else is connected
+		new LeaseStore(new SqlLeaseTables(connection, Dialect.of(connection), prefix), RULES)
+			.run(List.of(new Operation.QueryStatus(1000)), 1);
+		return prefix;
+	}
+
+	private static SqlLeaseTables tables(String url, String prefix) throws SQLException {
+		Connection connection = open(DriverManager.getConnection(url));
+		return SqlLeaseTables.on(connection, Dialect.of(connection), prefix, RULES);
+	}
+
+	private static void begin(LeaseStore store, SessionId session) throws SQLException {
+		store.run(List.of(new Operation.Open(session, 3_600_000, session.reveal(), "channel")), 1);
+	}
+
+}
