@@ -21,7 +21,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Libraries that keep their locks in PostgreSQL, each with its defaults. The others share
+ * Libraries that keep their locks in a database, each with its defaults. The others share
  * a pool with a connection for each thread.
  */
 final class DatabaseClients {
@@ -63,7 +63,8 @@ final class DatabaseClients {
 		HikariDataSource pool = pool(url);
 		JdbcTemplate template = new JdbcTemplate(pool);
 		template.execute("create table if not exists shedlock(name varchar(64) primary key, "
-				+ "lock_until timestamp not null, locked_at timestamp not null, locked_by varchar(255) not null)");
+				+ "lock_until timestamp(3) not null, locked_at timestamp(3) not null, locked_by varchar(255) not "
+				+ "null)");
 		JdbcTemplateLockProvider provider = new JdbcTemplateLockProvider(template);
 		return client((name) -> {
 			SimpleLock lock = provider

@@ -8,11 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that all contestants use, one after the other: on the loopback interface, or
@@ -38,6 +41,8 @@ final class Nodes implements AutoCloseable {
 	private final FaultProxy databaseProxy = FaultProxy.start(this.database.port());
 
 	private final long roundTripNanos = calibrate();
+
+	private @Nullable InstalledServer mariaDb;
 
 	/**
 	 * Delays such that a round trip takes a millisecond, the time of the kernel and the
@@ -80,6 +85,10 @@ final class Nodes implements AutoCloseable {
 	}
 
 	List<String> uris(Workload workload, int count) {
+		if (workload.isOnMariaDb()) {
+			this.mariaDb = Objects.requireNonNullElseGet(this.mariaDb, InstalledServer::mariaDb);
+			return List.of(this.mariaDb.url());
+		}
 		if (workload.isOnDatabase()) {
 			int port = workload.isFar() ? this.databaseProxy.port() : this.database.port();
 			return List.of("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
@@ -117,6 +126,9 @@ final class Nodes implements AutoCloseable {
 		this.quorum.close();
 		this.databaseProxy.close();
 		this.database.close();
+		if (this.mariaDb != null) {
+			this.mariaDb.close();
+		}
 	}
 
 }

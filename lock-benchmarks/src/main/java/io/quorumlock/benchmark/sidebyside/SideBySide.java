@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
+import io.quorumlock.testkit.InstalledServer;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -24,6 +26,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class SideBySide {
 
 	private static final int WARM_UP_SECONDS = 5;
+
+	private static final String RATE = "acquire and release [/s]";
 
 	private final int rounds;
 
@@ -62,6 +66,10 @@ public final class SideBySide {
 	}
 
 	private void measure(Workload workload, Nodes nodes, Report report) throws RunnerException {
+		if (workload.isOnMariaDb() && InstalledServer.find("mariadbd").isEmpty()) {
+			report.fact(workload.id(), "not measured, as MariaDB is not installed");
+			return;
+		}
 		Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
 		for (int round = 0; round < this.rounds; round++) {
 			for (Contestant contestant : workload.contestants()) {
@@ -72,7 +80,20 @@ public final class SideBySide {
 				nodes.clear();
 			}
 		}
+		if (workload.isOnDatabase() || workload == Workload.PERMITS) {
+			addRatios(figures, workload.contestants().get(1).label());
+		}
 		report.table(workload.title(), figures);
+	}
+
+	/** Within each round, in which the machine was the same for all. */
+	private static void addRatios(Map<String, Map<String, List<Double>>> figures, String peer) {
+		List<Double> base = figures.getOrDefault(peer, Map.of()).getOrDefault(RATE, List.of());
+		figures.values()
+			.forEach((row) -> row.put("ratio to " + peer,
+					IntStream.range(0, base.size())
+						.mapToObj((round) -> row.getOrDefault(RATE, base).get(round) / base.get(round))
+						.toList()));
 	}
 
 	private Map<String, Double> measure(Workload workload, Contestant contestant, Nodes nodes) throws RunnerException {
@@ -98,7 +119,7 @@ public final class SideBySide {
 			return figures;
 		}
 		Result<?> nanos = run.getPrimaryResult();
-		figures.put("acquire and release [/s]", workload.threads() * 1e9 / nanos.getStatistics().getMean());
+		figures.put(RATE, workload.threads() * 1e9 / nanos.getStatistics().getMean());
 		figures.put("p50 [ms]", nanos.getStatistics().getPercentile(50) / 1e6);
 		figures.put("p99 [ms]", nanos.getStatistics().getPercentile(99) / 1e6);
 		return figures;

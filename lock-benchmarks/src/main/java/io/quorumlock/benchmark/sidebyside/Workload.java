@@ -33,7 +33,11 @@ enum Workload {
 
 	DATABASE("PostgreSQL, 1 thread, distinct keys, loopback", 1),
 
-	DATABASE_32("PostgreSQL, 32 threads, distinct keys, loopback", 32);
+	DATABASE_32("PostgreSQL, 32 threads, distinct keys, loopback", 32),
+
+	MARIADB("MariaDB, 1 thread, distinct keys, loopback", 1),
+
+	MARIADB_32("MariaDB, 32 threads, distinct keys, loopback", 32);
 
 	private final String title;
 
@@ -65,7 +69,11 @@ enum Workload {
 	}
 
 	boolean isOnDatabase() {
-		return name().startsWith("DATABASE");
+		return name().startsWith("DATABASE") || isOnMariaDb();
+	}
+
+	boolean isOnMariaDb() {
+		return name().startsWith("MARIADB");
 	}
 
 	/**
@@ -85,6 +93,9 @@ enum Workload {
 	List<Contestant> contestants() {
 		if (this == PERMITS) {
 			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1));
+		}
+		if (isOnMariaDb()) {
+			return List.of(new Contestant(Library.QUORUM_LOCK_JDBC, 1), new Contestant(Library.SHED_LOCK_JDBC, 1));
 		}
 		List<Library> libraries = Stream.of(Library.values())
 			.filter((library) -> library.isOnDatabase() == isOnDatabase())
