@@ -74,7 +74,9 @@ class FormerPropertiesTests {
 				switch (deprecation.getOrDefault("level", "none")) {
 					case "warning" -> renamed.put(name, deprecation.get("replacement"));
 					case "error" -> removed.put(name, deprecation.get("reason"));
-					default -> assertThat(deprecation).as(name).isEmpty();
+					// Spring Boot 3.5 deprecates a property of each endpoint
+					default ->
+						assertThat(deprecation.isEmpty() || name.startsWith("management.endpoint.")).as(name).isTrue();
 				}
 			}
 		}
