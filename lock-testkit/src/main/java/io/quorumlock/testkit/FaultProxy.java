@@ -35,7 +35,7 @@ public final class FaultProxy implements AutoCloseable {
 	/** Wakes selectors up, which by themselves do so on whole milliseconds only. */
 	private static final ScheduledThreadPoolExecutor alarms = alarms();
 
-	private final int serverPort;
+	private volatile int serverPort;
 
 	private final ServerSocketChannel listener;
 
@@ -131,6 +131,14 @@ public final class FaultProxy implements AutoCloseable {
 	 */
 	public void stall() {
 		call(() -> this.stalled = true);
+	}
+
+	/**
+	 * Forwards new connections to another server, as the address of a managed service
+	 * does after a failover.
+	 */
+	public void redirect(int port) {
+		this.serverPort = port;
 	}
 
 	/**

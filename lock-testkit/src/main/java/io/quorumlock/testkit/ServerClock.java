@@ -1,6 +1,8 @@
 package io.quorumlock.testkit;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +59,8 @@ public final class ServerClock {
 		}
 	}
 
-	private void set(Duration ahead) {
+	/** Steps the clock. */
+	public void set(Duration ahead) {
 		try {
 			Files.writeString(this.offset, "+" + ahead.toSeconds());
 		}
@@ -77,6 +80,25 @@ public final class ServerClock {
 				"FAKETIME_TIMESTAMP_FILE=" + this.offset, "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1"));
 		result.addAll(command);
 		return result;
+	}
+
+	/** A Redis that reads this clock. Needs a C compiler. */
+	public RedisBinary redis() throws IOException, InterruptedException {
+		Path library = Path.of(this.offset + ".so");
+		Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-DOFFSET_FILE=\"" + this.offset + '"', "-o",
+				library.toString(), "-x", "c", "-")
+			.redirectError(ProcessBuilder.Redirect.INHERIT)
+			.start();
+		try (InputStream source = ServerClock.class.getResourceAsStream("clock.c");
+				OutputStream input = compiler.getOutputStream()) {
+			source.transferTo(input);
+		}
+		Path script = Files.writeString(Path.of(this.offset + ".sh"),
+				"#!/bin/sh\nLD_PRELOAD='" + library + "' exec '" + RedisBinary.preferred().path() + "' \"$@\"\n");
+		if (compiler.waitFor() != 0 || !script.toFile().setExecutable(true)) {
+			throw new IOException("Could not build " + library);
+		}
+		return new RedisBinary(script.toString());
 	}
 
 }

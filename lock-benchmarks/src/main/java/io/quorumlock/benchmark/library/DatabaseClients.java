@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.Lock;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -24,7 +26,16 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Libraries that keep their locks in a database, each with its defaults. The others share
  * a pool with a connection for each thread.
  */
-final class DatabaseClients {
+public final class DatabaseClients {
+
+	public static final String SHEDLOCK_TABLE = "create table if not exists shedlock(name varchar(64) primary key, "
+			+ "lock_until timestamp(3) not null, locked_at timestamp(3) not null, locked_by varchar(255) not "
+			+ "null)";
+
+	public static final String REGISTRY_TABLE = "create table if not exists int_lock(lock_key char(36), region "
+			+ "varchar(100), "
+			+ "client_id char(36), created_date timestamp not null, expired_after timestamp not null, "
+			+ "constraint int_lock_pk primary key (lock_key, region))";
 
 	private static final int CONNECTIONS = 32;
 
@@ -62,9 +73,7 @@ final class DatabaseClients {
 	static LockClient shedLock(String url) {
 		HikariDataSource pool = pool(url);
 		JdbcTemplate template = new JdbcTemplate(pool);
-		template.execute("create table if not exists shedlock(name varchar(64) primary key, "
-				+ "lock_until timestamp(3) not null, locked_at timestamp(3) not null, locked_by varchar(255) not "
-				+ "null)");
+		template.execute(SHEDLOCK_TABLE);
 		JdbcTemplateLockProvider provider = new JdbcTemplateLockProvider(template);
 		return client((name) -> {
 			SimpleLock lock = provider
@@ -76,15 +85,9 @@ final class DatabaseClients {
 
 	static LockClient springIntegration(String url) {
 		HikariDataSource pool = pool(url);
-		new JdbcTemplate(pool).execute("create table if not exists int_lock(lock_key char(36), region varchar(100), "
-				+ "client_id char(36), created_date timestamp not null, expired_after timestamp not null, "
-				+ "constraint int_lock_pk primary key (lock_key, region))");
-		DefaultLockRepository repository = new DefaultLockRepository(pool);
-		repository.setTransactionManager(new DataSourceTransactionManager(pool));
-		repository.afterPropertiesSet();
-		repository.afterSingletonsInstantiated();
-		repository.start();
-		JdbcLockRegistry registry = new JdbcLockRegistry(repository);
+		new JdbcTemplate(pool).execute(REGISTRY_TABLE);
+
+		JdbcLockRegistry registry = new JdbcLockRegistry(lockRepository(pool));
 		return client((name) -> {
 			Lock lock = registry.obtain(name);
 			lock.lockInterruptibly();
@@ -118,6 +121,15 @@ final class DatabaseClients {
 			}
 
 		};
+	}
+
+	public static DefaultLockRepository lockRepository(DataSource pool) {
+		DefaultLockRepository repository = new DefaultLockRepository(pool);
+		repository.setTransactionManager(new DataSourceTransactionManager(pool));
+		repository.afterPropertiesSet();
+		repository.afterSingletonsInstantiated();
+		repository.start();
+		return repository;
 	}
 
 	private interface Acquirer {

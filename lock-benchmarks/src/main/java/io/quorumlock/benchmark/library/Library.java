@@ -116,9 +116,13 @@ public enum Library {
 	 */
 	public static String versions() {
 		return Stream.of(RedisClient.class, Redisson.class, RedisLockRegistry.class, RedisLockProvider.class)
-			.map((type) -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
-			.map((path) -> path.substring(path.lastIndexOf('/') + 1).replace(".jar", ""))
+			.map(Library::version)
 			.collect(Collectors.joining(", "));
+	}
+
+	public static String version(Class<?> type) {
+		String path = type.getProtectionDomain().getCodeSource().getLocation().getPath();
+		return path.substring(path.lastIndexOf('/') + 1).replace(".jar", "");
 	}
 
 }

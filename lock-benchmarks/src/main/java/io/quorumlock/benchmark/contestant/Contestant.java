@@ -1,0 +1,69 @@
+package io.quorumlock.benchmark.contestant;
+
+import java.util.function.Function;
+
+/** A library on a store. */
+public enum Contestant {
+
+	QUORUM_LOCK_JDBC("Quorum Lock, PostgreSQL", Store.POSTGRES, QuorumLocks::onDatabase),
+
+	QUORUM_LOCK_REDIS("Quorum Lock, 1 Redis", Store.REDIS, QuorumLocks::onRedis),
+
+	QUORUM_LOCK_THREE("Quorum Lock, 3 Redis", Store.THREE_REDIS, QuorumLocks::onRedis),
+
+	SHEDLOCK_JDBC("ShedLock, PostgreSQL", Store.POSTGRES, ShedLocks::onDatabase),
+
+	SHEDLOCK_REDIS("ShedLock, Redis", Store.REDIS, ShedLocks::onRedis),
+
+	REDISSON("Redisson `RLock`", Store.REDIS, (setup) -> new RedissonLocks(setup, false)),
+
+	REDISSON_FENCED("Redisson `RFencedLock`", Store.REDIS, (setup) -> new RedissonLocks(setup, true)),
+
+	REGISTRY_JDBC("Spring Integration, PostgreSQL", Store.POSTGRES, RegistryLocks::onDatabase),
+
+	REGISTRY_REDIS("Spring Integration, Redis", Store.REDIS, RegistryLocks::onRedis),
+
+	ADVISORY("`pg_advisory_lock`", Store.POSTGRES, (setup) -> new AdvisoryLocks(setup.pool())),
+
+	ETCD("etcd lease", Store.ETCD, EtcdLocks::new),
+
+	SET_NX("`SET NX`", Store.REDIS, (setup) -> new SetNxLocks(setup, false)),
+
+	SET_NX_PX("`SET NX PX`", Store.REDIS, (setup) -> new SetNxLocks(setup, true));
+
+	private final String title;
+
+	private final Store store;
+
+	private final Function<Locks.Setup, Locks> connector;
+
+	Contestant(String title, Store store, Function<Locks.Setup, Locks> connector) {
+		this.title = title;
+		this.store = store;
+		this.connector = connector;
+	}
+
+	public String title() {
+		return this.title;
+	}
+
+	public Store store() {
+		return this.store;
+	}
+
+	public boolean isOurs() {
+		return name().startsWith("QUORUM_LOCK");
+	}
+
+	public Locks connect(Locks.Setup setup) {
+		return this.connector.apply(setup);
+	}
+
+	/** Where locks are kept. Contestants of one store share its servers. */
+	public enum Store {
+
+		POSTGRES, REDIS, THREE_REDIS, ETCD
+
+	}
+
+}

@@ -1,0 +1,99 @@
+package io.quorumlock.benchmark.faults;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.etcd.jetcd.Client;
+import io.quorumlock.benchmark.Report;
+import io.quorumlock.benchmark.contestant.Contestant;
+import io.quorumlock.benchmark.library.Library;
+import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.RedisServer;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.util.Assert;
+
+/** Runs each fault, and writes the page. */
+public final class Faults {
+
+	/** The default of most contestants, and the least that ShedLock keeps alive. */
+	private static final Duration LEASE = Duration.ofSeconds(30);
+
+	private static final long SEED = 38;
+
+	private static final String METHOD = """
+
+			Each contestant locks five accounts. For each, a holder reads the balance, the fault strikes, and a rival in
+			another process asks for the lock, deposits and keeps it. 47 s after the fault the holder writes,
+			whatever it was told. All contestants run at the same time on the same servers, which wait for their disk.
+
+			The money is in a PostgreSQL of its own. Quorum Lock has its fence there, and the token of `RFencedLock` is
+			checked by hand. All others are plain: an advisory lock on the connection of the transaction, or a revision
+			of etcd as a token, would protect more. ShedLock is meant for scheduled tasks, not for money.
+
+			- **updates lost**: committed deposits that the balance lacks. One that was refused is not counted.
+			- **two holders**: the rival has the lock, and the holder runs without having been told.
+			- **holder told**: when its check or its release first failed, counted from the fault.
+			- **its lock free in vain**: from the end of the holder until the rival has the lock.
+			- **any lock in vain**: the longest time without a grant, for new names that are tried ten times a second.
+			- **rival done**: its commit, counted from the fault. Our fence waits for an open transaction.
+			""";
+
+	private Faults() {
+	}
+
+	public static void run(Report report) throws Exception {
+		List<String> missing = Stream.of("etcd", "pg_dump", "redis-cli", "faketime", "cc")
+			.filter((name) -> InstalledServer.find(name).isEmpty())
+			.toList();
+		Assert.state(missing.isEmpty(), () -> "Install these programs first: " + missing);
+		report.fact("clients", Library.versions() + ", " + Library.version(Client.class));
+		report.fact("lease time", LEASE.toSeconds() + " s");
+		report.fact("seed", Long.toString(SEED));
+		Map<Fault, List<Outcome>> outcomes = new EnumMap<>(Fault.class);
+		try (PostgresServer money = PostgresServer.start(); RedisServer redis = RedisServer.start()) {
+			report.fact("servers", "Redis " + redis.info().get("redis_version") + ", PostgreSQL "
+					+ money.query("show server_version").get(0) + ", one member of etcd");
+			for (Fault fault : Fault.values()) {
+				if (fault.name().matches(System.getProperty("fault", ".*"))) {
+					LoggerFactory.getLogger(Report.class).info("{} …", fault.title);
+					outcomes.put(fault, new Trial(fault, List.of(Contestant.values()), LEASE).run(money, SEED));
+				}
+			}
+		}
+		report.add(METHOD + "\n## Updates lost\n"
+				+ table(Stream.concat(Stream.of("", "all"), outcomes.keySet().stream().map((fault) -> fault.title))
+					.toList(),
+						Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
+		outcomes.forEach((fault, rows) -> report.add("\n## " + fault.title + "\n\n" + fault.description + "\n"
+				+ table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
+	}
+
+	private static List<String> summary(Contestant contestant, Collection<List<Outcome>> trials) {
+		List<String> cells = new ArrayList<>(
+				List.of(contestant.title(), lost(contestant, trials.stream().flatMap(List::stream))));
+		trials.forEach((trial) -> cells.add(lost(contestant, trial.stream())));
+		return cells;
+	}
+
+	private static String lost(Contestant contestant, Stream<Outcome> outcomes) {
+		List<Outcome> own = outcomes.filter((outcome) -> outcome.contestant() == contestant).toList();
+		return own.isEmpty() ? "–"
+				: own.stream().mapToInt(Outcome::lost).sum() + " of " + own.stream().mapToInt(Outcome::deposits).sum();
+	}
+
+	private static String table(List<String> columns, Stream<List<String>> rows) {
+		return Stream.concat(Stream.of(columns, Collections.nCopies(columns.size(), "---")), rows)
+			.map((cells) -> "| " + String.join(" | ", cells) + " |\n")
+			.collect(Collectors.joining("", "\n", ""));
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.quorumlock.benchmark.faults;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+import io.quorumlock.benchmark.contestant.Contestant;
+
+/** What a fault has done to one contestant. Times are milliseconds. */
+record Outcome(Contestant contestant, List<Account> accounts, long longestGap, int probes) {
+
+	static final List<String> COLUMNS = List.of("", "updates lost", "two holders [s]", "holder told [s]",
+			"its lock free in vain [s]", "any lock in vain [s]", "rival done [s]");
+
+	int lost() {
+		return this.accounts.stream().mapToInt(Account::lost).sum();
+	}
+
+	int deposits() {
+		return this.accounts.stream().mapToInt(Account::deposits).sum();
+	}
+
+	List<String> cells() {
+		boolean neverFree = this.accounts.stream().anyMatch((account) -> account.rivalDone().isEmpty());
+		return List.of(this.contestant.title(), lost() + " of " + deposits(),
+				spread((account) -> OptionalLong.of(account.overlap())), spread(Account::told),
+				(neverFree ? "> " : "") + spread((account) -> OptionalLong.of(account.vacancy())),
+				seconds(this.longestGap) + ", n=" + this.probes, spread(Account::rivalDone));
+	}
+
+	private String spread(Function<Account, OptionalLong> figure) {
+		List<String> values = this.accounts.stream()
+			.map(figure)
+			.flatMapToLong(OptionalLong::stream)
+			.sorted()
+			.mapToObj(Outcome::seconds)
+			.toList();
+		if (values.isEmpty()) {
+			return "0 of " + this.accounts.size();
+		}
+		String last = values.get(values.size() - 1);
+		return values.get(values.size() / 2)
+				+ (values.get(0).equals(last) ? "" : " (" + values.get(0) + "–" + last + ")") + ", n=" + values.size();
+	}
+
+	private static String seconds(long millis) {
+		return String.format(Locale.ROOT, "%.1f", millis / 1e3);
+	}
+
+	record Account(int deposits, int lost, long overlap, long vacancy, OptionalLong told, OptionalLong rivalDone) {
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * The same faults for each library, and what they do to the money.
+ */
+@NullMarked
+package io.quorumlock.benchmark.faults;
+
+import org.jspecify.annotations.NullMarked;

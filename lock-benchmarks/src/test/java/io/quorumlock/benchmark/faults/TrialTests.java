@@ -1,0 +1,36 @@
+package io.quorumlock.benchmark.faults;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quorumlock.benchmark.contestant.Contestant;
+import io.quorumlock.testkit.PostgresServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The short form of the comparison: two faults, for this library alone. */
+@Tag("once")
+class TrialTests {
+
+	private static final Duration LEASE = Duration.ofSeconds(3);
+
+	@ParameterizedTest
+	@EnumSource(names = { "PAUSE", "RESET" })
+	void noUpdateIsLostAndTheHolderIsTold(Fault fault) throws Exception {
+		try (PostgresServer money = PostgresServer.start()) {
+			List<Outcome> outcomes = new Trial(fault,
+					Stream.of(Contestant.values()).filter(Contestant::isOurs).toList(), LEASE)
+				.run(money, 1);
+			assertThat(outcomes).flatMap(Outcome::accounts).hasSize(15).allSatisfy((account) -> {
+				assertThat(account.lost()).isZero();
+				assertThat(account.deposits()).isEqualTo(2);
+				assertThat(account.told()).isPresent();
+			});
+		}
+	}
+
+}
