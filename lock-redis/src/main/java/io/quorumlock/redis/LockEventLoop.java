@@ -96,13 +96,7 @@ final class LockEventLoop implements AutoCloseable {
 	/**
 	 * Gives the event loop to every client. A client that is shut down does not end it.
 	 */
-	private static final class SharedLoop implements EventLoopGroupProvider {
-
-		private final EventLoopGroup group;
-
-		private SharedLoop(EventLoopGroup group) {
-			this.group = group;
-		}
+	private record SharedLoop(EventLoopGroup group) implements EventLoopGroupProvider {
 
 		@Override
 		public <T extends EventLoopGroup> T allocate(Class<T> type) {

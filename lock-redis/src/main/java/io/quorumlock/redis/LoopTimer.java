@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Gives Lettuce the timers of the event loop, where it would start a thread of its own
  * that wakes up every ten milliseconds.
  */
-final class LoopTimer implements Timer {
-
-	private final EventLoop loop;
-
-	LoopTimer(EventLoop loop) {
-		this.loop = loop;
-	}
+record LoopTimer(EventLoop loop) implements Timer {
 
 	@Override
 	public Timeout newTimeout(TimerTask task, long delay, TimeUnit unit) {

@@ -76,7 +76,7 @@ public final class RedisNodes implements AutoCloseable {
 					LeaseScript.key(i), client, settings, (i > 0) ? new RedisServers() : servers, timers()));
 		}
 		this.connections.addAll(parts);
-		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), parts) : parts.get(0));
+		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), List.copyOf(parts)) : parts.get(0));
 	}
 
 	private void start(Duration handshakeTimeout) {

@@ -17,31 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out commands for the leader of a role, or forwards them to the instance that
  * leads. Used on the engine's thread only.
+ *
+ * @param term the term that this instance leads, {@code null} if it leads none
  */
-final class CommandHandler {
-
-	private final RoleContext context;
-
-	private final RoleChannel channel;
-
-	private final LeaderWatch leaders;
-
-	private final Candidates candidates;
-
-	private final Supplier<@Nullable TermLifecycle> term;
-
-	/**
-	 * A handler for one role.
-	 * @param term the term that this instance leads, {@code null} if it leads none
-	 */
-	CommandHandler(RoleContext context, RoleChannel channel, LeaderWatch leaders, Candidates candidates,
-			Supplier<@Nullable TermLifecycle> term) {
-		this.context = context;
-		this.channel = channel;
-		this.leaders = leaders;
-		this.candidates = candidates;
-		this.term = term;
-	}
+record CommandHandler(RoleContext context, RoleChannel channel, LeaderWatch leaders, Candidates candidates,
+		Supplier<@Nullable TermLifecycle> term) {
 
 	CommandResult handle(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.StepDown stepDown) {

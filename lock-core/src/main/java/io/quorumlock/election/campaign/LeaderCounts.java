@@ -3,13 +3,7 @@ package io.quorumlock.election.campaign;
 import java.util.Collection;
 
 /** Counts how many of the known roles each instance leads. */
-final class LeaderCounts {
-
-	private final Collection<CampaignLeadership> campaigns;
-
-	LeaderCounts(Collection<CampaignLeadership> campaigns) {
-		this.campaigns = campaigns;
-	}
+record LeaderCounts(Collection<CampaignLeadership> campaigns) {
 
 	int ledBy(String instanceId) {
 		return (int) this.campaigns.stream().filter((each) -> instanceId.equals(each.leaderId())).count();

@@ -19,26 +19,10 @@ import org.jspecify.annotations.Nullable;
  * A Redis Cluster whose members share the locks, by their names. Sessions are in all
  * parts, so the node answers for them only if each part does. Used on the engine's thread
  * only.
+ *
+ * @param parts in the same order on all instances
  */
-public final class ShardedNode implements LeaseNode {
-
-	private final String name;
-
-	private final List<? extends LeaseNode> parts;
-
-	/**
-	 * A node of several parts.
-	 * @param parts the parts, in the same order on all instances
-	 */
-	public ShardedNode(String name, List<? extends LeaseNode> parts) {
-		this.name = name;
-		this.parts = List.copyOf(parts);
-	}
-
-	@Override
-	public String name() {
-		return this.name;
-	}
+public record ShardedNode(String name, List<? extends LeaseNode> parts) implements LeaseNode {
 
 	@Override
 	public boolean connected() {

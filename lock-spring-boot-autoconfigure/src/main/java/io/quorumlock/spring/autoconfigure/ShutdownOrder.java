@@ -16,13 +16,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * this work can end in time. Spring does not know the dependency, as annotated beans
  * inject no lock manager.
  */
-final class ShutdownOrder implements SmartInitializingSingleton {
-
-	private final ConfigurableListableBeanFactory beanFactory;
-
-	ShutdownOrder(ConfigurableListableBeanFactory beanFactory) {
-		this.beanFactory = beanFactory;
-	}
+record ShutdownOrder(ConfigurableListableBeanFactory beanFactory) implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {

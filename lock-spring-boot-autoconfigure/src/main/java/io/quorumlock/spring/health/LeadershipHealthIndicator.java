@@ -20,23 +20,10 @@ import io.quorumlock.spring.health.HealthReport.Status;
  * The health of the roles of this instance: down if a campaign is stuck, whether or not
  * this instance leads.
  */
-public final class LeadershipHealthIndicator implements Callable<HealthReport> {
+public record LeadershipHealthIndicator(LeaderElection election, Supplier<Set<String>> campaigns,
+		Function<String, RoleSettings> settings) implements Callable<HealthReport> {
 
 	private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
-
-	private final LeaderElection election;
-
-	private final Supplier<Set<String>> campaigns;
-
-	private final Function<String, RoleSettings> settings;
-
-	public LeadershipHealthIndicator(LeaderElection election, Supplier<Set<String>> campaigns,
-			Function<String, RoleSettings> settings) {
-
-		this.election = election;
-		this.campaigns = campaigns;
-		this.settings = settings;
-	}
 
 	@Override
 	public HealthReport call() {

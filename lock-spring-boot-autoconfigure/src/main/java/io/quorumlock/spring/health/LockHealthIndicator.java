@@ -16,31 +16,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The health of the nodes behind a {@link LockManager}: up while a quorum of them votes,
  * otherwise out of service.
+ *
+ * @param failover what a failover may do to locks, {@code null} if nodes do not fail over
  */
-public final class LockHealthIndicator implements Callable<HealthReport> {
+public record LockHealthIndicator(LockManager lockManager, @Nullable String failover,
+		Supplier<@Nullable String> conflict) implements Callable<HealthReport> {
 
 	// A lock manager answers within the timeouts of its nodes. This limit is for one that
 	// does not
 	private static final Duration LIMIT = Duration.ofSeconds(10);
-
-	private final LockManager lockManager;
-
-	private final @Nullable String failover;
-
-	private final Supplier<@Nullable String> conflict;
-
-	/**
-	 * A new indicator.
-	 * @param failover what a failover of a node may do to locks, {@code null} if nodes do
-	 * not fail over
-	 */
-	public LockHealthIndicator(LockManager lockManager, @Nullable String failover,
-			Supplier<@Nullable String> conflict) {
-
-		this.lockManager = lockManager;
-		this.failover = failover;
-		this.conflict = conflict;
-	}
 
 	@Override
 	public HealthReport call() throws Exception {

@@ -25,16 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 
 /** Reads the annotation of a method, and reports all mistakes in it. */
-public final class LeaderDefinitionReader implements AnnotationReader<LeaderDefinition> {
-
-	private final UnaryOperator<String> placeholders;
-
-	private final ScheduledJobReader schedules;
-
-	public LeaderDefinitionReader(UnaryOperator<String> placeholders, ScheduledJobReader schedules) {
-		this.placeholders = placeholders;
-		this.schedules = schedules;
-	}
+public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
+		ScheduledJobReader schedules) implements AnnotationReader<LeaderDefinition> {
 
 	@Override
 	public LeaderDefinition read(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {

@@ -15,26 +15,14 @@ import io.quorumlock.spring.schedule.Trigger;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the permits of annotated methods from the leader election. */
-public final class PermitSourceResolver implements LeaseSourceResolver<LeaderDefinition> {
+public record PermitSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
+		Supplier<ScheduledRuns> runs) implements LeaseSourceResolver<LeaderDefinition> {
 
-	private final Supplier<LeaderElection> election;
-
-	private final Supplier<SkipListener> skips;
-
-	private final Supplier<ScheduledRuns> runs;
-
-	/**
-	 * New sources.
-	 * @param election the election, asked for at the first call
-	 * @param skips takes the role of each call that is skipped, asked for at the first
-	 * call
-	 * @param runs the runs of scheduled methods, asked for at the first one
-	 */
-	public PermitSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
-			Supplier<ScheduledRuns> runs) {
-		this.election = SingletonSupplier.of(election);
-		this.skips = SingletonSupplier.of(skips);
-		this.runs = SingletonSupplier.of(runs);
+	/** Asks each supplier once, at the first call that needs it. */
+	public PermitSourceResolver {
+		election = SingletonSupplier.of(election);
+		skips = SingletonSupplier.of(skips);
+		runs = SingletonSupplier.of(runs);
 	}
 
 	@Override

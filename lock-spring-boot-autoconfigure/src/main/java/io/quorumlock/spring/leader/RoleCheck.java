@@ -13,21 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns of role settings that have no effect. */
-public final class RoleCheck {
+public record RoleCheck(Function<String, RoleSettings> settings, Set<String> configured, Duration phaseTimeout) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RoleCheck.class);
-
-	private final Function<String, RoleSettings> settings;
-
-	private final Set<String> configured;
-
-	private final Duration phaseTimeout;
-
-	public RoleCheck(Function<String, RoleSettings> settings, Set<String> configured, Duration phaseTimeout) {
-		this.settings = settings;
-		this.configured = Set.copyOf(configured);
-		this.phaseTimeout = phaseTimeout;
-	}
 
 	/** Warns of settings that do not fit the roles. */
 	void check(Collection<String> roles) {

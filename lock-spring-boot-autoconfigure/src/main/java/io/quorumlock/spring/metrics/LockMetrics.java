@@ -16,13 +16,7 @@ import io.quorumlock.quorum.LockEngine;
  * Counts what happens to the locks of this instance and to the nodes, as
  * {@link LockMeters} says.
  */
-public final class LockMetrics implements MeterBinder {
-
-	private final LockEngine engine;
-
-	public LockMetrics(LockEngine engine) {
-		this.engine = engine;
-	}
+public record LockMetrics(LockEngine engine) implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {

@@ -15,16 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the sources of the durations of annotated methods: a property for the name, or
  * else the annotation, or else a property for all locks.
  */
-final class ConfiguredTimes {
-
-	private final Function<String, LockTimes> named;
-
-	private final LockProperties properties;
-
-	ConfiguredTimes(Function<String, LockTimes> named, LockProperties properties) {
-		this.named = named;
-		this.properties = properties;
-	}
+record ConfiguredTimes(Function<String, LockTimes> named, LockProperties properties) {
 
 	/** Adds the sources. */
 	Map<String, Map<String, Map<String, ConfiguredTime>>> of(Map<String, Map<String, LockTimes>> methods) {

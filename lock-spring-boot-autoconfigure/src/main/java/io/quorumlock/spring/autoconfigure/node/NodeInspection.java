@@ -21,26 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Finds out which nodes are unusable, and why: the connection failed, or the clock of the
  * node would make it refuse every lock.
  */
-final class NodeInspection {
+record NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timers, Ticker ticker) {
 
 	private static final NodeProblem SILENT = new NodeProblem(Kind.SILENT, "no answer in time");
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-	private final Duration maxClockSkew;
-
-	private final Operation.QueryStatus greeting;
-
-	private final Timers timers;
-
-	private final Ticker ticker;
-
-	NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timers, Ticker ticker) {
-		this.maxClockSkew = maxClockSkew;
-		this.greeting = new Operation.QueryStatus(restartGuard.toMillis());
-		this.timers = timers;
-		this.ticker = ticker;
-	}
 
 	/**
 	 * Asks all nodes at once.
@@ -65,8 +50,8 @@ final class NodeInspection {
 			return CompletableFuture.completedFuture(node.problem().orElse(SILENT));
 		}
 		CompletableFuture<@Nullable NodeProblem> result = new CompletableFuture<>();
-		this.timers
-			.execute(() -> node.submit(List.of(this.greeting), (batch) -> result.complete(problem(node, batch))));
+		Operation greeting = new Operation.QueryStatus(this.restartGuard.toMillis());
+		this.timers.execute(() -> node.submit(List.of(greeting), (batch) -> result.complete(problem(node, batch))));
 		return result.completeOnTimeout(SILENT, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 	}
 

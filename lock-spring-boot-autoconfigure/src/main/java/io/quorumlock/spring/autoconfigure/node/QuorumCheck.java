@@ -10,19 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks at the start of an application whether its nodes can grant locks. */
-final class QuorumCheck {
+record QuorumCheck(StartupCheck mode) {
 
 	private static final Logger logger = LoggerFactory.getLogger(QuorumCheck.class);
 
 	private static final int MORE_LOOKS = 20;
 
 	private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-
-	private final StartupCheck mode;
-
-	QuorumCheck(StartupCheck mode) {
-		this.mode = mode;
-	}
 
 	/**
 	 * Warns, or fails, if too few nodes can be used. A node that has not answered yet is

@@ -17,15 +17,9 @@ import org.springframework.util.PatternMatchUtils;
 import static io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException.checkProperty;
 
 /** Converts the properties to a policy, and refuses properties that violate it. */
-public final class PolicySettings {
+public record PolicySettings(LockProperties properties) {
 
 	private static final String PREFIX = "lock.policy.";
-
-	private final LockProperties properties;
-
-	public PolicySettings(LockProperties properties) {
-		this.properties = properties;
-	}
 
 	public LockPolicy policy(Predicate<String> declared) {
 		LockProperties.Policy policy = this.properties.policy();

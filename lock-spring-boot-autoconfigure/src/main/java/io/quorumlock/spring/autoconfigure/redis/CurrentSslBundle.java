@@ -10,13 +10,7 @@ import org.springframework.boot.ssl.SslOptions;
 import org.springframework.boot.ssl.SslStoreBundle;
 
 /** An SSL bundle that reflects updates. */
-final class CurrentSslBundle implements SslBundle {
-
-	private final Supplier<SslBundle> current;
-
-	CurrentSslBundle(Supplier<SslBundle> current) {
-		this.current = current;
-	}
+record CurrentSslBundle(Supplier<SslBundle> current) implements SslBundle {
 
 	/** A bundle that may be updated. */
 	static CurrentSslBundle of(SslBundles bundles, String name) {

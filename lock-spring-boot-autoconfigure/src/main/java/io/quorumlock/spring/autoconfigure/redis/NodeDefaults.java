@@ -8,7 +8,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
 /** Credentials and TLS for nodes whose URI has none. */
-final class NodeDefaults {
+record NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
 
 	private static final String USERNAME = "lock.username";
 
@@ -16,13 +16,7 @@ final class NodeDefaults {
 
 	private static final String BUNDLE = "lock.ssl.bundle";
 
-	private final LockProperties properties;
-
-	private final @Nullable SslBundles bundles;
-
-	NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
-		this.properties = properties;
-		this.bundles = bundles;
+	NodeDefaults {
 		if (properties.username() != null && properties.password() == null) {
 			throw new InvalidLockPropertyException(USERNAME, properties.username(), "there is no password for it",
 					"Set 'lock.password', too");
@@ -41,14 +35,6 @@ final class NodeDefaults {
 			throw new InvalidLockPropertyException(property, "(set)", "it applies to 'lock.nodes', which is not set",
 					"Set 'lock.nodes', or its counterpart under 'spring.data.redis'");
 		}
-	}
-
-	@Nullable String username() {
-		return this.properties.username();
-	}
-
-	@Nullable String password() {
-		return this.properties.password();
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +149,8 @@ final class NodeUri {
 
 	private @Nullable String[] credentials(@Nullable String userInfo) {
 		if (userInfo == null || userInfo.isEmpty()) {
-			return new @Nullable String[] { this.defaults.username(), this.defaults.password() };
+			LockProperties common = this.defaults.properties();
+			return new @Nullable String[] { common.username(), common.password() };
 		}
 		int colon = userInfo.indexOf(':');
 		String user = (colon > 0) ? decode(userInfo.substring(0, colon)) : null;

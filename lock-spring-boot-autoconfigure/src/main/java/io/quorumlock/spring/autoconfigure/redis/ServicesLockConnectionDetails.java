@@ -3,13 +3,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.util.List;
 
 /** Nodes that run as services, such as containers, started for this application. */
-final class ServicesLockConnectionDetails implements LockConnectionDetails {
-
-	private final List<LockNodeConnectionDetails> services;
-
-	ServicesLockConnectionDetails(List<LockNodeConnectionDetails> services) {
-		this.services = List.copyOf(services);
-	}
+record ServicesLockConnectionDetails(List<LockNodeConnectionDetails> services) implements LockConnectionDetails {
 
 	@Override
 	public List<Node> getNodes() {
