@@ -7,8 +7,8 @@ import java.util.Map;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.settings.QuorumSettings;
 
 /** Stands for all other instances, with an engine of its own on the same nodes. */
@@ -38,7 +38,11 @@ final class Others {
 			return;
 		}
 		// Called before the method returns, as time is virtual
-		this.engine.acquire(LeaseRequest.of(lock), Duration.ZERO, (result) -> took(lock, result));
+		this.engine.acquire(LeaseRequest.of(lock), Duration.ZERO, (result) -> {
+			if (result instanceof AcquireResult.Acquired acquired) {
+				this.leases.put(lock, acquired.lease());
+			}
+		});
 		if (!hold(lock)) {
 			throw new IllegalStateException(
 					"No other instance can take '" + lock + "' now: is the quorum lost, a part of it "
@@ -66,12 +70,6 @@ final class Others {
 	void letAllGo() {
 		this.leases.values().forEach(Lease::release);
 		this.leases.clear();
-	}
-
-	private void took(LockName lock, AcquireResult result) {
-		if (result instanceof AcquireResult.Acquired acquired) {
-			this.leases.put(lock, acquired.lease());
-		}
 	}
 
 }

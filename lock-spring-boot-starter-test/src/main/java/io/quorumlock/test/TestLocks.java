@@ -116,7 +116,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @param keys the keys, such as those of two accounts; may be empty
 	 */
 	public void holdElsewhere(String lock, String... keys) {
-		holdElsewhere(LockText.parse(lock, keys));
+		holdElsewhere(parse(lock, keys));
 	}
 
 	/**
@@ -135,7 +135,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @param time how long to hold it
 	 */
 	public void holdElsewhere(String lock, Duration time) {
-		holdElsewhere(LockText.parse(lock), time);
+		holdElsewhere(parse(lock), time);
 	}
 
 	/**
@@ -158,7 +158,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @throws IllegalStateException if no other instance holds it
 	 */
 	public void letGo(String lock, String... keys) {
-		letGo(LockText.parse(lock, keys));
+		letGo(parse(lock, keys));
 	}
 
 	/**
@@ -177,7 +177,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @throws IllegalStateException if the application does not hold it
 	 */
 	public void lose(String lock, String... keys) {
-		lose(LockText.parse(lock, keys));
+		lose(parse(lock, keys));
 	}
 
 	/**
@@ -271,7 +271,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @return {@code true} if so
 	 */
 	public boolean isHeld(String lock, String... keys) {
-		LockName name = LockText.parse(lock, keys);
+		LockName name = parse(lock, keys);
 		return held().stream().anyMatch((held) -> held.covers(name));
 	}
 
@@ -309,6 +309,14 @@ public final class TestLocks implements AutoCloseable {
 	public void close() {
 		this.lockManager.close(Duration.ZERO);
 		this.effects.close();
+	}
+
+	private static LockName parse(String lock, String... keys) {
+		if (keys.length > 0) {
+			return LockName.of(lock, List.of(keys));
+		}
+		int slash = lock.indexOf('/');
+		return (slash < 0) ? LockName.of(lock) : LockName.of(lock.substring(0, slash), lock.substring(slash + 1));
 	}
 
 	private void takeAway(LockName lock) {

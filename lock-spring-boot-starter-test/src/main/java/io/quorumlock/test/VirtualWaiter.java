@@ -45,7 +45,9 @@ final class VirtualWaiter implements Waiter {
 			long timeout = awaitThreads(lock, wait.toNanos(), () -> false);
 			Future<AcquireResult> result = start.get();
 			while (!result.isDone()) {
-				passTime(lock);
+				if (!this.time.step()) {
+					throw new IllegalStateException("The wait for lock '" + lock + "' would never end");
+				}
 				// May be granted while another thread advances time
 				timeout = awaitThreads(lock, timeout, result::isDone);
 			}
@@ -62,12 +64,6 @@ final class VirtualWaiter implements Waiter {
 
 	private long awaitThreads(LockName lock, long timeout, BooleanSupplier over) throws InterruptedException {
 		return this.time.awaitWhile(() -> !over.getAsBoolean() && isHeldByAnotherThread(lock), timeout);
-	}
-
-	private void passTime(LockName lock) {
-		if (!this.time.step()) {
-			throw new IllegalStateException("The wait for lock '" + lock + "' would never end");
-		}
 	}
 
 	private boolean isHeldByAnotherThread(LockName lock) {

@@ -2,7 +2,9 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
@@ -44,7 +46,8 @@ final class Campaign {
 
 	volatile @Nullable TermLifecycle term;
 
-	final Pauses pauses = new Pauses();
+	/** Why this instance does not campaign now. Each is resumed separately. */
+	final Set<PauseReason> pauses = new CopyOnWriteArraySet<>();
 
 	volatile boolean started;
 

@@ -2,6 +2,7 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -33,8 +34,7 @@ final class CampaignLeadership implements Leadership {
 		this.campaign = campaign;
 		this.commands = new CommandHandler(campaign.context, campaign.channel, campaign.leaders, campaign.candidates,
 				() -> campaign.term);
-		this.messages = new RoleMessageHandler(campaign.context.self(), campaign.leaders, campaign.candidates,
-				campaign.acquirer, campaign.preemption, this.commands, () -> campaign.term == null);
+		this.messages = new RoleMessageHandler(campaign, this.commands);
 	}
 
 	@Override
@@ -81,7 +81,7 @@ final class CampaignLeadership implements Leadership {
 		LeaderGate gate = gate();
 		Duration trust = (gate != null && gate.isOpen()) ? gate.lease().remaining() : Duration.ZERO;
 		return new RoleStatus(role(), this.campaign.transitions.state(),
-				this.campaign.started && this.campaign.acquirer.isAlive(), this.campaign.pauses.reasons(),
+				this.campaign.started && this.campaign.acquirer.isAlive(), Set.copyOf(this.campaign.pauses),
 				leader().orElse(null), trust, (gate != null) ? gate.inFlight() : 0, this.campaign.candidates.all(),
 				this.campaign.transitions.recent(), this.campaign.context.events().busy());
 	}

@@ -129,7 +129,7 @@ final class RoleAcquirer {
 
 	/** Cancels an attempt. A lease that it still gets is released. */
 	void cancel(String reason) {
-		if (isTrying()) {
+		if (this.transitions.state() == LeadershipState.ACQUIRING) {
 			this.cancellation.run();
 			to(LeadershipState.STANDBY, reason);
 		}
@@ -165,7 +165,7 @@ final class RoleAcquirer {
 		if (state != LeadershipState.RELEASING && state != LeadershipState.LOST) {
 			this.activeAt = this.context.engine().ticker().nanos();
 		}
-		if (isIdle()) {
+		if (state == LeadershipState.STANDBY || state == LeadershipState.COOLDOWN) {
 			queryLeader();
 		}
 	}
@@ -252,15 +252,6 @@ final class RoleAcquirer {
 
 	private boolean mayTry() {
 		return this.eligible.getAsBoolean() && this.transitions.state() == LeadershipState.STANDBY;
-	}
-
-	private boolean isIdle() {
-		LeadershipState state = this.transitions.state();
-		return state == LeadershipState.STANDBY || state == LeadershipState.COOLDOWN;
-	}
-
-	private boolean isTrying() {
-		return this.transitions.state() == LeadershipState.ACQUIRING;
 	}
 
 	private Duration retryInterval() {

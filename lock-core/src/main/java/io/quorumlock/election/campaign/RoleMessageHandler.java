@@ -1,36 +1,18 @@
 package io.quorumlock.election.campaign;
 
-import java.util.function.BooleanSupplier;
-
 /** Handles the messages of instances about a role. Used on the engine's thread only. */
 final class RoleMessageHandler {
 
-	private final String self;
-
-	private final LeaderWatch leaders;
-
-	private final Candidates candidates;
-
-	private final RoleAcquirer acquirer;
-
-	private final PreemptionCheck preemption;
+	private final Campaign campaign;
 
 	private final CommandHandler commands;
-
-	private final BooleanSupplier follower;
 
 	/** The last term that an instance claimed to lead. */
 	private long claimed;
 
-	RoleMessageHandler(String self, LeaderWatch leaders, Candidates candidates, RoleAcquirer acquirer,
-			PreemptionCheck preemption, CommandHandler commands, BooleanSupplier follower) {
-		this.self = self;
-		this.leaders = leaders;
-		this.candidates = candidates;
-		this.acquirer = acquirer;
-		this.preemption = preemption;
+	RoleMessageHandler(Campaign campaign, CommandHandler commands) {
+		this.campaign = campaign;
 		this.commands = commands;
-		this.follower = follower;
 	}
 
 	void handle(RoleMessage message) {
@@ -42,20 +24,20 @@ final class RoleMessageHandler {
 		}
 		else if (message instanceof RoleMessage.Vacant vacant) {
 			if (left(vacant.term())) {
-				this.acquirer.tryNow(true);
+				this.campaign.acquirer.tryNow(true);
 			}
 		}
 		else if (message instanceof RoleMessage.HandedOver yields) {
-			if (left(yields.term()) && yields.to().equals(this.self)) {
-				this.acquirer.tryNow(false);
+			if (left(yields.term()) && yields.to().equals(this.campaign.context.self())) {
+				this.campaign.acquirer.tryNow(false);
 			}
 		}
 		else if (message instanceof RoleMessage.CandidateAnnounced stands) {
-			this.candidates.announced(stands.candidate(), stands.asks());
-			this.preemption.check();
+			this.campaign.candidates.announced(stands.candidate(), stands.asks());
+			this.campaign.preemption.check();
 		}
 		else if (message instanceof RoleMessage.Withdraws withdraws) {
-			this.candidates.withdrew(withdraws.instanceId());
+			this.campaign.candidates.withdrew(withdraws.instanceId());
 		}
 		else if (message instanceof RoleMessage.StepDownRequested end) {
 			this.commands.handle(end);
@@ -67,15 +49,15 @@ final class RoleMessageHandler {
 	 * node, perhaps after the term is over.
 	 */
 	private void leads(long term) {
-		if (term != this.claimed && this.follower.getAsBoolean() && this.leaders.isNewer(term)) {
+		if (term != this.claimed && this.campaign.term == null && this.campaign.leaders.isNewer(term)) {
 			this.claimed = term;
-			this.acquirer.cancel("");
-			this.acquirer.queryLeader();
+			this.campaign.acquirer.cancel("");
+			this.campaign.acquirer.queryLeader();
 		}
 	}
 
 	private boolean left(long term) {
-		return this.follower.getAsBoolean() && this.leaders.left(term, true);
+		return this.campaign.term == null && this.campaign.leaders.left(term, true);
 	}
 
 }

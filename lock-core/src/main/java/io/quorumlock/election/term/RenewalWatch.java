@@ -36,10 +36,6 @@ final class RenewalWatch {
 		this.atRisk = atRisk;
 	}
 
-	void start() {
-		schedule();
-	}
-
 	boolean isAtRisk() {
 		return this.risky;
 	}
@@ -48,7 +44,7 @@ final class RenewalWatch {
 		this.stopped = true;
 	}
 
-	private void schedule() {
+	void checkLater() {
 		long spare = this.lease.remaining().toNanos() - this.leaseNanos / 2;
 		this.timers.schedule((spare > 0) ? spare : this.leaseNanos / 20, this::check);
 	}
@@ -57,7 +53,7 @@ final class RenewalWatch {
 		if (this.stopped || !this.lease.isHeld()) {
 			return;
 		}
-		schedule();
+		checkLater();
 		boolean now = this.lease.remaining().toNanos() <= this.leaseNanos / 2;
 		if (now != this.risky) {
 			this.risky = now;

@@ -3,6 +3,9 @@ package io.quorumlock.election.term;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -15,12 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Numbers the events of one role and delivers them through its mailbox. Used on the
+ * Numbers the events of one role and delivers them one after the other. Used on the
  * engine's thread only.
  */
 public final class RoleEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(RoleEvents.class);
+
+	private static final long IDLE = Long.MIN_VALUE;
 
 	private final String role;
 
@@ -28,25 +33,37 @@ public final class RoleEvents {
 
 	private final LeadershipListener listener;
 
-	private final Mailbox mailbox;
+	private final Executor executor;
+
+	private final Runnable shutdown;
 
 	private long sequence;
 
+	private volatile long busySince = IDLE;
+
+	private volatile boolean closed;
+
 	public RoleEvents(String role, Ticker ticker, LeadershipListener listener, Executor executor) {
-		this(role, ticker, listener, new Mailbox(role, executor, () -> {
-		}, ticker));
+		this(role, ticker, listener, executor, () -> {
+		});
 	}
 
-	private RoleEvents(String role, Ticker ticker, LeadershipListener listener, Mailbox mailbox) {
+	private RoleEvents(String role, Ticker ticker, LeadershipListener listener, Executor executor, Runnable shutdown) {
 		this.role = role;
 		this.ticker = ticker;
 		this.listener = listener;
-		this.mailbox = mailbox;
+		this.executor = executor;
+		this.shutdown = shutdown;
 	}
 
 	/** Delivers events on a thread of their own, which ends on {@link #close}. */
 	public static RoleEvents threaded(String role, Ticker ticker, LeadershipListener listener) {
-		return new RoleEvents(role, ticker, listener, Mailbox.threaded(role, ticker));
+		ExecutorService executor = Executors.newSingleThreadExecutor((task) -> {
+			Thread thread = new Thread(task, "lock-leadership-" + role);
+			thread.setDaemon(true);
+			return thread;
+		});
+		return new RoleEvents(role, ticker, listener, executor, executor::shutdown);
 	}
 
 	/** The time that events are stamped with. */
@@ -66,13 +83,13 @@ public final class RoleEvents {
 
 	/**
 	 * Posts an event, and reports the failure of a listener.
-	 * @param failed called on the mailbox's thread with the exception
+	 * @param failed called on the listener's thread with the exception
 	 */
 	void post(long term, String instanceId, BooleanSupplier current, Function<EventStamp, LeadershipEvent> event,
 			Consumer<Throwable> failed) {
 		LeadershipEvent stamped = event
 			.apply(new EventStamp(this.role, term, instanceId, ++this.sequence, now(), current));
-		this.mailbox.post(() -> {
+		afterwards(() -> {
 			try {
 				this.listener.onEvent(stamped);
 			}
@@ -90,9 +107,29 @@ public final class RoleEvents {
 		});
 	}
 
-	/** Runs a task after the listener has handled all events so far. */
+	/** Runs a task after the listener has handled all events so far, unless closed. */
 	void afterwards(Runnable task) {
-		this.mailbox.post(task);
+		if (this.closed) {
+			return;
+		}
+		try {
+			this.executor.execute(() -> run(task));
+		}
+		catch (RejectedExecutionException ex) {
+			logger.atWarn()
+				.addKeyValue("role", this.role)
+				.log("The event executor of role '{}' rejected a task; its listeners miss an event", this.role);
+		}
+	}
+
+	private void run(Runnable task) {
+		this.busySince = this.ticker.nanos();
+		try {
+			task.run();
+		}
+		finally {
+			this.busySince = IDLE;
+		}
 	}
 
 	/**
@@ -100,13 +137,15 @@ public final class RoleEvents {
 	 * @return the time, zero if there is no such event
 	 */
 	public Duration busy() {
-		return this.mailbox.busy();
+		long since = this.busySince;
+		return (since != IDLE) ? Duration.ofNanos(this.ticker.nanos() - since) : Duration.ZERO;
 	}
 
 	/** Delivers no more events. */
 	public void close(Runnable last) {
-		this.mailbox.post(last);
-		this.mailbox.close();
+		afterwards(last);
+		this.closed = true;
+		this.shutdown.run();
 	}
 
 }

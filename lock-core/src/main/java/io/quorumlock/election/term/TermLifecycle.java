@@ -93,7 +93,7 @@ public final class TermLifecycle {
 		if (warmUp) {
 			this.context.afterListeners(this::warmedUp);
 		}
-		this.renewals.start();
+		this.renewals.checkLater();
 		this.gate.lease().onLost(() -> {
 			this.gate.cancelPermits();
 			this.context.later(this::lost);

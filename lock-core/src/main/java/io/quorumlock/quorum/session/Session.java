@@ -3,6 +3,7 @@ package io.quorumlock.quorum.session;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
+import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.time.Moment;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ public final class Session {
 
 	private final SessionId id;
 
-	private final Set<OwedRelease> owed = new LinkedHashSet<>();
+	/** Repeated until the node confirms them, or until this session has ended. */
+	private final Set<Operation.Release> owed = new LinkedHashSet<>();
 
 	private @Nullable Moment deadline;
 
@@ -58,7 +60,7 @@ public final class Session {
 		this.owed.clear();
 	}
 
-	Set<OwedRelease> owed() {
+	Set<Operation.Release> owed() {
 		return this.owed;
 	}
 

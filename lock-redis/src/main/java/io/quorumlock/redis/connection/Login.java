@@ -120,13 +120,11 @@ final class Login {
 		builder.withLibraryName("").withLibraryVersion("");
 		if (!uri.getSentinels().isEmpty()) {
 			builder.withSentinelMasterId(uri.getSentinelMasterId());
-			uri.getSentinels().forEach((sentinel) -> builder.withSentinel(patient(sentinel)));
+			for (RedisURI sentinel : uri.getSentinels()) {
+				builder.withSentinel(RedisURI.builder(sentinel).withTimeout(this.timeout).build());
+			}
 		}
 		return builder.build();
-	}
-
-	private RedisURI patient(RedisURI sentinel) {
-		return RedisURI.builder(sentinel).withTimeout(this.timeout).build();
 	}
 
 }

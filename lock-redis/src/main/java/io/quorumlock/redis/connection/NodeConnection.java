@@ -157,7 +157,7 @@ final class NodeConnection implements ServerConnection {
 		try {
 			RedisFuture<List<Object>> sent = this.connection.async()
 				.dispatch(CommandType.EVALSHA, new NestedMultiOutput<>(StringCodec.UTF8),
-						evalshaArguments(batch.arguments()));
+						evalshaArguments(batch.arguments));
 			if (this.settings.replicas() == 0) {
 				sent.whenComplete((reply, failure) -> arrived(batch, reply, failure));
 			}
@@ -226,7 +226,7 @@ final class NodeConnection implements ServerConnection {
 				together.forEach((each) -> each.complete(new Answer.NotSent("connection closed")));
 			}
 			else {
-				send(together.stream().flatMap((each) -> each.operations().stream()).toList(),
+				send(together.stream().flatMap((each) -> each.operations.stream()).toList(),
 						(result) -> divide(together, result));
 			}
 		}
@@ -235,7 +235,7 @@ final class NodeConnection implements ServerConnection {
 	private static void divide(List<PendingBatch> batches, BatchResult result) {
 		int first = 0;
 		for (PendingBatch batch : batches) {
-			int next = first + batch.operations().size();
+			int next = first + batch.operations.size();
 			batch.complete(result.part(first, next));
 			first = next;
 		}
@@ -263,7 +263,7 @@ final class NodeConnection implements ServerConnection {
 			batch.complete(new Answer.Unanswered("connection closed"));
 		}
 		else {
-			BatchResult result = this.codec.decode(batch.operations(), reply);
+			BatchResult result = this.codec.decode(batch.operations, reply);
 			batch.complete(result);
 			if (result instanceof BatchResult.Answered answered && isFromReplica(answered.answers())) {
 				// Behind Sentinels, the next connection is one to the new master
@@ -289,7 +289,7 @@ final class NodeConnection implements ServerConnection {
 	 */
 	private void scriptMissing(PendingBatch batch) {
 		loadScript();
-		if (batch.sequence() == this.sequence && !batch.isRepeated()) {
+		if (batch.maySendAgain(this.sequence)) {
 			send(batch);
 		}
 		else {

@@ -13,9 +13,9 @@ final class PendingBatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(PendingBatch.class);
 
-	private final List<Operation> operations;
+	final List<Operation> operations;
 
-	private final String[] arguments;
+	final String[] arguments;
 
 	private final Consumer<BatchResult> result;
 
@@ -29,25 +29,14 @@ final class PendingBatch {
 		this.result = result;
 	}
 
-	List<Operation> operations() {
-		return this.operations;
-	}
-
-	String[] arguments() {
-		return this.arguments;
-	}
-
-	long sequence() {
-		return this.sequence;
-	}
-
 	void sentAs(long sequence) {
 		this.repeated = this.sequence != 0;
 		this.sequence = sequence;
 	}
 
-	boolean isRepeated() {
-		return this.repeated;
+	/** Only once, and only if no other batch was sent after it. */
+	boolean maySendAgain(long lastSequence) {
+		return this.sequence == lastSequence && !this.repeated;
 	}
 
 	void complete(BatchResult batch) {

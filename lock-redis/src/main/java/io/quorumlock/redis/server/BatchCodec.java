@@ -3,7 +3,6 @@ package io.quorumlock.redis.server;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -31,10 +30,6 @@ public final class BatchCodec {
 
 	/** From here on, a double cannot distinguish a token from the next one. */
 	private static final long LIMIT = 1L << 53;
-
-	private static final int MAX_DIGITS = 16;
-
-	private static final long NOT_A_NUMBER = -1;
 
 	private final String skewMicros;
 
@@ -68,7 +63,7 @@ public final class BatchCodec {
 		}
 		else if (operation instanceof Operation.Acquire acquire) {
 			add(arguments, "a", acquire.session().reveal(), acquire.lease(), acquire.name(), acquire.token(),
-					acquire.token() + acquire.block() - 1, flag(acquire.enqueue()));
+					acquire.token() + acquire.block() - 1, acquire.enqueue() ? "1" : "0");
 		}
 		else if (operation instanceof Operation.Regrant regrant) {
 			add(arguments, "g", regrant.session().reveal(), regrant.lease(), regrant.name(), regrant.token(),
@@ -102,10 +97,6 @@ public final class BatchCodec {
 		else if (operation instanceof Operation.QueryStatus query) {
 			add(arguments, "h", query.guardMillis());
 		}
-	}
-
-	private static String flag(boolean value) {
-		return value ? "1" : "0";
 	}
 
 	private static void add(List<String> arguments, Object... values) {
@@ -181,49 +172,31 @@ public final class BatchCodec {
 	 */
 	private static @Nullable Answer readAnswer(String text) {
 		String[] fields = text.split(" ", 5);
-		return switch (fields[0]) {
-			case "O" -> (fields.length == 1) ? new Answer.Ok() : null;
-			case "G" -> (fields.length == 1) ? new Answer.Gone() : null;
-			case "+" -> (fields.length == 1) ? new Answer.Granted() : null;
-			case "N" -> (fields.length == 1) ? new Answer.NoSession() : null;
-			case "T" -> readTaken(fields);
-			case "S" -> {
-				long fence = readSingleNumber(fields);
-				yield (fence != NOT_A_NUMBER) ? new Answer.Stale(fence) : null;
-			}
-			case "F" -> {
-				long fence = readSingleNumber(fields);
-				yield (fence != NOT_A_NUMBER) ? new Answer.Free(fence) : null;
-			}
-			case "A" -> {
-				long micros = readSingleNumber(fields);
-				yield (micros != NOT_A_NUMBER) ? new Answer.Ahead(micros) : null;
-			}
-			case "Q" -> {
-				long incarnation = readSingleNumber(fields);
-				yield (incarnation != NOT_A_NUMBER) ? new Answer.Quarantined(incarnation) : null;
-			}
-			case "X" -> (fields.length == 1) ? new Answer.NotOwner() : null;
-			case "L" -> readHeld(text);
-			case "M" -> readSaved(fields);
-			case "V" -> readVotingStatus(fields);
-			case "E" -> (fields.length == 2 && isCode(fields[1]))
-					? new Answer.Failed(ServerError.of(fields[1]).reason()) : null;
-			default -> null;
-		};
-	}
-
-	private static @Nullable Answer readTaken(String[] fields) {
-		if (fields.length != 5) {
+		try {
+			return switch (fields[0]) {
+				case "O" -> (fields.length == 1) ? new Answer.Ok() : null;
+				case "G" -> (fields.length == 1) ? new Answer.Gone() : null;
+				case "+" -> (fields.length == 1) ? new Answer.Granted() : null;
+				case "N" -> (fields.length == 1) ? new Answer.NoSession() : null;
+				case "X" -> (fields.length == 1) ? new Answer.NotOwner() : null;
+				case "S" -> (fields.length == 2) ? new Answer.Stale(number(fields[1])) : null;
+				case "F" -> (fields.length == 2) ? new Answer.Free(number(fields[1])) : null;
+				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;
+				case "Q" -> (fields.length == 2) ? new Answer.Quarantined(number(fields[1])) : null;
+				case "T" -> new Answer.Taken(number(fields[1]), number(fields[2]), number(fields[3]), fields[4]);
+				case "M" ->
+					new Answer.Saved(new SavedText(number(fields[1]), number(fields[2]), fields[4]), number(fields[3]));
+				case "L" -> readHeld(text);
+				case "V" -> readVotingStatus(text.split(" ", -1));
+				case "E" -> (fields.length == 2 && fields[1].matches("[A-Z]+"))
+						? new Answer.Failed(ServerError.of(fields[1]).reason()) : null;
+				default -> null;
+			};
+		}
+		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
+			// A field is malformed or missing
 			return null;
 		}
-		long remaining = readNumber(fields[1]);
-		long token = readNumber(fields[2]);
-		long fence = readNumber(fields[3]);
-		if (remaining == NOT_A_NUMBER || token == NOT_A_NUMBER || fence == NOT_A_NUMBER) {
-			return null;
-		}
-		return new Answer.Taken(remaining, token, fence, fields[4]);
 	}
 
 	/**
@@ -234,78 +207,35 @@ public final class BatchCodec {
 	private static @Nullable Answer readHeld(String text) {
 		String[] lines = text.split("\n", -1);
 		List<HeldName> names = new ArrayList<>();
-		try {
-			for (int i = 1; i < lines.length; i++) {
-				String[] words = lines[i].split(" ", -1);
-				List<Claim> queue = new ArrayList<>();
-				for (int j = 4; j < words.length; j += 2) {
-					queue.add(new Claim(unescape(words[j]), requireNumber(words[j + 1])));
-				}
-				names.add(new HeldName(unescape(words[0]), unescape(words[1]), requireNumber(words[2]),
-						requireNumber(words[3]), List.copyOf(queue)));
+		for (int i = 1; i < lines.length; i++) {
+			String[] words = lines[i].split(" ", -1);
+			List<Claim> queue = new ArrayList<>();
+			for (int j = 4; j < words.length; j += 2) {
+				queue.add(new Claim(unescape(words[j]), number(words[j + 1])));
 			}
-		}
-		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
-			return null;
+			names.add(new HeldName(unescape(words[0]), unescape(words[1]), number(words[2]), number(words[3]),
+					List.copyOf(queue)));
 		}
 		String next = lines[0].substring(Math.min(2, lines[0].length()));
-		return (!next.isEmpty() && next.chars().allMatch((mark) -> mark >= '0' && mark <= '9'))
-				? new Answer.Held(List.copyOf(names), next) : null;
+		return next.matches("[0-9]+") ? new Answer.Held(List.copyOf(names), next) : null;
 	}
 
 	private static String unescape(String word) {
 		return URLDecoder.decode(word.replace("+", "%2B"), StandardCharsets.UTF_8);
 	}
 
-	private static long requireNumber(String text) {
-		long number = readNumber(text);
-		if (number == NOT_A_NUMBER) {
+	private static @Nullable Answer readVotingStatus(String[] fields) {
+		return (fields.length == 6) ? new Answer.VotingStatus(number(fields[1]), number(fields[2]), number(fields[3]),
+				number(fields[4]), QuarantineCause.of(fields[5])) : null;
+	}
+
+	/** A number has one spelling: no sign, no leading zeros, only ASCII digits. */
+	private static long number(String text) {
+		long value = Long.parseLong(text);
+		if (value < 0 || value >= LIMIT || !Long.toString(value).equals(text)) {
 			throw new IllegalArgumentException("Not a number");
 		}
-		return number;
-	}
-
-	private static @Nullable Answer readSaved(String[] fields) {
-		if (fields.length != 5) {
-			return null;
-		}
-		long token = readNumber(fields[1]);
-		long revision = readNumber(fields[2]);
-		long remaining = readNumber(fields[3]);
-		if (token == NOT_A_NUMBER || revision == NOT_A_NUMBER || remaining == NOT_A_NUMBER) {
-			return null;
-		}
-		return new Answer.Saved(new SavedText(token, revision, fields[4]), remaining);
-	}
-
-	private static @Nullable Answer readVotingStatus(String[] fields) {
-		String[] last = fields[fields.length - 1].split(" ", -1);
-		fields[fields.length - 1] = last[0];
-		long[] numbers = Arrays.stream(fields).skip(1).mapToLong(BatchCodec::readNumber).toArray();
-		if (numbers.length != 4 || last.length != 2
-				|| Arrays.stream(numbers).anyMatch((number) -> number == NOT_A_NUMBER)) {
-			return null;
-		}
-		return new Answer.VotingStatus(numbers[0], numbers[1], numbers[2], numbers[3], QuarantineCause.of(last[1]));
-	}
-
-	private static long readSingleNumber(String[] fields) {
-		return (fields.length == 2) ? readNumber(fields[1]) : NOT_A_NUMBER;
-	}
-
-	private static long readNumber(String text) {
-		if (text.isEmpty() || text.length() > MAX_DIGITS || !text.chars().allMatch((c) -> c >= '0' && c <= '9')) {
-			return NOT_A_NUMBER;
-		}
-		if (text.length() > 1 && text.charAt(0) == '0') {
-			return NOT_A_NUMBER;
-		}
-		long value = Long.parseLong(text);
-		return (value < LIMIT) ? value : NOT_A_NUMBER;
-	}
-
-	private static boolean isCode(String text) {
-		return !text.isEmpty() && text.chars().allMatch((c) -> c >= 'A' && c <= 'Z');
+		return value;
 	}
 
 }

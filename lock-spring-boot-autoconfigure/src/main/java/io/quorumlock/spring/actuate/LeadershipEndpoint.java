@@ -9,9 +9,11 @@ import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleStatus;
 
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -68,12 +70,25 @@ public class LeadershipEndpoint {
 			return new CommandOutcome(CommandOutcome.UNKNOWN_ROLE, "Role '" + role + "' is unknown to this instance");
 		}
 		try {
-			return command(role,
-					RoleAction.of(action).command(new RoleAction.Arguments(to, expectedTerm, cooldown, drainTimeout)));
+			return command(role, switch (String.valueOf(action)) {
+				case "stepDown" -> new LeadershipCommand.StepDown(expectedTerm, cooldown, drainTimeout);
+				case "transfer" -> new LeadershipCommand.Transfer(requireSuccessor(to), expectedTerm, drainTimeout);
+				case "pause" -> new LeadershipCommand.Pause(PauseReason.OPERATOR);
+				case "resume" -> new LeadershipCommand.Resume(PauseReason.OPERATOR);
+				default ->
+					throw new IllegalArgumentException("'action' must be one of [stepDown, transfer, pause, resume]");
+			});
 		}
 		catch (IllegalArgumentException ex) {
 			return new CommandOutcome(CommandOutcome.INVALID, String.valueOf(ex.getMessage()));
 		}
+	}
+
+	private static String requireSuccessor(@Nullable String to) {
+		if (to == null || to.isBlank()) {
+			throw new IllegalArgumentException("transfer needs 'to', the id of the instance that is to lead");
+		}
+		return to;
 	}
 
 	private CommandOutcome command(String role, LeadershipCommand command) {
@@ -99,6 +114,11 @@ public class LeadershipEndpoint {
 
 	private boolean knows(String role) {
 		return this.election.roles().contains(role);
+	}
+
+	/** All roles by their names, as the instance that was asked sees them. */
+	public record LeadershipDescriptor(String instanceId,
+			Map<String, RoleStatus> roles) implements OperationResponseBody {
 	}
 
 }

@@ -11,7 +11,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * The threads for callbacks of the application, which may block. Wrapped, as a bean of
  * the type {@code Executor} would replace the application's own.
  */
-public record LockCallbacks(Executor executor, Runnable shutdown) implements AutoCloseable {
+public record LockCallbacks(Executor executor, Runnable onClose) implements AutoCloseable {
 
 	private static final String THREAD_NAME_PREFIX = "lock-callback-";
 
@@ -30,7 +30,7 @@ public record LockCallbacks(Executor executor, Runnable shutdown) implements Aut
 
 	@Override
 	public void close() {
-		this.shutdown.run();
+		this.onClose.run();
 	}
 
 }

@@ -34,42 +34,38 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		if (annotation == null) {
 			throw new IllegalStateException("No @LeaderOnly on " + InvalidAnnotation.describe(type, method));
 		}
+		BiConsumer<String, String> here = (problem, remedy) -> mistakes
+			.accept(InvalidAnnotation.of(type, method, problem, remedy));
 		ReturnStyle.check("@LeaderOnly", type, method, mistakes);
 		if (annotation.onFollower() == OnFollower.SKIP) {
 			SkippedResult.check("onFollower", type, method, mistakes);
 		}
 		if (annotation.runOnGrant() && parameters(method) > 0) {
-			mistakes
-				.accept(InvalidAnnotation.of(type, method, "runOnGrant = true has no arguments to call the method with",
-						"Remove the parameters, or call it from a listener of LeadershipGranted"));
+			here.accept("runOnGrant = true has no arguments to call the method with",
+					"Remove the parameters, or call it from a listener of LeadershipGranted");
 		}
-		return new LeaderDefinition(role(annotation, type, method, mistakes), annotation.onFollower(),
-				annotation.runOnGrant(),
-				CallStyle.of(method, onLeaseLost(annotation, type, method, mistakes),
+		return new LeaderDefinition(role(annotation, here), annotation.onFollower(), annotation.runOnGrant(),
+				CallStyle.of(method, onLeaseLost(annotation, method, here),
 						fallback(annotation, type, method, mistakes)),
 				(annotation.onMissed() == OnMissed.RUN)
 						? this.schedules.read(type, method, annotation.onMissed(), mistakes) : null);
 	}
 
-	private String role(LeaderOnly annotation, Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
+	private String role(LeaderOnly annotation, BiConsumer<String, String> here) {
 		if (!annotation.role().isEmpty()) {
 			try {
 				return LockName.requireLegal("role", this.placeholders.apply(annotation.role()));
 			}
 			catch (IllegalArgumentException ex) {
-				mistakes.accept(InvalidAnnotation.of(type, method,
-						"role = \"" + annotation.role() + "\" cannot be used: " + ex.getMessage(),
-						"Write a role such as \"reports\", or leave it out for the application's one role"));
+				here.accept("role = \"" + annotation.role() + "\" cannot be used: " + ex.getMessage(),
+						"Write a role such as \"reports\", or leave it out for the application's one role");
 			}
 		}
 		return LeaderOnly.DEFAULT_ROLE;
 	}
 
 	@SuppressWarnings("deprecation")
-	private static OnLeaseLost onLeaseLost(LeaderOnly annotation, Class<?> type, Method method,
-			Consumer<InvalidAnnotation> mistakes) {
-		BiConsumer<String, String> here = (problem, remedy) -> mistakes
-			.accept(InvalidAnnotation.of(type, method, problem, remedy));
+	private static OnLeaseLost onLeaseLost(LeaderOnly annotation, Method method, BiConsumer<String, String> here) {
 		OnLeaseLost onLeaseLost = LossReaction.of(annotation, annotation.onLeaseLost(), "onLoss", annotation.onLoss(),
 				here);
 		ReturnStyle style = ReturnStyle.of(method);

@@ -81,22 +81,16 @@ public final class RunOnGrantListener
 		try {
 			run.method().call(this.beans);
 		}
-		catch (Throwable ex) {
-			failed(run, ex);
-		}
-	}
-
-	private static void failed(GrantedRun run, Throwable failure) {
-		if (failure instanceof NotLeaderException || failure instanceof LeaseLostException) {
+		catch (NotLeaderException | LeaseLostException ex) {
 			logger.atDebug()
 				.addKeyValue("role", run.role())
-				.setCause(failure)
+				.setCause(ex)
 				.log("{} did not run to its end, as the role has been lost again", run.method());
 		}
-		else {
+		catch (Throwable ex) {
 			logger.atError()
 				.addKeyValue("role", run.role())
-				.setCause(failure)
+				.setCause(ex)
 				.log("{} failed when role '{}' was granted", run.method(), run.role());
 		}
 	}

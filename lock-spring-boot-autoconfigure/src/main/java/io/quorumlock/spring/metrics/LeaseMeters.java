@@ -54,8 +54,8 @@ final class LeaseMeters {
 		this.acquired = timer(LockMeters.ACQUIRE, "acquired");
 		this.released = timer(LockMeters.HOLD, "released");
 		this.lost = timer(LockMeters.HOLD, "lost");
-		this.handOffs = handOffs("same_instance");
-		this.handOvers = handOffs("another");
+		this.handOffs = counter(LockMeters.HAND_OFFS, Tag.TO, "same_instance");
+		this.handOvers = counter(LockMeters.HAND_OFFS, Tag.TO, "another");
 		this.tokenRetries = registry.counter(LockMeters.TOKEN_RETRIES.getName(), Tag.NAME.asString(), name);
 		gauge(LockMeters.HELD, this.held);
 		gauge(LockMeters.WAITING, this.waiting);
@@ -65,7 +65,7 @@ final class LeaseMeters {
 			this.refused.put(reason, timer(LockMeters.ACQUIRE, LockMeters.value(reason)));
 		}
 		for (LossCause cause : LossCause.values()) {
-			this.losses.put(cause, losses(cause));
+			this.losses.put(cause, counter(LockMeters.LOST, Tag.CAUSE, LockMeters.value(cause)));
 		}
 	}
 
@@ -124,14 +124,8 @@ final class LeaseMeters {
 			.register(this.registry);
 	}
 
-	private Counter handOffs(String to) {
-		return this.registry.counter(LockMeters.HAND_OFFS.getName(), Tag.NAME.asString(), this.name, Tag.TO.asString(),
-				to);
-	}
-
-	private Counter losses(LossCause cause) {
-		return this.registry.counter(LockMeters.LOST.getName(), Tag.NAME.asString(), this.name, Tag.CAUSE.asString(),
-				LockMeters.value(cause));
+	private Counter counter(LockMeters meter, Tag tag, String value) {
+		return this.registry.counter(meter.getName(), Tag.NAME.asString(), this.name, tag.asString(), value);
 	}
 
 	private void gauge(LockMeters meter, AtomicInteger number) {

@@ -20,11 +20,11 @@ public final class CallObservations {
 
 	private static final LockObservationConvention DEFAULT = new DefaultLockObservationConvention();
 
-	private final ObservationRegistry registry;
+	final ObservationRegistry registry;
 
 	private final @Nullable LockObservationConvention convention;
 
-	private final Ticker ticker;
+	final Ticker ticker;
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -64,14 +64,6 @@ public final class CallObservations {
 			failed(ex);
 			return CallObservation.NONE;
 		}
-	}
-
-	ObservationRegistry registry() {
-		return this.registry;
-	}
-
-	Ticker ticker() {
-		return this.ticker;
 	}
 
 	/**

@@ -37,7 +37,7 @@ final class ObservedCall implements CallObservation {
 		this.observations = observations;
 		this.context = context;
 		this.observation = observation;
-		this.asked = observations.ticker().nanos();
+		this.asked = observations.ticker.nanos();
 		if (context.getRole() == null) {
 			start();
 		}
@@ -56,8 +56,7 @@ final class ObservedCall implements CallObservation {
 		if (this.state == State.CREATED) {
 			start();
 		}
-		this.context.setAcquired(lease.fencingToken(),
-				Duration.ofNanos(this.observations.ticker().nanos() - this.asked));
+		this.context.setAcquired(lease.fencingToken(), Duration.ofNanos(this.observations.ticker.nanos() - this.asked));
 		attempt(() -> this.observation.event(LockEvent.ACQUIRED));
 		lease.onLost(this::lost);
 	}
@@ -119,7 +118,7 @@ final class ObservedCall implements CallObservation {
 
 	@Override
 	public Scope openScope() {
-		Observation.Scope outer = this.observations.registry().getCurrentObservationScope();
+		Observation.Scope outer = this.observations.registry.getCurrentObservationScope();
 		try {
 			Observation.Scope scope = this.observation.openScope();
 			return () -> close(scope, outer);
@@ -141,7 +140,7 @@ final class ObservedCall implements CallObservation {
 
 	// A handler that fails keeps the registry from doing so
 	private void restore(Observation.@Nullable Scope outer, RuntimeException failure) {
-		this.observations.registry().setCurrentObservationScope(outer);
+		this.observations.registry.setCurrentObservationScope(outer);
 		this.observations.failed(failure);
 	}
 

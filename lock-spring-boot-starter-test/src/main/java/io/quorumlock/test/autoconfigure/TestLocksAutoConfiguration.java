@@ -9,7 +9,6 @@ import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.event.LeadershipEventPublisher;
 import io.quorumlock.test.TestLocks;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,8 +38,7 @@ public final class TestLocksAutoConfiguration {
 		List<String> configured = properties.nodes();
 		int nodes = (configured != null && !configured.isEmpty()) ? configured.size() : 1;
 		LockSettings settings = new LockSettings(properties, environment);
-		return new TestLocks(settings.quorum(nodes), nodes, settings::role, new LeadershipEventPublisher(publisher),
-				policy);
+		return new TestLocks(settings.quorum(nodes), nodes, settings::role, publisher::publishEvent, policy);
 	}
 
 	// Closed with the test locks, which know that there is no thread to wait for

@@ -82,18 +82,18 @@ final class LeasedLock implements DistributedLock {
 		// Callers that want to wait forever pass the longest possible time
 		long waitNanos = ((waitTime.compareTo(LeaseRequest.MAX_DURATION) < 0) ? waitTime : LeaseRequest.MAX_DURATION)
 			.toNanos();
-		long start = this.pool.ticker().nanos();
+		long start = this.pool.ticker.nanos();
 		if (!this.local.tryLock(Duration.ofNanos(waitNanos))) {
 			return false;
 		}
 		return enter(() -> {
-			long left = waitNanos - (this.pool.ticker().nanos() - start);
+			long left = waitNanos - (this.pool.ticker.nanos() - start);
 			return acquire(request, Duration.ofNanos(Math.max(0, left)));
 		});
 	}
 
 	private @Nullable Lease attempt(LeaseRequest request) throws InterruptedException {
-		return this.pool.manager().tryAcquire(request).orElse(null);
+		return this.pool.manager.tryAcquire(request).orElse(null);
 	}
 
 	private Lease acquire(LeaseRequest request) throws InterruptedException {
@@ -106,7 +106,7 @@ final class LeasedLock implements DistributedLock {
 
 	private @Nullable Lease acquire(LeaseRequest request, Duration wait) throws InterruptedException {
 		try {
-			return this.pool.manager().acquire(request.withWaitTime(wait));
+			return this.pool.manager.acquire(request.withWaitTime(wait));
 		}
 		catch (LockNotAcquiredException ex) {
 			return null;

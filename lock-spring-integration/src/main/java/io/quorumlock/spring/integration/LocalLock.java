@@ -57,7 +57,7 @@ final class LocalLock {
 
 	void unlock() {
 		if (--this.holds == 0) {
-			free();
+			takeAway();
 		}
 	}
 
@@ -66,10 +66,7 @@ final class LocalLock {
 	 */
 	void takeAway() {
 		this.holds = 0;
-		free();
-	}
 
-	private void free() {
 		this.owner = null;
 		this.free.release();
 	}

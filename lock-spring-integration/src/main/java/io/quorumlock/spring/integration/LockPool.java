@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.time.Ticker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds one lock for each name while it is held or referenced: a thread must find its own
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockPool {
 
-	private final LockManager manager;
+	final LockManager manager;
 
-	private final Ticker ticker;
+	final Ticker ticker;
 
 	private final Map<LockName, WeakReference<LeasedLock>> locks = new WeakHashMap<>();
 
@@ -48,7 +47,8 @@ final class LockPool {
 	}
 
 	synchronized LeasedLock get(LockName name) {
-		LeasedLock lock = find(name);
+		WeakReference<LeasedLock> known = this.locks.get(name);
+		LeasedLock lock = (known != null) ? known.get() : null;
 		if (lock == null) {
 			lock = new LeasedLock(name, this);
 			// Put alone would keep an equal key, which could vanish before the new lock
@@ -60,19 +60,6 @@ final class LockPool {
 
 	synchronized int size() {
 		return this.locks.size();
-	}
-
-	private @Nullable LeasedLock find(LockName name) {
-		WeakReference<LeasedLock> reference = this.locks.get(name);
-		return (reference != null) ? reference.get() : null;
-	}
-
-	LockManager manager() {
-		return this.manager;
-	}
-
-	Ticker ticker() {
-		return this.ticker;
 	}
 
 	void held(LeasedLock lock) {

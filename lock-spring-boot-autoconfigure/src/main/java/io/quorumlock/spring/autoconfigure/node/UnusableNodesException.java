@@ -11,16 +11,13 @@ class UnusableNodesException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final int nodes;
+	final String summary;
 
-	private final int needed;
-
-	private final transient Map<String, NodeProblem> problems;
+	final transient Map<String, NodeProblem> problems;
 
 	UnusableNodesException(int nodes, int needed, Map<String, NodeProblem> problems) {
 		super(message(nodes, needed, problems));
-		this.nodes = nodes;
-		this.needed = needed;
+		this.summary = summary(nodes, needed, problems);
 		this.problems = new LinkedHashMap<>(problems);
 	}
 
@@ -32,22 +29,10 @@ class UnusableNodesException extends RuntimeException {
 		return summary(nodes, needed, problems) + ". Unusable: " + reasons;
 	}
 
-	static String summary(int nodes, int needed, Map<String, NodeProblem> problems) {
+	private static String summary(int nodes, int needed, Map<String, NodeProblem> problems) {
 		int usable = nodes - problems.size();
 		return "Locks need " + needed + " of " + nodes + " nodes, but only " + usable
 				+ ((usable == 1) ? " is usable" : " are usable");
-	}
-
-	int getNodes() {
-		return this.nodes;
-	}
-
-	int getNeeded() {
-		return this.needed;
-	}
-
-	Map<String, NodeProblem> getProblems() {
-		return this.problems;
 	}
 
 }

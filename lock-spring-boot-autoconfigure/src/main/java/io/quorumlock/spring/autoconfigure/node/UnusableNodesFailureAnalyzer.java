@@ -10,12 +10,10 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, UnusableNodesException cause) {
-		StringBuilder description = new StringBuilder(
-				UnusableNodesException.summary(cause.getNodes(), cause.getNeeded(), cause.getProblems()))
-			.append(":%n".formatted());
+		StringBuilder description = new StringBuilder(cause.summary).append(":%n".formatted());
 		StringBuilder action = new StringBuilder(
 				"Solve these problems, or set 'lock.startup-check' to 'warn':%n".formatted());
-		cause.getProblems().forEach((node, problem) -> {
+		cause.problems.forEach((node, problem) -> {
 			description.append("%n  %s: %s".formatted(node, problem.reason()));
 			action.append("%n  %s: %s".formatted(node, remedy(problem)));
 		});

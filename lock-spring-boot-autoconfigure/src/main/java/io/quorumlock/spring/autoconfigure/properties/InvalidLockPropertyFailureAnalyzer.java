@@ -28,12 +28,11 @@ class InvalidLockPropertyFailureAnalyzer extends AbstractFailureAnalyzer<Invalid
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidLockPropertyException cause) {
-		String origin = origin(cause.getProperty());
-		String value = (cause.getValue().isEmpty() && origin.isEmpty()) ? "no value"
-				: "the value '" + cause.getValue() + "'";
-		String description = "The property '" + cause.getProperty() + "' has " + value + ", but " + cause.getReason()
-				+ "." + origin;
-		return new FailureAnalysis(description, cause.getRemedy() + ".", cause);
+		String origin = origin(cause.property);
+		String value = (cause.value.isEmpty() && origin.isEmpty()) ? "no value" : "the value '" + cause.value + "'";
+		String description = "The property '" + cause.property + "' has " + value + ", but " + cause.reason + "."
+				+ origin;
+		return new FailureAnalysis(description, cause.remedy + ".", cause);
 	}
 
 	private String origin(String property) {

@@ -80,19 +80,11 @@ final class NodeAddress {
 		return SslOptions.builder()
 			.sslContext((context) -> context.keyManager(bundle.getManagers().getKeyManagerFactory())
 				.trustManager(bundle.getManagers().getTrustManagerFactory()))
-			.sslParameters(() -> sslParameters(bundle.getOptions()))
+			.sslParameters(() -> {
+				var options = bundle.getOptions();
+				return new SSLParameters(options.getCiphers(), options.getEnabledProtocols());
+			})
 			.build();
-	}
-
-	private static SSLParameters sslParameters(org.springframework.boot.ssl.SslOptions options) {
-		SSLParameters parameters = new SSLParameters();
-		if (options.getCiphers() != null) {
-			parameters.setCipherSuites(options.getCiphers());
-		}
-		if (options.getEnabledProtocols() != null) {
-			parameters.setProtocols(options.getEnabledProtocols());
-		}
-		return parameters;
 	}
 
 }
