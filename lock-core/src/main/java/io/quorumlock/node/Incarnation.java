@@ -29,7 +29,6 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 		return new Incarnation(startedAt, NOT_KNOWN, 0, QuarantineCause.NEW);
 	}
 
-	/** Whether the node votes. */
 	public boolean votes(long nowMicros) {
 		return quarantineEnd() <= nowMicros;
 	}

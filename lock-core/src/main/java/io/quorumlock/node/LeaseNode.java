@@ -18,10 +18,7 @@ public interface LeaseNode {
 		return true;
 	}
 
-	/**
-	 * The problem that keeps the node from being connected. From any thread.
-	 * @return the problem, empty if there is none or if it is not known
-	 */
+	/** What keeps the node from being connected, if that is known. From any thread. */
 	default Optional<NodeProblem> problem() {
 		return Optional.empty();
 	}

@@ -86,10 +86,8 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	}
 
 	/**
-	 * The lease that owns a name.
+	 * The lease that owns a name, by its session and its number within that.
 	 *
-	 * @param session the session under which it was granted
-	 * @param lease the number of the lease, unique within the session
 	 * @param successor the public id of the instance that may take the name over,
 	 * {@code null} if none may
 	 */
@@ -105,8 +103,6 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	/**
 	 * A lease that waits for a name.
 	 *
-	 * @param session the session under which it waits
-	 * @param lease the number of the lease, unique within the session
 	 * @param token the token that it asks for
 	 * @param fence the highest token that is reserved for it
 	 */

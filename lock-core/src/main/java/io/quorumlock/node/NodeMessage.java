@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface NodeMessage {
 
-	/** The lease that the message is about. */
 	long lease();
 
 	/** The message as it is published. */
@@ -34,12 +33,7 @@ public sealed interface NodeMessage {
 		return Objects.checkIndex(words.number(), NodeRules.LIMIT);
 	}
 
-	/**
-	 * The lease was the next in the queue and owns the name on this node now.
-	 *
-	 * @param lease the number of the lease
-	 * @param token the token with which it waited
-	 */
+	/** The lease was next in the queue with this token, and owns the name here now. */
 	record Granted(long lease, long token, boolean others) implements NodeMessage {
 
 		@Override
@@ -49,11 +43,7 @@ public sealed interface NodeMessage {
 
 	}
 
-	/**
-	 * Another lease waits for the name that the lease owns.
-	 *
-	 * @param lease the number of the owner's lease
-	 */
+	/** Another lease waits for the name that the lease owns. */
 	record Wanted(long lease, String name) implements NodeMessage {
 
 		@Override
@@ -67,7 +57,6 @@ public sealed interface NodeMessage {
 	 * The lease was the next in the queue, but its token is not above the fence; it left
 	 * the queue.
 	 *
-	 * @param lease the number of the lease
 	 * @param token the token with which it waited
 	 * @param fence the highest token that the node has granted or reserved
 	 */

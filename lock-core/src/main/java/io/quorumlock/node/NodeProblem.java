@@ -5,32 +5,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reason why a node cannot be used.
  *
- * @param kind where the problem has to be fixed
  * @param reason the problem in a few words, without secrets
  * @param script what an administrator has to run, {@code null} if that is not known
  */
 public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 
-	/**
-	 * A problem that no script solves.
-	 * @param reason the problem in a few words, without secrets
-	 */
 	public NodeProblem(Kind kind, String reason) {
 		this(kind, reason, null);
 	}
 
-	/**
-	 * There is no connection.
-	 * @param reason the problem in a few words, without secrets
-	 */
 	public static NodeProblem unreachable(String reason) {
 		return new NodeProblem(Kind.UNREACHABLE, reason);
 	}
 
-	/**
-	 * The server did not answer in time.
-	 * @param reason the problem in a few words, without secrets
-	 */
 	public static NodeProblem silent(String reason) {
 		return new NodeProblem(Kind.SILENT, reason);
 	}

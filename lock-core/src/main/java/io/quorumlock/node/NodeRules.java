@@ -41,23 +41,16 @@ public class NodeRules {
 		this.fenceRetentionMillis = fenceRetention.toMillis();
 	}
 
-	/**
-	 * How far a proposed token may lie ahead of the node's clock.
-	 * @return microseconds
-	 */
+	/** How far a proposed token may lie ahead of the node's clock. */
 	public final long maxSkewMicros() {
 		return this.maxSkewMicros;
 	}
 
-	/**
-	 * How long the node keeps the fence of a released name.
-	 * @return milliseconds
-	 */
+	/** How long the node keeps the fence of a released name. */
 	public final long fenceRetentionMillis() {
 		return this.fenceRetentionMillis;
 	}
 
-	/** Decides on an operation. */
 	public Decision decide(Operation operation, long connection, NodeState node) {
 		if (operation instanceof Operation.Acquire acquire) {
 			return noting(connection, acquire.session(), acquire(acquire, connection, node), node);
@@ -103,10 +96,7 @@ public class NodeRules {
 		return queryStatus((Operation.QueryStatus) operation, node);
 	}
 
-	/**
-	 * Whether a node may have forgotten grants.
-	 * @return why it may have, {@code null} if it has forgotten nothing
-	 */
+	/** Why a node may have forgotten grants, {@code null} if it has forgotten nothing. */
 	public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
 		if (mark == null) {
 			return QuarantineCause.EMPTIED;

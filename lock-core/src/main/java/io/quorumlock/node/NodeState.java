@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface NodeState {
 
-	/**
-	 * The node's clock.
-	 * @return microseconds since the epoch
-	 */
+	/** The node's clock, since the epoch. */
 	long nowMicros();
 
 	/** The present incarnation of the node. */
@@ -26,10 +23,7 @@ public interface NodeState {
 	/** Looks up the names that have an owner, page by page. */
 	Page names(String cursor);
 
-	/**
-	 * Looks up a session.
-	 * @return the record, {@code null} if there is none; it may have expired
-	 */
+	/** The record of a session if there is one; it may have expired. */
 	@Nullable SessionRecord session(SessionId id);
 
 	/**
@@ -38,10 +32,6 @@ public interface NodeState {
 	 */
 	boolean listens(String replyChannel);
 
-	/**
-	 * The node's clock, less precisely.
-	 * @return milliseconds since the epoch
-	 */
 	default long nowMillis() {
 		return nowMicros() / 1000;
 	}

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One operation on a node. A node runs each operation atomically, those of a batch in
- * order, and answers each.
+ * order, and answers each. A {@code session} carries the grant that an operation is
+ * about, and {@code lease} is the number of the lease, unique within that session.
  */
 public sealed interface Operation {
 
@@ -35,7 +36,6 @@ public sealed interface Operation {
 	/**
 	 * Starts a session that lasts for the lease time unless renewed: {@link Answer.Ok}.
 	 *
-	 * @param leaseMillis the lease time in milliseconds
 	 * @param holder the public id of the instance, reported to others if a name is taken
 	 * @param replyChannel the channel on which the node sends the instance a
 	 * {@link NodeMessage} about its leases; without colons, and known to no one else
@@ -54,8 +54,6 @@ public sealed interface Operation {
 	/**
 	 * Prolongs a session: {@link Answer.Ok}, or else {@link Answer.Quarantined} or
 	 * {@link Answer.Gone}.
-	 *
-	 * @param leaseMillis the lease time in milliseconds
 	 */
 	record Renew(SessionId session, long leaseMillis) implements Operation {
 	}
@@ -79,8 +77,6 @@ public sealed interface Operation {
 	 * former one. The node forgets the queue in the end, so a lease that still waits has
 	 * to ask again from time to time.
 	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease, unique within the session
 	 * @param block how many tokens, from the proposed one on, are reserved; at least 1
 	 * @param enqueue whether to wait in the queue if the name is taken
 	 */
@@ -105,8 +101,6 @@ public sealed interface Operation {
 	 * {@link Answer.Granted}, {@link Answer.Taken} or {@link Answer.NoSession}. A
 	 * quarantined node grants it as well, and so learns what it may have forgotten.
 	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease
 	 * @param fence the highest token reserved for the lease; the node keeps its own if
 	 * that is higher
 	 */
@@ -116,9 +110,6 @@ public sealed interface Operation {
 	/**
 	 * Releases a name if the given lease owns it, and grants it to the next in the queue;
 	 * removes the lease itself from the queue: {@link Answer.Ok} either way.
-	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease
 	 */
 	record Release(SessionId session, long lease, String name) implements Operation {
 	}
@@ -155,8 +146,6 @@ public sealed interface Operation {
 	 * out; ends with the next grant or the release. Without effect if the lease does not
 	 * own the name: {@link Answer.Ok} either way.
 	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease
 	 * @param to the public id of the instance that may follow
 	 */
 	record Yield(SessionId session, long lease, String name, String to) implements Operation {
@@ -167,8 +156,6 @@ public sealed interface Operation {
 	 * {@link Answer.NotOwner}. A text that was saved earlier than the one that the node
 	 * has changes nothing.
 	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease
 	 * @param key tells the text from others that are saved with the name; without slashes
 	 * @param retentionMillis how long the node keeps it, in milliseconds
 	 */
@@ -180,8 +167,6 @@ public sealed interface Operation {
 	 * Reads the text that was saved last with a name if the given lease owns that:
 	 * {@link Answer.Saved} or {@link Answer.NotOwner}.
 	 *
-	 * @param session the session that carries the grant
-	 * @param lease the number of the lease
 	 * @param key tells the text from others that are saved with the name
 	 */
 	record ReadText(SessionId session, long lease, String name, String key) implements Operation {

@@ -10,10 +10,7 @@ public final class SessionId {
 
 	private final String value;
 
-	/**
-	 * A session id.
-	 * @param value at least 128 random bits, as characters that are safe in a key
-	 */
+	/** Takes at least 128 random bits, as characters that are safe in a key. */
 	public SessionId(String value) {
 		this.value = Objects.requireNonNull(value);
 	}

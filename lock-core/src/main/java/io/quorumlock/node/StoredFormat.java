@@ -17,10 +17,7 @@ public final class StoredFormat {
 	private StoredFormat() {
 	}
 
-	/**
-	 * Tells whether a text is in a format that its reader does not know yet.
-	 * @return the number of the text's format if it is higher, otherwise empty
-	 */
+	/** The number of a text's format, if that is higher than the one its reader knows. */
 	public static OptionalInt newerThan(int known, String text) {
 		Matcher matcher = NUMBERED.matcher(text);
 		int format = matcher.lookingAt() ? Integer.parseInt(matcher.group(1)) : 1;

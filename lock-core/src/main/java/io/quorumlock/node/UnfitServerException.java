@@ -7,10 +7,7 @@ public final class UnfitServerException extends RuntimeException {
 
 	private final NodeProblem.Kind kind;
 
-	/**
-	 * A new exception.
-	 * @param message the problem and what to do, without secrets
-	 */
+	/** The message says the problem and what to do, without secrets. */
 	public UnfitServerException(NodeProblem.Kind kind, String message) {
 		super(message);
 		this.kind = kind;

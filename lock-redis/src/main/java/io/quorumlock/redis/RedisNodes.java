@@ -88,10 +88,7 @@ public final class RedisNodes implements AutoCloseable {
 		CompletableFuture.allOf(attempts).completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 	}
 
-	/**
-	 * The nodes.
-	 * @return all of them, in the order of their addresses
-	 */
+	/** The nodes, in the order of their addresses. */
 	public List<LeaseNode> all() {
 		return List.copyOf(this.nodes);
 	}

@@ -76,10 +76,7 @@ final class VirtualTime implements Ticker, Timers {
 		exclusively(() -> workUntil(Math.addExact(this.now, nanos)));
 	}
 
-	/**
-	 * Advances the clocks to the next task, and runs it.
-	 * @return {@code false} if there is none
-	 */
+	/** Advances the clocks to the next task and runs it; {@code false} without one. */
 	boolean step() {
 		this.lock.lock();
 		try {

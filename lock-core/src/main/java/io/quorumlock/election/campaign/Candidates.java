@@ -57,10 +57,7 @@ final class Candidates {
 
 	private Timers.@Nullable Timer answer;
 
-	/**
-	 * Starts without other candidates.
-	 * @param available whether this instance could take the role; asked by any thread
-	 */
+	/** Any thread may ask {@code available} whether this instance could take the role. */
 	Candidates(RoleContext context, RoleChannel channel, LeaderCounts counts, BooleanSupplier available) {
 		this.context = context;
 		this.channel = channel;
@@ -261,13 +258,7 @@ final class Candidates {
 		return led > own || (led == own && other.compareTo(this.context.self()) < 0);
 	}
 
-	/**
-	 * A candidate that was announced.
-	 *
-	 * @param firstAt when it was first announced
-	 * @param at when it was last announced
-	 * @param campaigning whether it has not withdrawn since
-	 */
+	/** When a candidate was first and last announced, and if it still campaigns. */
 	private record Presence(Candidate candidate, long firstAt, long at, boolean campaigning) {
 
 	}

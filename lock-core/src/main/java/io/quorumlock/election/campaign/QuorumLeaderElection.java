@@ -37,10 +37,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	private volatile boolean stopped;
 
-	/**
-	 * A new election without campaigns.
-	 * @param listener receives the events, on one thread per role
-	 */
+	/** An election whose listener receives the events on one thread per role. */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener) {
 		this(manager.engine(), settings, (role) -> RoleEvents.threaded(role, manager.engine().ticker(), listener),

@@ -55,11 +55,6 @@ final class RoleAcquirer {
 
 	private Timers.@Nullable Timer cooldown;
 
-	/**
-	 * An acquirer that has not started.
-	 * @param standBackNanos how long to let other candidates go first when the role
-	 * becomes free
-	 */
 	RoleAcquirer(RoleContext context, Transitions transitions, LeaderWatch leaders, BooleanSupplier eligible,
 			LongSupplier standBackNanos, Consumer<Lease> won) {
 		this.context = context;
@@ -102,10 +97,7 @@ final class RoleAcquirer {
 		cancelNext();
 	}
 
-	/**
-	 * When this instance last watched, tried or led. Read by any thread.
-	 * @return nanoseconds of the ticker
-	 */
+	/** When this instance last watched, tried or led, by the ticker. For any thread. */
 	long activeAt() {
 		return this.activeAt;
 	}
@@ -116,10 +108,7 @@ final class RoleAcquirer {
 		return still < retryInterval().multipliedBy(5).plus(LIVENESS).toNanos();
 	}
 
-	/**
-	 * Tries at once, as the role is or soon will be free.
-	 * @param letOthersGoFirst whether to let preferred candidates go first
-	 */
+	/** Tries at once, as the role is or soon will be free. */
 	void tryNow(boolean letOthersGoFirst) {
 		this.again = true;
 		if (mayTry()) {

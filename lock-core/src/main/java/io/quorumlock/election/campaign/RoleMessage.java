@@ -18,10 +18,7 @@ sealed interface RoleMessage {
 
 	String encode();
 
-	/**
-	 * Reads a message.
-	 * @return the message, {@code null} if it cannot be read
-	 */
+	/** The message in a text, {@code null} if it cannot be read. */
 	static @Nullable RoleMessage decode(String text) {
 		return Words.read(text, (words) -> switch (words.next()) {
 			case "leads" -> new Leads(words.next(), words.number(), words.next());

@@ -63,10 +63,7 @@ public class LeaderGate {
 		this.open = false;
 	}
 
-	/**
-	 * Issues a permit for one piece of work.
-	 * @return the lease as that work sees it, {@code null} if the gate is closed
-	 */
+	/** A permit for one piece of work, {@code null} if the gate is closed. */
 	public @Nullable Lease enter() {
 		if (!isOpen()) {
 			return null;

@@ -25,10 +25,6 @@ final class RenewalWatch {
 
 	private boolean stopped;
 
-	/**
-	 * A watch that has not started.
-	 * @param leaseTime how long it lasts unless renewed
-	 */
 	RenewalWatch(Timers timers, Lease lease, Duration leaseTime, Consumer<Boolean> atRisk) {
 		this.timers = timers;
 		this.lease = lease;

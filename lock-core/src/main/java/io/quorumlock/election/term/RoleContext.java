@@ -10,8 +10,6 @@ import io.quorumlock.quorum.LockEngine;
 /**
  * The context that a campaign shares with its terms: the role, its settings, and the ways
  * to the nodes and the listeners.
- *
- * @param events delivers the events of the role
  */
 public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEvents events,
 		LeaderGate.Factory gates) {

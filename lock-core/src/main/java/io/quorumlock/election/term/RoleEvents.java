@@ -71,20 +71,14 @@ public final class RoleEvents {
 		return this.ticker.now();
 	}
 
-	/**
-	 * Posts an event.
-	 * @param current whether the event is still true; called by any thread
-	 */
+	/** Posts an event. Any thread may ask {@code current} whether it is still true. */
 	public void post(long term, String instanceId, BooleanSupplier current,
 			Function<EventStamp, LeadershipEvent> event) {
 		post(term, instanceId, current, event, (failure) -> {
 		});
 	}
 
-	/**
-	 * Posts an event, and reports the failure of a listener.
-	 * @param failed called on the listener's thread with the exception
-	 */
+	/** Posts an event, and reports the failure of the listener on its thread. */
 	void post(long term, String instanceId, BooleanSupplier current, Function<EventStamp, LeadershipEvent> event,
 			Consumer<Throwable> failed) {
 		LeadershipEvent stamped = event
@@ -132,10 +126,7 @@ public final class RoleEvents {
 		}
 	}
 
-	/**
-	 * The time that the listener has needed for the current event so far.
-	 * @return the time, zero if there is no such event
-	 */
+	/** How long the listener has needed for the current event, zero if there is none. */
 	public Duration busy() {
 		long since = this.busySince;
 		return (since != IDLE) ? Duration.ofNanos(this.ticker.nanos() - since) : Duration.ZERO;

@@ -19,11 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record StepDownPlan(RevokeCause cause, @Nullable String successor, Duration cooldown, Duration drainTimeout,
 		boolean waitsForPermission) {
 
-	/**
-	 * As configured.
-	 * @param successor the instance that leads next, {@code null} for the first that gets
-	 * the role
-	 */
+	/** With the configured cooldown and drain timeout. */
 	public static StepDownPlan planned(RevokeCause cause, @Nullable String successor, RoleSettings settings) {
 		return new StepDownPlan(cause, successor, settings.cooldown(), settings.drainTimeout(), false);
 	}

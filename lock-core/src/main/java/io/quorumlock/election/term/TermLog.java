@@ -9,12 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/**
- * Logs what happens in one term of this instance.
- *
- * @param term the number of the term
- * @param instanceId the public id of this instance
- */
+/** Logs what happens in one term of this instance. */
 record TermLog(String role, long term, String instanceId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(TermLog.class);

@@ -26,19 +26,12 @@ public final class Transitions {
 		return this.state;
 	}
 
-	/**
-	 * The latest transitions.
-	 * @return the transitions, the oldest first
-	 */
+	/** The latest transitions, the oldest first. */
 	public List<Transition> recent() {
 		return this.published;
 	}
 
-	/**
-	 * Changes the state.
-	 * @param term the number of the term, 0 if this instance has none
-	 * @param reason the reason, may be empty
-	 */
+	/** Changes the state. The term is 0 if this instance has none. */
 	public void to(LeadershipState next, long term, String reason, Instant at) {
 		LeadershipState before = this.state;
 		this.state = next;

@@ -41,10 +41,7 @@ public final class NodeStatus {
 		return this.text;
 	}
 
-	/**
-	 * The problem that keeps the node from being connected.
-	 * @return the problem, empty if there is none or if it is not known yet
-	 */
+	/** What keeps the node from being connected, if that is known. */
 	public Optional<NodeProblem> problem() {
 		return Optional.ofNullable(this.problem);
 	}

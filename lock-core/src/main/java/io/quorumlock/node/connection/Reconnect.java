@@ -24,10 +24,6 @@ public final class Reconnect {
 
 	private boolean stopped;
 
-	/**
-	 * No attempt yet.
-	 * @param intervals the pauses, in milliseconds
-	 */
 	public Reconnect(Timers timers, IntervalFunction intervals, Runnable attempt) {
 		this.timers = timers;
 		this.intervals = intervals;

@@ -27,10 +27,6 @@ public final class Session {
 		this.id = id;
 	}
 
-	/**
-	 * The id that operations carry.
-	 * @return the secret id
-	 */
 	public SessionId id() {
 		return this.id;
 	}

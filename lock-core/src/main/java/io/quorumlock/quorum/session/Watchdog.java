@@ -95,10 +95,7 @@ public final class Watchdog {
 	/** A session that is renewed until it is removed. */
 	interface Watched {
 
-		/**
-		 * How long until the next wake-up, unless another delay is asked for.
-		 * @return nanoseconds
-		 */
+		/** How long until the next wake-up, unless another delay is asked for. */
 		long intervalNanos();
 
 		/** Renews the session. */

@@ -20,7 +20,6 @@ final class Handshake {
 	private Handshake() {
 	}
 
-	/** Runs the handshake. */
 	static CompletionStage<String> perform(RedisAsyncCommands<String, String> commands, String key, String node,
 			RedisNodeSettings settings, RedisServers servers) {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {

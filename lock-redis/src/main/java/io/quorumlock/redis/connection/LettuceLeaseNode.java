@@ -125,10 +125,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		return this.status.isConnected();
 	}
 
-	/**
-	 * The state of the connection.
-	 * @return {@code connected}, or the reason why it is not, without secrets
-	 */
+	/** {@code connected}, or the reason why it is not, without secrets. */
 	public String status() {
 		return this.status.text();
 	}

@@ -43,10 +43,6 @@ final class Login {
 
 	private int redirections;
 
-	/**
-	 * A login.
-	 * @param uris where the server may be, with the credentials for it
-	 */
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
 		this.timeout = settings.handshakeTimeout();
@@ -95,10 +91,7 @@ final class Login {
 		return (cause instanceof RedisCommandExecutionException) ? String.valueOf(cause.getMessage()) : "";
 	}
 
-	/**
-	 * Resolves the credentials again.
-	 * @return completes with the URI and the credentials, on the engine's thread
-	 */
+	/** The URI with credentials that are resolved anew, on the engine's thread. */
 	CompletionStage<RedisURI> prepare() {
 		RedisURI uri = uri();
 		CompletableFuture<@Nullable RedisCredentials> found = uri.getCredentialsProvider()

@@ -9,10 +9,7 @@ import java.util.concurrent.CompletionStage;
  */
 public interface ServerConnection {
 
-	/**
-	 * Runs a script.
-	 * @return completes with the answer, on the engine's thread
-	 */
+	/** Runs a script, and completes with its answer on the engine's thread. */
 	CompletionStage<List<Object>> evaluate(String script, String[] keys, String... arguments);
 
 	/** Removes a field of a hash, without waiting for an answer. */
@@ -21,10 +18,7 @@ public interface ServerConnection {
 	/** Ends the connection, as the server must not be used. */
 	void end(String reason);
 
-	/**
-	 * Sets a callback for the end of the connection.
-	 * @param callback called once, whatever the reason
-	 */
+	/** Calls back once when the connection ends, whatever the reason. */
 	void onEnd(Runnable callback);
 
 }

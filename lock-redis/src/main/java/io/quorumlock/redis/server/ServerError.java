@@ -58,10 +58,7 @@ public final class ServerError {
 		return new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user " + what);
 	}
 
-	/**
-	 * Explains an error code.
-	 * @param code the first word of a message
-	 */
+	/** Explains an error code, which is the first word of a message. */
 	static NodeProblem of(String code) {
 		return switch (code) {
 			case "WRONGPASS" -> new NodeProblem(Kind.CREDENTIALS, "refused: WRONGPASS, user name or password is wrong");

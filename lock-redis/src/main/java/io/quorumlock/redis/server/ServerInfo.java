@@ -8,11 +8,7 @@ import io.quorumlock.node.UnfitServerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The information that a server gives about itself.
- *
- * @param values the lines of {@code INFO}
- */
+/** What a server says about itself in the lines of {@code INFO}. */
 public record ServerInfo(Map<String, String> values) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerInfo.class);

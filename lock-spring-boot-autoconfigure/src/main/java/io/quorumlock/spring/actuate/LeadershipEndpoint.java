@@ -45,10 +45,7 @@ public class LeadershipEndpoint {
 		return new LeadershipDescriptor(this.election.instanceId(), roles);
 	}
 
-	/**
-	 * Returns the status of a role.
-	 * @return the status, {@code null} if this instance does not know the role
-	 */
+	/** The status of a role, {@code null} if this instance does not know it. */
 	@ReadOperation
 	public @Nullable RoleStatus role(@Selector String role) {
 		return knows(role) ? this.election.leadership(role).status() : null;

@@ -24,10 +24,6 @@ public class LeadershipEndpointWebExtension {
 		this.delegate = delegate;
 	}
 
-	/**
-	 * Changes the leader of a role, or pauses its campaign.
-	 * @param expectedTerm the term to end, {@code null} for the current one
-	 */
 	@WriteOperation
 	public WebEndpointResponse<CommandOutcome> command(@Selector String role, @Nullable String action,
 			@Nullable String to, @Nullable Long expectedTerm, @Nullable Duration cooldown,

@@ -59,10 +59,7 @@ public class LocksEndpoint {
 		this.methods = methods;
 	}
 
-	/**
-	 * Returns the locks of this instance.
-	 * @return the locks, those held longest first
-	 */
+	/** The locks of this instance, those held longest first. */
 	@ReadOperation
 	public LocksDescriptor locks() {
 		List<LockStatus> locks = this.engine.monitor().locks();

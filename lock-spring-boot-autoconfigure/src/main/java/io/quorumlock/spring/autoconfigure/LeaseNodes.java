@@ -13,10 +13,7 @@ import io.quorumlock.time.Timers;
  */
 public interface LeaseNodes {
 
-	/**
-	 * The nodes, connected or trying to connect.
-	 * @return at least one node
-	 */
+	/** At least one node, connected or trying to connect. */
 	List<LeaseNode> nodes();
 
 	/** The settings of the engine that uses these nodes. */

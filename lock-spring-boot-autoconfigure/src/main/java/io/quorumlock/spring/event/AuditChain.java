@@ -57,10 +57,7 @@ final class AuditChain {
 		return line.substring(line.lastIndexOf(SEPARATOR) + 1);
 	}
 
-	/**
-	 * Reads lines, and verifies them.
-	 * @param lines the lines, the oldest first
-	 */
+	/** Reads and verifies lines, the oldest first. */
 	static List<AuditEvent> read(List<String> lines) {
 		List<AuditEvent> events = new ArrayList<>();
 		Instant time = Instant.EPOCH;
@@ -83,10 +80,7 @@ final class AuditChain {
 		return events;
 	}
 
-	/**
-	 * Reads a line.
-	 * @return the event, {@code null} if the line is not what was written
-	 */
+	/** The event in a line, {@code null} if the line is not what was written. */
 	static @Nullable AuditEvent parse(String line, Instant before) {
 		String hash = hash(line);
 		if (hash.length() == line.length()

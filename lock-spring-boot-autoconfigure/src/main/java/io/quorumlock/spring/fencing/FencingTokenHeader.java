@@ -19,7 +19,6 @@ record FencingTokenHeader(FencingToken token, List<String> locks) {
 
 	private static final String SEPARATOR = ";";
 
-	/** Reads a header. */
 	static FencingTokenHeader parse(String value) {
 		List<String> parts = Arrays.stream(value.split(SEPARATOR)).map(String::strip).toList();
 		if (parts.size() < 2) {

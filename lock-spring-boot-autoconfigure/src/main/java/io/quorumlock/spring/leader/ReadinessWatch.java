@@ -40,10 +40,7 @@ public final class ReadinessWatch
 	// Distinguishes a timer that was cancelled too late from the current one
 	private int generation;
 
-	/**
-	 * A new watch.
-	 * @param timeout how long readiness must have changed to matter, zero to ignore it
-	 */
+	/** A change of readiness matters after the timeout, and never if that is zero. */
 	public ReadinessWatch(LeaderElection election, Duration timeout, Timers timers) {
 		this.election = election;
 		this.timeout = timeout;

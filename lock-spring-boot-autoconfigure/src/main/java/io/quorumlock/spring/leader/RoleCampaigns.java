@@ -109,10 +109,7 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		}
 	}
 
-	/**
-	 * The roles that should be campaigned for now.
-	 * @return their names, none before the application is ready and once it shuts down
-	 */
+	/** The roles to campaign for: none until the application is ready, or at its end. */
 	public synchronized Set<String> roles() {
 		return this.quiesced ? Set.of() : this.campaigns;
 	}

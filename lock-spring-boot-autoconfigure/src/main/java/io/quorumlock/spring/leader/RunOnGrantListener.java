@@ -40,10 +40,6 @@ public final class RunOnGrantListener
 
 	private final SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
 
-	/**
-	 * A new listener.
-	 * @param virtualThreads whether to call the methods on virtual threads
-	 */
 	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,
 			Supplier<ScheduledRuns> scheduled, BeanFactory beans, boolean virtualThreads) {
 		this.election = election;

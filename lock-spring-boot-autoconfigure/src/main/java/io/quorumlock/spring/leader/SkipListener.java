@@ -4,7 +4,6 @@ package io.quorumlock.spring.leader;
 @FunctionalInterface
 public interface SkipListener {
 
-	/** Does nothing. */
 	SkipListener NONE = (role) -> {
 	};
 

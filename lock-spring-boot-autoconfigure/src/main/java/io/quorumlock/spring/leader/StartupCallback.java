@@ -28,7 +28,6 @@ final class StartupCallback {
 	private StartupCallback() {
 	}
 
-	/** Whether a method is such a callback. */
 	static boolean is(Class<?> type, Method method) {
 		List<Class<?>> events = events(type, method);
 		return (!events.isEmpty() && events.stream().allMatch(StartupCallback::isOfStart)) || CALLBACKS.entrySet()

@@ -6,14 +6,9 @@ import java.util.stream.Collectors;
 
 import org.springframework.util.ClassUtils;
 
-/**
- * A mistake in the use of an annotation.
- *
- * @param remedy the code to write instead
- */
+/** A mistake in the use of an annotation, and the code to write instead. */
 public record InvalidAnnotation(String where, String problem, String remedy) {
 
-	/** A mistake in a method. */
 	public static InvalidAnnotation of(Class<?> type, Method method, String problem, String remedy) {
 		return new InvalidAnnotation(describe(type, method), problem, remedy);
 	}

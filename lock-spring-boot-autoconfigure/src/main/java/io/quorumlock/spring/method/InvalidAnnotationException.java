@@ -10,10 +10,6 @@ public final class InvalidAnnotationException extends RuntimeException {
 
 	private final transient List<InvalidAnnotation> mistakes;
 
-	/**
-	 * A new exception.
-	 * @param mistakes the mistakes, at least one
-	 */
 	public InvalidAnnotationException(List<InvalidAnnotation> mistakes) {
 		super(mistakes.stream().map(InvalidAnnotation::toString).collect(Collectors.joining(System.lineSeparator())));
 		this.mistakes = List.copyOf(mistakes);

@@ -28,7 +28,6 @@ public abstract class MethodInspection<D> {
 		return this.annotationType;
 	}
 
-	/** Checks a method. */
 	public final D inspect(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
 		this.proxies.check(this.annotationType, type, method, mistakes);
 		D definition = this.reader.read(type, method, mistakes);

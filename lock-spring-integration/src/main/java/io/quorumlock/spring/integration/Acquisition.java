@@ -3,11 +3,7 @@ package io.quorumlock.spring.integration;
 import io.quorumlock.Lease;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A way to acquire a lease.
- *
- * @param <E> the exception that it throws
- */
+/** A way to acquire a lease. */
 interface Acquisition<E extends Exception> {
 
 	/**
@@ -17,12 +13,7 @@ interface Acquisition<E extends Exception> {
 	 */
 	@Nullable Lease acquire() throws E;
 
-	/**
-	 * Starts an acquisition again whenever it is interrupted, and interrupts the thread
-	 * at the end.
-	 * @param interruptible the acquisition
-	 * @return one that cannot be interrupted
-	 */
+	/** Starts again whenever it is interrupted, and interrupts the thread at the end. */
 	static Acquisition<RuntimeException> uninterruptible(Acquisition<InterruptedException> interruptible) {
 		return () -> {
 			boolean interrupted = false;

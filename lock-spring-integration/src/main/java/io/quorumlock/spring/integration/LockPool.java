@@ -36,8 +36,6 @@ final class LockPool {
 
 	/**
 	 * Creates an empty pool.
-	 * @param manager grants the leases
-	 * @param ticker the clocks
 	 * @param later runs a task after a while, to look for locks whose threads have ended
 	 */
 	LockPool(LockManager manager, Ticker ticker, Executor later) {

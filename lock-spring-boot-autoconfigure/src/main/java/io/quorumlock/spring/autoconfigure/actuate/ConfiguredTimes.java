@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ConfiguredTimes(Function<String, LockTimes> named, LockProperties properties) {
 
-	/** Adds the sources. */
 	Map<String, Map<String, Map<String, ConfiguredTime>>> of(Map<String, Map<String, LockTimes>> methods) {
 		Map<String, Map<String, Map<String, ConfiguredTime>>> result = new TreeMap<>();
 		methods.forEach((name, times) -> {

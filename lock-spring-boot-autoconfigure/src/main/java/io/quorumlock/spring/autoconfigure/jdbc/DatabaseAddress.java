@@ -24,10 +24,6 @@ final class DatabaseAddress {
 	private DatabaseAddress() {
 	}
 
-	/**
-	 * The address in a URL.
-	 * @param url the URL for a driver, which may contain secrets
-	 */
 	static String of(String url, String unknown) {
 		Matcher local = LOCAL.matcher(url);
 		if (local.matches() && (!local.group(1).endsWith(":") || !url.contains("//"))) {

@@ -23,11 +23,7 @@ final class NodeAddress {
 	private NodeAddress() {
 	}
 
-	/**
-	 * The address of a node.
-	 * @param provider asked before each connection, {@code null} for the credentials of
-	 * the node
-	 */
+	/** The address of a node. A provider, if any, is asked before each connection. */
 	static RedisAddress of(Node node, @Nullable NodeCredentials provider) {
 		Sentinel sentinel = node.sentinel();
 		Stream<RedisURI.Builder> places = (sentinel != null) ? Stream.of(master(node, sentinel))

@@ -37,19 +37,13 @@ record NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
 		}
 	}
 
-	/**
-	 * The SSL bundle for all nodes.
-	 * @return the bundle, {@code null} if none is configured
-	 */
+	/** The SSL bundle for all nodes, if one is configured. */
 	@Nullable SslBundle sslBundle() {
 		String name = this.properties.ssl().bundle();
 		return (name != null) ? sslBundle(name, BUNDLE, name) : null;
 	}
 
-	/**
-	 * A bundle by its name.
-	 * @param value the value of that property, without secrets
-	 */
+	/** The bundle that a property names. The value is shown, so it has no secrets. */
 	SslBundle sslBundle(String name, String property, String value) {
 		SslBundles known = this.bundles;
 		if (known == null || !known.getBundleNames().contains(name)) {
