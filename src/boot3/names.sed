@@ -39,3 +39,6 @@ s/redis\.masterreplica/redis.cluster/g
 # Programs for Spring Boot 4, and the module for Spring Integration 7
 /<module>(sample-app|lock-benchmarks|lock-compatibility|lock-spring-integration)</d
 s/<artifactId>lock-spring-integration</<artifactId>lock-testkit</
+
+# Actuator has meters for Lettuce also without Spring Data Redis, which alone would use them
+s/\|eactiveHealthContributorRegistry"/|eactiveHealthContributorRegistry|ettuceMetrics"/
