@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -60,6 +59,8 @@ final class Sizes implements AutoCloseable {
 
 	private long heapBefore;
 
+	private long usedAt;
+
 	private Sizes(String store, QuorumLockManager locks, LongSupplier rows) {
 		this.store = store;
 		this.locks = locks;
@@ -75,15 +76,25 @@ final class Sizes implements AutoCloseable {
 				PostgresServer postgres = PostgresServer.start();
 				InstalledServer mariaDb = InstalledServer.mariaDb()) {
 			redis.letVote();
-			for (Supplier<Sizes> store : List.<Supplier<Sizes>>of(() -> on("PostgreSQL", postgres.url()),
-					() -> on("MariaDB", mariaDb.url()),
-					() -> new Sizes("Redis", RedisLocks.connect(redis.uri()),
-							() -> Long.parseLong(redis.execute("HLEN lock:{0}:v1").replaceAll("\\D", ""))),
-					() -> on("H2", "jdbc:h2:mem:sizes"))) {
-				try (Sizes sizes = store.get()) {
-					sizes.measure();
-					report.table(sizes.store, sizes.table);
-				}
+			measure(report, on("PostgreSQL", postgres.url()), on("MariaDB", mariaDb.url()),
+					new Sizes("Redis", RedisLocks.connect(redis.uri()),
+							() -> Long.parseLong(redis.execute("HLEN lock:{0}:v1").replaceAll("\\D", ""))));
+		}
+		measure(report, on("H2", "jdbc:h2:mem:sizes"));
+	}
+
+	private static void measure(Report report, Sizes... stores) throws InterruptedException {
+		for (Sizes sizes : stores) {
+			sizes.holdMany();
+		}
+		for (Sizes sizes : stores) {
+			sizes.useMany();
+		}
+		Thread.sleep(TIDY.toMillis());
+		for (Sizes sizes : stores) {
+			try (sizes) {
+				sizes.look(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sizes.usedAt) + " s later");
+				report.table(sizes.store, sizes.table);
 			}
 		}
 	}
@@ -94,7 +105,7 @@ final class Sizes implements AutoCloseable {
 			.requireNonNull(new JdbcTemplate(database).queryForObject("select count(*) from lock_name", Long.class)));
 	}
 
-	private void measure() throws InterruptedException {
+	private void holdMany() throws InterruptedException {
 		for (int i = 0; i < 4 * ROUNDS; i++) {
 			micros();
 		}
@@ -110,13 +121,15 @@ final class Sizes implements AutoCloseable {
 		while (!held.isEmpty()) {
 			release(held.remove());
 		}
+	}
+
+	private void useMany() throws InterruptedException {
 		long begun = System.nanoTime();
 		for (int used = 0; used < USED_ONCE; used += AT_A_TIME) {
 			release(acquire());
 		}
 		look("1,000,000 used once in " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + " s");
-		Thread.sleep(TIDY.toMillis());
-		look(TIDY.toSeconds() + " s later");
+		this.usedAt = System.nanoTime();
 	}
 
 	private List<Lease> acquire() {

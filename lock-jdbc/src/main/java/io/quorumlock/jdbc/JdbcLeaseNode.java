@@ -60,7 +60,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** How many pages of names it looks at in a minute, if there is little to remove. */
 	private static final int PAGES = 20;
 
-	private static final long COMPANY_NANOS = Long.getLong("company", 50_000);
+	private static final long COMPANY_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
 	private final String name;
 

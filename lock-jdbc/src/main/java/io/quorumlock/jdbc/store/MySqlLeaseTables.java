@@ -5,8 +5,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -72,6 +74,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final String acquireAndRelease;
 
+	private final Map<Integer, String> bySize = new HashMap<>();
+
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) {
 		super(connection, dialect, prefix);
 		this.prefix = prefix;
@@ -95,9 +99,10 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		}
 		Collections.addAll(values, rows.session, connection);
 		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
-		int count = prepare(this.acquireAndRelease.replace("ROWS",
-				"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
-						+ " union all select ?, ?, ?, ?, ?".repeat(requests.size() - 1)),
+		int count = prepare(this.bySize.computeIfAbsent(requests.size(),
+				(size) -> this.acquireAndRelease.replace("ROWS",
+						"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
+								+ " union all select ?, ?, ?, ?, ?".repeat(size - 1))),
 				values.toArray())
 			.executeUpdate();
 		// A row that was changed counts twice; one that was added or refused, once at

@@ -23,27 +23,26 @@ import org.postgresql.PGConnection;
 public class PostgresLeaseTables extends SqlLeaseTables {
 
 	/**
+	 * Rows are locked in the order of the arrays, as they are joined with a single row.
 	 * The arrays are subqueries, or the server would plan the statement anew for each
 	 * length.
 	 */
 	private static final String ACQUIRE_AND_RELEASE = """
-			with caller as materialized (
-				select s.id, s.holder, n.votes_from, c.micros
-				from (select %1$s as micros) c, lock_session s, lock_node n
-				where s.id = ? and s.connection_number = ? and s.expires_at > c.micros / 1000
-					and s.incarnation = n.started_at and n.server = %2$s and n.written_by = %3$s
-					and n.started_at >= (select m.fence from lock_name m
-						where m.name = '' and m.next_session_id = m.xmin::text limit 1)
-					and greatest(n.started_at, n.votes_from) <= c.micros
-				for share of s)
 			insert into lock_name as l (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
 			select q.name, case when q.token > 0 then c.holder end, nullif(q.token, 0), current_timestamp,
 				case when q.token > 0 then c.id end, q.lease, q.fence, %4$s, 0, %4$s, c.micros
-			from caller c, unnest((select ?::text[]), (select ?::int8[]), (select ?::int8[]), (select ?::int8[]))
-				with ordinality q(name, lease, token, fence, position)
+			from (select s.id, s.holder, n.votes_from, t.micros
+					from (select %1$s as micros) t, lock_session s, lock_node n
+					where s.id = ? and s.connection_number = ? and s.expires_at > t.micros / 1000
+						and s.incarnation = n.started_at and n.server = %2$s and n.written_by = %3$s
+						and n.started_at >= (select m.fence from lock_name m
+							where m.name = '' and m.next_session_id = m.xmin::text limit 1)
+						and greatest(n.started_at, n.votes_from) <= t.micros
+					for share of s) c,
+				(select unnest((select ?::text[])) as name, unnest((select ?::int8[])) as lease,
+					unnest((select ?::int8[])) as token, unnest((select ?::int8[])) as fence) q
 			where q.token = 0 or q.token > c.votes_from and q.token <= c.micros + %5$s
-			order by q.position
 			on conflict (name) do update set holder = excluded.holder, token = excluded.token, since = excluded.since,
 				session_id = excluded.session_id, lease = case when excluded.token > 0 then excluded.lease end,
 				successor = null, fence = greatest(l.fence, excluded.fence),
