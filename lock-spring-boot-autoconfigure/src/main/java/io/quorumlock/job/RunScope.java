@@ -12,6 +12,7 @@ public final class RunScope implements AutoCloseable {
 
 	private final @Nullable ScheduledRun outer = CURRENT.get();
 
+	/** Binds the run until this is closed. */
 	public RunScope(ScheduledRun run) {
 		CURRENT.set(run);
 	}
@@ -30,6 +31,7 @@ public final class RunScope implements AutoCloseable {
 	/** A lease that was acquired for a run. */
 	public interface Carrier {
 
+		/** The run. */
 		ScheduledRun run();
 
 	}

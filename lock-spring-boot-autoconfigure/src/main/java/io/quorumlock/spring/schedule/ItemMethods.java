@@ -58,7 +58,8 @@ final class ItemMethods {
 	void addThoseOf(String bean) {
 		Object instance = this.beans.getSingleton(bean);
 		if (instance != null) {
-			ReflectionUtils.doWithMethods(ClassUtils.getUserClass(AopUtils.getTargetClass(instance)), (method) -> job(method),
+			ReflectionUtils.doWithMethods(ClassUtils.getUserClass(AopUtils.getTargetClass(instance)),
+					(method) -> job(method),
 					(method) -> isScheduled(method) && !hasLock(method) && callsForEach(method));
 		}
 	}

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.schedule;
 
 import java.lang.StackWalker.StackFrame;
+import java.util.List;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,10 @@ public enum Trigger {
 	private static final Set<String> PROXY_ENTRIES = Set.of(
 			"org.springframework.aop.framework.CglibAopProxy$DynamicAdvisedInterceptor",
 			"org.springframework.aop.framework.JdkDynamicAopProxy");
+
+	/** What lies between the scheduler and the proxy of a suspending function. */
+	private static final List<String> BETWEEN = List.of("kotlin.", "kotlinx.", "reactor.core.",
+			"org.springframework.core.CoroutinesUtils");
 
 	private static final ThreadLocal<@Nullable Trigger> NEXT_CALL = new ThreadLocal<>();
 
@@ -54,7 +59,7 @@ public enum Trigger {
 		return StackWalker.getInstance()
 			.walk((frames) -> frames.map(StackFrame::getClassName)
 				.dropWhile((name) -> !PROXY_ENTRIES.contains(name))
-				.dropWhile(Trigger::isPartOfProxy)
+				.dropWhile((name) -> isPartOfProxy(name) || BETWEEN.stream().anyMatch(name::startsWith))
 				.findFirst())
 			.filter((caller) -> caller.startsWith("org.springframework.scheduling."))
 			.isPresent();
