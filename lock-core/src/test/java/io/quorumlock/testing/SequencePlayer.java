@@ -86,7 +86,10 @@ final class SequencePlayer {
 		this.open.clear();
 		for (String message : this.heard.toCompletableFuture().join()) {
 			String[] parts = message.split(": ", 2);
-			this.notes.add(parts[0] + " hears -> " + describe(parts[1]));
+			// When a store removes a session that has expired is no rule of a node
+			if (!message.equals("births: expired")) {
+				this.notes.add(parts[0] + " hears -> " + describe(parts[1]));
+			}
 		}
 		return this.notes;
 	}

@@ -1,5 +1,11 @@
 package io.quorumlock.redis;
 
+import java.time.Duration;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.sync.RedisCommands;
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -9,6 +15,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
@@ -70,6 +77,25 @@ class RedisLocksTests {
 				.settings(QuorumSettings.defaults("shop", "shop-1", 2))
 				.connect())
 			.withMessageContaining("quorum");
+	}
+
+	/** As if the clock of the server was stepped. */
+	@Test
+	void holderWhoseSessionHasExpiredEarlyIsToldBeforeItsNextRenewal() throws Exception {
+		try (RedisQuorum quorum = RedisQuorum.start(1);
+				QuorumLockManager former = RedisLocks.connect(quorum.nodes());
+				QuorumLockManager next = RedisLocks.connect(quorum.nodes());
+				RedisClient client = RedisClient.create(quorum.nodes())) {
+			Lease lease = former.acquire(LeaseRequest.of("orders"));
+			RedisCommands<String, String> redis = client.connect().sync();
+			Await.until("it listens", () -> !redis.pubsubChannels("*births").isEmpty());
+			redis.hgetall("lock:{0}:v1")
+				.forEach((field, value) -> redis.hset("lock:{0}:v1", field,
+						value.replaceFirst("^(\\d+:\\d+):\\d+:", "$1:1:")));
+			next.acquire(LeaseRequest.of("orders")).close();
+			Await.until("the holder knows", Duration.ofSeconds(5), () -> !lease.isHeld());
+			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
+		}
 	}
 
 }

@@ -58,7 +58,7 @@ public final class NodeMessages {
 			for (int i = 0; i < nodes.size(); i++) {
 				int node = i;
 				nodes.link(i).subscribe(this.replyChannel, (text) -> heard(node, text));
-				nodes.link(i).subscribe(INCARNATIONS, (text) -> nodes.guard().queryStatus(node));
+				nodes.link(i).subscribe(INCARNATIONS, (text) -> nodes.guard().announced(node, text));
 			}
 		}
 	}

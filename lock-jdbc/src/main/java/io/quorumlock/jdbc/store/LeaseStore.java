@@ -205,9 +205,14 @@ public class LeaseStore {
 	/** Removes the sessions that have expired, so that no renewal brings them back. */
 	boolean removeExpiredSessions(Snapshot node) throws SQLException {
 		for (Map.Entry<SessionId, @Nullable SessionRecord> each : node.sessions().entrySet()) {
-			if (each.getValue() != null && this.rules.living(each.getKey(), node) == null
-					&& !this.tables.removeIfExpired(each.getKey(), node.incarnation())
-					&& this.tables.session(each.getKey()) != null) {
+			if (each.getValue() == null || this.rules.living(each.getKey(), node) != null) {
+				continue;
+			}
+			if (this.tables.removeIfExpired(each.getKey(), node.incarnation())) {
+				// News to its instance if the clock was stepped
+				this.tables.publish(List.of(new Decision.Message(INCARNATIONS, "expired")));
+			}
+			else if (this.tables.session(each.getKey()) != null) {
 				return false;
 			}
 		}

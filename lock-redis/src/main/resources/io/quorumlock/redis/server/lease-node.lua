@@ -20,7 +20,8 @@
 -- t:<key>/<name>  token and revision of a text that a holder has saved with the name, its end (in milliseconds), the text
 --
 -- <hash>:channel:<channel>  not a key, but the channel for announcements, and for messages to the reply channel of a session
--- <hash>:channel:births     the channel that announces a birth, which is the beginning of a new incarnation
+-- <hash>:channel:births     the channel that announces a birth, which is the beginning of a new incarnation, and
+--                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
 -- L names that are held, X not the owner, M a saved text, E failed without effect.
@@ -273,7 +274,9 @@ local function taken(record)
 	if not owner then
 		if record.session then
 			-- It may lose the name now, and must not live again if the clock is set back
-			redis.pcall('HDEL', key, 's:' .. record.session)
+			if redis.pcall('HDEL', key, 's:' .. record.session) == 1 then
+				redis.pcall('PUBLISH', key .. ':channel:births', 'expired')
+			end
 		end
 		return nil
 	end
@@ -419,7 +422,7 @@ local function sweep()
 		return true
 	end
 
-	local rounds, removed = 0, 0
+	local rounds, removed, expired = 0, 0, false
 	repeat
 		local found = redis.call('HSCAN', key, node().cursor, 'COUNT', 100)
 		status.cursor = found[1]
@@ -427,10 +430,14 @@ local function sweep()
 		for i = 1, #found[2], 2 do
 			if is_over(found[2][i], found[2][i + 1]) then
 				removed = removed + redis.call('HDEL', key, found[2][i])
+				expired = expired or string.sub(found[2][i], 1, 2) == 's:'
 			end
 		end
 		rounds = rounds + 1
 	until removed < 25 or rounds == 10
+	if expired then
+		redis.pcall('PUBLISH', key .. ':channel:births', 'expired')
+	end
 	keep_status()
 end
 
