@@ -11,6 +11,8 @@
 	<suppress checks="MissingJavadocMethod|MissingJavadocType" files="quorumlock.(Require|InvalidSettingException|Claim|StackReserve).java" />
 	<!-- What the processes of a test print is how they talk to it -->
 	<suppress files="[\\/]src[\\/]test[\\/]" id="console" />
+	<!-- A process of the comparison reports on its standard output -->
+	<suppress files="benchmark.faults.Instance.java" id="console" />
 	<!-- The console is where the sample shows what happens -->
 	<suppress files="[\\/]sample-app[\\/]" id="console" />
 </suppressions>

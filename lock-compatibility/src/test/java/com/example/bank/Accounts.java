@@ -68,6 +68,11 @@ public class Accounts {
 				(lease) -> this.balances.getOrDefault(account, 0L));
 	}
 
+	@DistributedLock(name = "accounts", permits = 3)
+	public long export(String account) {
+		return this.balances.getOrDefault(account, 0L);
+	}
+
 	public record InterestPaid(int year) {
 
 	}

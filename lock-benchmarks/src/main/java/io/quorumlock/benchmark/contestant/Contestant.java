@@ -43,18 +43,22 @@ public enum Contestant {
 		this.connector = connector;
 	}
 
+	/** The name in tables. */
 	public String title() {
 		return this.title;
 	}
 
+	/** The servers that it needs. */
 	public Store store() {
 		return this.store;
 	}
 
+	/** Whether its transactions have our fence. */
 	public boolean isOurs() {
 		return name().startsWith("QUORUM_LOCK");
 	}
 
+	/** Once in each process. */
 	public Locks connect(Locks.Setup setup) {
 		return this.connector.apply(setup);
 	}

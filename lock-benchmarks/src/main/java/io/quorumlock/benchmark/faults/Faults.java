@@ -50,6 +50,7 @@ public final class Faults {
 	private Faults() {
 	}
 
+	/** Takes about a quarter of an hour. */
 	public static void run(Report report) throws Exception {
 		List<String> missing = Stream.of("etcd", "pg_dump", "redis-cli", "faketime", "cc")
 			.filter((name) -> InstalledServer.find(name).isEmpty())

@@ -123,6 +123,7 @@ public final class DatabaseClients {
 		};
 	}
 
+	/** The repository of Spring Integration, started as a container would. */
 	public static DefaultLockRepository lockRepository(DataSource pool) {
 		DefaultLockRepository repository = new DefaultLockRepository(pool);
 		repository.setTransactionManager(new DataSourceTransactionManager(pool));

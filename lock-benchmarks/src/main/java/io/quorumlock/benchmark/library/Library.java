@@ -120,6 +120,7 @@ public enum Library {
 			.collect(Collectors.joining(", "));
 	}
 
+	/** The name of the jar that has a type. */
 	public static String version(Class<?> type) {
 		String path = type.getProtectionDomain().getCodeSource().getLocation().getPath();
 		return path.substring(path.lastIndexOf('/') + 1).replace(".jar", "");
