@@ -43,7 +43,8 @@ public interface Jobs {
 	 * key of a lock
 	 * @param threads how many items each instance runs at a time
 	 * @param action the work for one item
-	 * @throws IllegalArgumentException if the name or an item cannot name a lock
+	 * @throws IllegalArgumentException if the name cannot be that of a lock; an item that
+	 * cannot be a key fails
 	 */
 	<T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action);
 

@@ -4,7 +4,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,7 +17,6 @@ import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.lock.LockTimes;
 import io.quorumlock.time.Ticker;
 
-import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -59,9 +61,7 @@ public class LockJobsEndpointWebExtension {
 			};
 		}
 		catch (IllegalArgumentException ex) {
-			return new WebEndpointResponse<>(
-					new CommandOutcome(CommandOutcome.INVALID, String.valueOf(ex.getMessage())),
-					WebEndpointResponse.STATUS_BAD_REQUEST);
+			return invalid(String.valueOf(ex.getMessage()));
 		}
 		catch (LockException ex) {
 			return new WebEndpointResponse<>(
@@ -97,18 +97,26 @@ public class LockJobsEndpointWebExtension {
 	}
 
 	/**
-	 * A command that is not sent as JSON would be taken for a request without a body, and
-	 * run what was to be paused.
+	 * A command that is misspelled, or not sent as JSON, would be taken for a request
+	 * without a body, and run what was to be paused.
 	 */
 	public static OperationInvokerAdvisor refusingOtherContent() {
-		return (endpoint, type, parameters, invoker) -> (!endpoint.toString().equals("lockjobs")
-				|| type != OperationType.WRITE || parameters.getParameterCount() > 1) ? invoker : (context) -> {
-					if (context.getArguments().keySet().stream().anyMatch((name) -> name.contains("action"))) {
-						String remedy = "Send the command with Content-Type: application/json";
-						throw new InvalidEndpointRequestException(remedy, remedy);
-					}
-					return invoker.invoke(context);
-				};
+		return (endpoint, type, parameters,
+				invoker) -> (!endpoint.toString().equals("lockjobs") || type != OperationType.WRITE) ? invoker
+						: (context) -> {
+							Map<String, Object> sent = new HashMap<>(context.getArguments());
+							sent.keySet().removeAll(Set.of("name", "_csrf"));
+							boolean isCommand = sent.toString().matches("(?is).*(action|pause|resume).*");
+							parameters.forEach((known) -> sent.remove(known.getName()));
+							return (isCommand && !sent.isEmpty())
+									? invalid("Send only 'action' and 'until', with Content-Type: application/json")
+									: invoker.invoke(context);
+						};
+	}
+
+	private static WebEndpointResponse<CommandOutcome> invalid(String message) {
+		return new WebEndpointResponse<>(new CommandOutcome(CommandOutcome.INVALID, message),
+				WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
 }

@@ -121,7 +121,7 @@ final class ConsolePage {
 		return "<dl id=\"lock-summary\">"
 				+ Html.tile((voting < needed) ? "bad" : (voting < nodes) ? "warn" : "good", "Nodes",
 						voting + " of " + nodes + " vote",
-						(voting < needed) ? "no lock can be acquired" : needed + " are needed for a lock")
+						(voting < needed) ? "no lock can be acquired" : "a lock needs " + needed)
 				+ Html.tile("", "Locks", isComplete() ? held + " held" : held + " or more held",
 						!isComplete() ? "some nodes have not answered in full"
 								: (waiting == 0) ? "nobody waits" : waiting + " contended")

@@ -3,11 +3,13 @@ package io.quorumlock.spring.schedule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.quorumlock.LeaseScope;
@@ -26,12 +28,15 @@ import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
+import org.springframework.asm.Type;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -132,24 +137,17 @@ final class ItemMethods {
 		return this.runs.state(job);
 	}
 
+	/** Also through other methods of its class. */
 	private static boolean callsForEach(Method method) {
 		Class<?> type = method.getDeclaringClass();
-		Set<String> called = new HashSet<>();
-		MethodVisitor calls = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-
-			@Override
-			public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-				called.add(owner.replace('/', '.') + "." + name);
-			}
-
-		};
+		MultiValueMap<String, String> calls = new LinkedMultiValueMap<>();
 		try (InputStream code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
 			new ClassReader(code).accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
 
 				@Override
-				public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
+				public MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
 						String[] exceptions) {
-					return (name.equals(method.getName()) && descriptor.startsWith("()")) ? calls : null;
+					return callsOf((called) -> calls.add(Type.getInternalName(type) + "." + name + descriptor, called));
 				}
 
 			}, ClassReader.SKIP_DEBUG);
@@ -157,7 +155,23 @@ final class ItemMethods {
 		catch (IOException | IllegalArgumentException ex) {
 			// It is found when it is called
 		}
-		return called.contains(Jobs.class.getName() + ".forEach");
+		Deque<String> reached = new ArrayDeque<>(
+				List.of(Type.getInternalName(type) + "." + method.getName() + Type.getMethodDescriptor(method)));
+		while (!reached.isEmpty() && !reached.element().startsWith(Type.getInternalName(Jobs.class) + ".forEach(")) {
+			reached.addAll(Objects.requireNonNullElse(calls.remove(reached.remove()), List.of()));
+		}
+		return !reached.isEmpty();
+	}
+
+	private static MethodVisitor callsOf(Consumer<String> calls) {
+		return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+
+			@Override
+			public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+				calls.accept(owner + "." + name + descriptor);
+			}
+
+		};
 	}
 
 }

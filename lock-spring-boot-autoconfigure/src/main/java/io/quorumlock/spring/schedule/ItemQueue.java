@@ -1,15 +1,18 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.TreeMap;
 
 import io.quorumlock.LockName;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +44,19 @@ final class ItemQueue {
 
 	private final Set<LockName> done = new HashSet<>();
 
-	private Map<LockName, Runnable> actions = Map.of();
+	private final Map<LockName, Item> open = new HashMap<>();
+
+	/**
+	 * How many items are open since each due time. All rounds before the first have
+	 * ended.
+	 */
+	private final NavigableMap<Instant, Integer> openSince = new TreeMap<>();
 
 	private ItemRound round;
 
-	private AtomicBoolean failed = new AtomicBoolean();
+	private Instant endedBefore = Instant.MIN;
 
-	private boolean ended;
+	private boolean hasFinished;
 
 	private int limit;
 
@@ -58,27 +67,40 @@ final class ItemQueue {
 		this.round = first;
 	}
 
-	/** Items that the last round has not reached stay in front. */
+	/**
+	 * Adds items to a round. Those that earlier rounds have not reached stay in front.
+	 */
 	synchronized void offer(ItemRound present, Map<LockName, Runnable> items, int mostThreads) {
 		if (!present.dueAt().equals(this.round.dueAt())) {
 			this.round = present;
-			this.failed = new AtomicBoolean();
-			this.ended = false;
 			this.done.clear();
 		}
-		this.actions = items;
 		this.limit = mostThreads;
-		this.ready.retainAll(items.keySet());
 		List<LockName> shuffled = new ArrayList<>(items.keySet());
+		shuffled.removeAll(this.done);
 		Collections.shuffle(shuffled);
-		shuffled.forEach(this::addIfOpen);
+		for (LockName name : shuffled) {
+			Item former = close(name);
+			open(name, new Item(Objects.requireNonNull(items.get(name)),
+					(former != null) ? former.since() : present.dueAt(), present.dueAt()));
+		}
 		startThreads();
 	}
 
-	private void addIfOpen(LockName item) {
-		if (this.actions.containsKey(item) && !this.done.contains(item) && !this.busy.contains(item)) {
-			this.ready.add(item);
+	private void open(LockName name, Item item) {
+		this.open.put(name, item);
+		this.openSince.merge(item.since(), 1, Integer::sum);
+		if (!this.busy.contains(name)) {
+			this.ready.add(name);
 		}
+	}
+
+	private @Nullable Item close(LockName name) {
+		Item item = this.open.remove(name);
+		if (item != null && !this.openSince.remove(item.since(), 1)) {
+			this.openSince.merge(item.since(), -1, Integer::sum);
+		}
+		return item;
 	}
 
 	private void startThreads() {
@@ -95,25 +117,27 @@ final class ItemQueue {
 
 	private synchronized @Nullable Runnable next() {
 		ItemRound present = this.round;
+		Instant before = this.openSince.isEmpty() ? present.dueAt().plusMillis(1) : this.openSince.firstKey();
+		boolean hasAdvanced = before.isAfter(this.endedBefore) && (this.openSince.isEmpty() || this.hasFinished);
+		this.endedBefore = before;
+		this.hasFinished = false;
+		if (hasAdvanced) {
+			return () -> present.endThoseBefore(before);
+		}
 		if (!this.ready.isEmpty() && !this.runs.isEnding() && !this.runs.postpones(present.job(), Trigger.RETRY)) {
 			LockName item = this.ready.iterator().next();
 			this.ready.remove(item);
 			this.busy.add(item);
-			Runnable action = Objects.requireNonNull(this.actions.get(item));
-			AtomicBoolean failure = this.failed;
-			return () -> finish(item, present, reach(present, item, action, failure));
-		}
-		if (this.ready.isEmpty() && this.busy.isEmpty() && !this.ended) {
-			this.ended = true;
-			return present::end;
+			Runnable action = Objects.requireNonNull(this.open.get(item)).action();
+			return () -> finish(item, present, reach(present, item, action));
 		}
 		this.threads--;
 		return null;
 	}
 
-	private boolean reach(ItemRound present, LockName item, Runnable action, AtomicBoolean failure) {
+	private boolean reach(ItemRound present, LockName item, Runnable action) {
 		try {
-			return present.reach(item, action, failure);
+			return present.reach(item, action);
 		}
 		catch (InterruptedException | RuntimeException ex) {
 			if (!this.runs.isEnding() && present.job().fails(true)) {
@@ -131,7 +155,11 @@ final class ItemQueue {
 				this.done.add(item);
 			}
 			this.busy.remove(item);
-			addIfOpen(item);
+			this.hasFinished = true;
+			Item closed = close(item);
+			if (closed != null && closed.offeredFor().isAfter(its.dueAt())) {
+				open(item, new Item(closed.action(), its.dueAt().plusMillis(1), closed.offeredFor()));
+			}
 			return;
 		}
 		this.postponed.add(item);
@@ -145,10 +173,13 @@ final class ItemQueue {
 		List<LockName> others = List.copyOf(this.ready);
 		this.ready.clear();
 		this.postponed.forEach(this.busy::remove);
-		this.postponed.forEach(this::addIfOpen);
+		this.ready.addAll(this.postponed);
 		this.postponed.clear();
 		this.ready.addAll(others);
 		startThreads();
+	}
+
+	private record Item(Runnable action, Instant since, Instant offeredFor) {
 	}
 
 }

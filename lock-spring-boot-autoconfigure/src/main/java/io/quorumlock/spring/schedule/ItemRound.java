@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * One due time of a job with items. Each item has a lock, with which its last run is
  * saved: the first instance to find that older than the round runs the item. Thread-safe.
  */
-record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns runs, LockManager locks) {
+record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns runs, LockManager locks,
+		AtomicBoolean hasWorked, AtomicBoolean hasFailed) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemRound.class);
 
@@ -48,8 +49,7 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 			return null;
 		}
 		Instant next = job.job().next(last, runs.now());
-		if (next != null && next.isAfter(runs.now())
-				&& !job.job().schedules().stream().allMatch(Schedule.Cron.class::isInstance)) {
+		if (next != null && next.isAfter(runs.now()) && !job.job().isCron()) {
 			// Spring counts from the start of each instance, so the first one would do
 			// all the work
 			runs.plan(job, next);
@@ -61,14 +61,15 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 					.handle((history, failure) -> failure == null && !history.runs().isEmpty()
 							&& history.runs().get(0).duration() != null)
 					.join();
-		return isOver ? null : new ItemRound(job, last.run().dueAt(), runs.nanos() - last.age().toNanos(), runs, locks);
+		return isOver ? null : new ItemRound(job, last.run().dueAt(), runs.nanos() - last.age().toNanos(), runs, locks,
+				new AtomicBoolean(), new AtomicBoolean());
 	}
 
 	/**
 	 * Runs an item unless an instance has done so. Answers {@code false} if it has to be
 	 * looked at again.
 	 */
-	boolean reach(LockName item, Runnable action, AtomicBoolean failed) throws InterruptedException {
+	boolean reach(LockName item, Runnable action) throws InterruptedException {
 		String key = this.job.job().name();
 		// Most items are run by others, and to look costs less than to lock
 		if (isCovered(JobStore.await(this.runs.store().query(item, key)))) {
@@ -85,6 +86,7 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 				return true;
 			}
 			Instant startedAt = this.runs.now();
+			this.hasWorked.set(true);
 			lease.ensureHeld();
 			RunScope scope = new RunScope(
 					this.job.job().runAfter(saved.map(Run.Last::of).map(Run.Last::run).orElse(null), this.dueAt));
@@ -98,17 +100,23 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 				if (this.runs.isEnding()) {
 					return false;
 				}
-				logger.atError().addKeyValue("job", key).setCause(ex).log("Item {} of {} failed", item, key);
-				if (failed.compareAndSet(false, true)) {
-					record((run) -> run.dueAt().equals(this.dueAt) && run.error() == null,
-							(run) -> run.ended(null, PastRun.Outcome.FAILED, item + ": " + PastRun.describe(ex)));
-				}
+				failed(item.toString(), ex);
 			}
 			save(lease, new Run(this.dueAt, startedAt, this.runs.now(), null, this.runs.instance()));
 			return true;
 		}
 		finally {
 			shared.leave();
+		}
+	}
+
+	/** The history names the first item that fails. */
+	void failed(String item, Throwable failure) {
+		String name = this.job.job().name();
+		logger.atError().addKeyValue("job", name).setCause(failure).log("Item {} of {} failed", item, name);
+		if (this.hasFailed.compareAndSet(false, true)) {
+			record((run) -> run.dueAt().equals(this.dueAt) && run.error() == null,
+					(run) -> run.ended(null, PastRun.Outcome.FAILED, item + ": " + PastRun.describe(failure)));
 		}
 	}
 
@@ -130,10 +138,15 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 				|| (due.isAfter(this.dueAt) && saved.get().age().toNanos() < this.runs.nanos() - this.openedAtNanos);
 	}
 
-	/** All items have had their run for this round, and so for those before it. */
-	void end() {
-		record((run) -> run.duration() == null && !run.dueAt().isAfter(this.dueAt), (run) -> run.ended(this.runs.now(),
-				(run.error() == null) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.FAILED, run.error()));
+	/**
+	 * All items have had their run for the rounds before a time. This one lasts longer if
+	 * it has got more items since its end.
+	 */
+	void endThoseBefore(Instant limit) {
+		record((run) -> run.dueAt().isBefore(limit)
+				&& (run.duration() == null || (run.dueAt().equals(this.dueAt) && this.hasWorked.get())),
+				(run) -> run.ended(this.runs.now(),
+						(run.error() == null) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.FAILED, run.error()));
 	}
 
 	private void record(Predicate<PastRun> which, UnaryOperator<PastRun> how) {

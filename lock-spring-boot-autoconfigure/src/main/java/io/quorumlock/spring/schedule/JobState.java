@@ -184,8 +184,11 @@ final class JobState {
 		return changed.save(lease, this.job);
 	}
 
-	void sawPause(@Nullable JobPause seen) {
+	/** Returns the one that was seen before. */
+	synchronized @Nullable JobPause sawPause(@Nullable JobPause seen) {
+		JobPause former = this.pause;
 		this.pause = seen;
+		return former;
 	}
 
 	AtomicBoolean awaitsResume() {
@@ -195,7 +198,8 @@ final class JobState {
 	JobStatus status(Instant now, long nanos, RunHistory runs) {
 		Run.Last known = last(nanos);
 		if (known == null) {
-			return new JobStatus(this.job.name(), this.role, null, null, null, this.pause, runs.runs());
+			return new JobStatus(this.job.name(), this.role, null,
+					this.job.isCron() ? now.plus(this.job.pauseAfter(now)) : null, null, this.pause, runs.runs());
 		}
 		Run run = known.run();
 		Duration sinceSuccess = (run.succeededAt() != null)

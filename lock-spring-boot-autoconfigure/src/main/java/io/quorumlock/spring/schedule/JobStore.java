@@ -19,6 +19,8 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.util.Assert;
 
@@ -28,6 +30,8 @@ import org.springframework.util.Assert;
  * engine is {@code null} if the application has a lock manager of its own.
  */
 public record JobStore(Supplier<@Nullable LockEngine> engine, Ticker ticker) {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobStore.class);
 
 	private static final String PAUSE = "pause";
 
@@ -70,7 +74,12 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, Ticker ticker) {
 	CompletableFuture<Boolean> isPaused(JobState job) {
 		return query(LockName.ofJob(job.job().name()), PAUSE).thenApply((saved) -> {
 			JobPause pause = saved.map((text) -> JobPause.read(text, this.ticker.now())).orElse(null);
-			job.sawPause(pause);
+			if (job.sawPause(pause) != null && saved.isEmpty()) {
+				logger.atWarn()
+					.addKeyValue("job", job.job().name())
+					.log("The nodes have lost the pause of scheduled method {}, so it runs again. Pause it anew",
+							job.job().name());
+			}
 			return pause != null;
 		});
 	}

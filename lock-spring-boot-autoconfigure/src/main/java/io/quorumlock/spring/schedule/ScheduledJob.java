@@ -101,4 +101,9 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 		Instant next = next(new Run.Last(new Run(due, due, due, null, ""), Duration.ZERO), now);
 		return (next != null) ? Duration.between(now, next) : Run.RETENTION;
 	}
+
+	/** Whether all instances are called at the same times, whenever they were started. */
+	boolean isCron() {
+		return this.schedules.stream().allMatch(Schedule.Cron.class::isInstance);
+	}
 }

@@ -1,12 +1,16 @@
 package io.quorumlock.spring.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,6 +35,14 @@ public final class ScheduledJobs implements Jobs, SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledJobs.class);
 
+	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(3);
+
+	/**
+	 * For a method that passes its items in several parts. Each call in the background
+	 * has a thread of its own.
+	 */
+	private static final ThreadLocal<Optional<ItemRound>> ROUND_OF_CALL = new ThreadLocal<>();
+
 	private final ScheduledRuns runs;
 
 	private final ConfigurableApplicationContext context;
@@ -39,7 +51,9 @@ public final class ScheduledJobs implements Jobs, SmartInitializingSingleton {
 
 	private final ItemMethods methods;
 
-	private final Map<String, ItemQueue> queues = new ConcurrentHashMap<>();
+	private final Map<JobState, ItemQueue> queues = new ConcurrentHashMap<>();
+
+	private final Set<JobState> watched = ConcurrentHashMap.newKeySet();
 
 	public ScheduledJobs(ScheduledRuns runs, ConfigurableApplicationContext context,
 			Supplier<List<String>> pauseWarnings) {
@@ -60,22 +74,63 @@ public final class ScheduledJobs implements Jobs, SmartInitializingSingleton {
 	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {
 		Assert.isTrue(threads > 0, "'threads' must be at least 1");
 		Map<LockName, Runnable> actions = new LinkedHashMap<>();
-		items.forEach((item) -> actions.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item)));
+		List<IllegalArgumentException> illegal = new ArrayList<>();
+		LockName.requireLegal("lock name", name);
+		for (T item : items) {
+			try {
+				actions.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item));
+			}
+			catch (IllegalArgumentException ex) {
+				illegal.add(ex);
+			}
+		}
 		LockManager locks = this.context.getBean(LockManager.class);
 		JobState job = this.methods.ofCaller();
 		if (job == null) {
+			if (!illegal.isEmpty()) {
+				throw illegal.get(0);
+			}
 			UnlockedJobs.runAll(actions.keySet(),
 					(item) -> runLocked(locks, item, Objects.requireNonNull(actions.get(item))));
 			return;
 		}
-		// No instance may be early, as the scheduler may, or it would do all the work
-		Trigger trigger = Trigger.ofCall();
-		ItemRound round = ItemRound.join(job,
-				(trigger == null || trigger == Trigger.SCHEDULER) ? Trigger.RETRY : trigger, this.runs, locks);
-		if (round != null) {
-			this.queues.computeIfAbsent(job.job().name() + "/" + name, (key) -> new ItemQueue(round))
-				.offer(round, actions, threads);
+		round(job, locks).ifPresent((round) -> {
+			illegal.stream().findFirst().ifPresent((refusal) -> round.failed(name, refusal));
+			this.queues.computeIfAbsent(job, (absent) -> new ItemQueue(round)).offer(round, actions, threads);
+		});
+	}
+
+	private Optional<ItemRound> round(JobState job, LockManager locks) {
+		if (this.watched.add(job)) {
+			watch(job);
 		}
+		Optional<ItemRound> round = ROUND_OF_CALL.get();
+		if (round == null) {
+			Trigger trigger = Objects.requireNonNullElse(Trigger.ofCall(), Trigger.SCHEDULER);
+			// No instance may be early, as the scheduler may, or it would do all the work
+			round = Optional.ofNullable(
+					ItemRound.join(job, (trigger == Trigger.SCHEDULER) ? Trigger.RETRY : trigger, this.runs, locks));
+			if (trigger != Trigger.SCHEDULER) {
+				ROUND_OF_CALL.set(round);
+			}
+		}
+		return round;
+	}
+
+	/**
+	 * Takes part in rounds that this instance was not called for, such as one that a
+	 * person has begun on another.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void watch(JobState job) {
+		String name = job.job().name();
+		this.runs.runAt(this.runs.now().plus(WATCH_INTERVAL), () -> {
+			watch(job);
+			this.runs.store()
+				.query(LockName.ofJob(name), name)
+				.thenAccept((saved) -> saved.filter((text) -> !job.isLast(Run.parse(text.text())))
+					.ifPresent((unknown) -> this.runs.call(job, Trigger.START)));
+		});
 	}
 
 	private static void runLocked(LockManager locks, LockName item, Runnable action) {

@@ -178,6 +178,31 @@ class ScheduledJobsTests {
 	}
 
 	@Test
+	void roundThatAPersonBeginsHasAllPagesAndIsTakenOver() {
+		this.shared.items = Stream.concat(Stream.of("slow", ""), IntStream.range(0, 30).mapToObj(Integer::toString))
+			.toList();
+		ConfigurableApplicationContext dying = start(Pages.class);
+		ConfigurableApplicationContext other = start(Pages.class);
+		assertThat(status(other, "sync").runs()).as("before it is due").isEmpty();
+		dying.getBean(Jobs.class).run("sync");
+		assertThat(awaitOutcome(other, "sync", PastRun.Outcome.FAILED).error()).contains("is blank");
+		Await.until("all have begun",
+				() -> this.shared.items.stream().allMatch((item) -> item.isEmpty() || !this.shared.of(item).isEmpty()));
+		dying.getBean(QuorumLockManager.class).close(Duration.ZERO);
+		Await.until("the other one has the slow item",
+				() -> this.shared.of("slow").stream().anyMatch((seen) -> seen.instance().equals("pod-1")));
+		assertThat(status(other, "sync").runs()).hasSize(1);
+	}
+
+	@Test
+	void roundsEndAlthoughAnItemTakesLongerThanTheirPeriod() {
+		this.shared.items = List.of("a");
+		ConfigurableApplicationContext instance = start(Tenants.class, "--delay=100ms", "--work=300");
+		Await.until("a round has succeeded", () -> status(instance, "sync").sinceSuccess() != null);
+		assertThat(this.shared.of("overlap")).isEmpty();
+	}
+
+	@Test
 	@Tag("slow")
 	@Tag("once")
 	void thousandItemsAreSharedByFourInstances() {
@@ -322,6 +347,21 @@ class ScheduledJobsTests {
 		void report() {
 			this.shared.slowMayEnd.join();
 			throw new IllegalStateException("No paper\nin tray 2");
+		}
+
+	}
+
+	record Pages(Jobs jobs, Shared shared, Environment environment) {
+
+		@Scheduled(cron = "0 0 3 29 2 *")
+		void sync() {
+			for (int from = 0; from < this.shared.items.size(); from += 8) {
+				syncPage(this.shared.items.subList(from, from + 8));
+			}
+		}
+
+		private void syncPage(List<String> page) {
+			this.jobs.forEach("sync", page, new Tenants(this.jobs, this.shared, this.environment)::sync);
 		}
 
 	}

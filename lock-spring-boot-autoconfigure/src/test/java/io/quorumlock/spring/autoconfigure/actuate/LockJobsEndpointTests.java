@@ -82,8 +82,9 @@ class LockJobsEndpointTests {
 	@Test
 	void mistakeInACommandNeverRunsTheMethod() {
 		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
-			for (String body : List.of("{'action':'stop'}", "{'until':'2h'}", "{'action':'pause','until':'soon'}",
-					"{'action':'pause','until':'30'}", "{'action':'pause','until':'2020-01-01T00:00:00Z'}")) {
+			for (String body : List.of("{'action':'stop'}", "{'acton':'pause'}", "{'action':'pause','for':'2h'}",
+					"{'until':'2h'}", "{'action':'pause','until':'soon'}", "{'action':'pause','until':'30'}",
+					"{'action':'pause','until':'2020-01-01T00:00:00Z'}")) {
 				HttpResponse<String> answer = Requests.post(context, PATH + "/" + NAME, body.replace('\'', '"'));
 				assertThat(answer.statusCode()).as(body).isEqualTo(400);
 				assertThat(answer.body()).containsAnyOf("'action'", "'until'");
