@@ -20,10 +20,6 @@ public final class EngineThread {
 
 	private final Executor callbacks;
 
-	/**
-	 * Creates the thread of an engine.
-	 * @param timers runs tasks on the thread, now or later
-	 */
 	public EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 		this.ticker = ticker;
 		this.timers = timers;
@@ -44,10 +40,7 @@ public final class EngineThread {
 		return this.callbacks;
 	}
 
-	/**
-	 * The monotonic clock.
-	 * @return nanoseconds
-	 */
+	/** The monotonic clock. */
 	public long nanos() {
 		return this.ticker.nanos();
 	}
@@ -62,10 +55,7 @@ public final class EngineThread {
 		this.timers.runOrQueue(task);
 	}
 
-	/**
-	 * Runs a task on this thread, at once if it is the caller's.
-	 * @param otherwise run on the caller's thread instead if this one has ended
-	 */
+	/** The same, with a task for the caller's thread in case this one has ended. */
 	public void run(Runnable task, Runnable otherwise) {
 		if (!this.timers.runOrQueue(task)) {
 			otherwise.run();

@@ -10,10 +10,7 @@ public interface Entropy {
 	/** An id of at least 128 random bits. */
 	String id();
 
-	/**
-	 * A number for jitter, evenly spread.
-	 * @return at least zero and less than one
-	 */
+	/** A number for jitter, evenly spread from zero to below one. */
 	double fraction();
 
 	/** The randomness of this machine. */

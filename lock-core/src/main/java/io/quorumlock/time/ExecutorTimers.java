@@ -20,11 +20,6 @@ public final class ExecutorTimers implements Timers {
 
 	private final BooleanSupplier inThread;
 
-	/**
-	 * New timers.
-	 * @param executor an executor of exactly one thread
-	 * @param inThread tells whether the caller is on that thread
-	 */
 	public ExecutorTimers(ScheduledExecutorService executor, BooleanSupplier inThread) {
 		this.executor = executor;
 		this.inThread = inThread;

@@ -8,10 +8,6 @@ public record Moment(long nanos, long wallMicros) {
 		return new Moment(ticker.nanos(), ticker.wallMicros());
 	}
 
-	/**
-	 * A later moment.
-	 * @param delayNanos how much later, in nanoseconds
-	 */
 	public Moment plus(long delayNanos) {
 		return new Moment(this.nanos + delayNanos, this.wallMicros + delayNanos / 1000);
 	}
@@ -24,10 +20,7 @@ public record Moment(long nanos, long wallMicros) {
 		return remainingNanos(ticker) > 0;
 	}
 
-	/**
-	 * How long until the first of the two clocks reaches this moment.
-	 * @return nanoseconds, not positive if one of them has
-	 */
+	/** Until the first of the two clocks gets here; not positive if one has. */
 	public long remainingNanos(Ticker ticker) {
 		return Math.min(this.nanos - ticker.nanos(), (this.wallMicros - ticker.wallMicros()) * 1000);
 	}

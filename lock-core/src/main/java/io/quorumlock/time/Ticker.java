@@ -9,22 +9,13 @@ import java.time.temporal.ChronoUnit;
  */
 public interface Ticker {
 
-	/**
-	 * The monotonic clock.
-	 * @return nanoseconds since an arbitrary origin
-	 */
+	/** The monotonic clock, from an arbitrary origin. */
 	long nanos();
 
-	/**
-	 * The wall clock.
-	 * @return microseconds since the epoch
-	 */
+	/** The wall clock, since the epoch. */
 	long wallMicros();
 
-	/**
-	 * The wall clock.
-	 * @return the time, to the microsecond
-	 */
+	/** The wall clock, to the microsecond. */
 	default Instant now() {
 		return Instant.EPOCH.plus(wallMicros(), ChronoUnit.MICROS);
 	}

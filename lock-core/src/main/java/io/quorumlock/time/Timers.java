@@ -10,17 +10,10 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public interface Timers {
 
-	/**
-	 * Runs a task on the engine's thread, after those queued before it.
-	 * @param task what to run; must not block
-	 */
+	/** Runs a task that does not block, after those queued before it. */
 	void execute(Runnable task);
 
-	/**
-	 * Runs a task on the engine's thread after a delay.
-	 * @param delayNanos the delay in nanoseconds; if not positive, the task runs soon
-	 * @param task what to run; must not block
-	 */
+	/** Runs a task that does not block after a delay; soon if that is not positive. */
 	Timer schedule(long delayNanos, Runnable task);
 
 	/** Whether the caller is on the engine's thread. */

@@ -123,10 +123,7 @@ public final class NodeSetGuard {
 		});
 	}
 
-	/**
-	 * Compares the node set with those of other instances.
-	 * @return whether the node is one more than before
-	 */
+	/** Compares with other instances, and answers whether the node is a new one. */
 	private boolean check(String node, RegisteredPeers peers) {
 		record(node, peers);
 		UsedNode former = this.nodes.get(node);

@@ -92,10 +92,7 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 		return new NodeSet(this.nodes.keySet(), this.quorum);
 	}
 
-	/**
-	 * Explains why the two do not exclude each other, and what to do.
-	 * @return the explanation, without secrets
-	 */
+	/** Why the two do not exclude each other, and what to do; without secrets. */
 	String conflictWith(PeerNodeSet other) {
 		if (!other.elsewhere && !this.format.equals(other.format)) {
 			return "instance " + other.instance + " keeps the same locks in format " + other.format

@@ -27,12 +27,7 @@ public sealed interface AcquireResult {
 	record Contended(Duration elapsed, Duration remaining, @Nullable Claim holder) implements AcquireResult {
 	}
 
-	/**
-	 * Too few nodes could vote.
-	 *
-	 * @param elapsed how long the caller waited
-	 * @param votes the vote of each node in the last round
-	 */
+	/** Too few nodes could vote, as the votes of the last round show. */
 	record Unavailable(Duration elapsed, List<NodeVote> votes) implements AcquireResult {
 	}
 

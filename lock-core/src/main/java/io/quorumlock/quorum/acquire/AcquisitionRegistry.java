@@ -44,10 +44,6 @@ public final class AcquisitionRegistry {
 
 	private boolean closed;
 
-	/**
-	 * Creates the acquisitions of an engine.
-	 * @param leaseNumbers numbers the leases, each number once
-	 */
 	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, EngineThread thread, QuorumSettings settings,
 			NodeMessages messages, LongSupplier leaseNumbers, Entropy entropy) {
 		this.nodes = nodes;

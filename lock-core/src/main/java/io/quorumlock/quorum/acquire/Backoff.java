@@ -40,20 +40,12 @@ final class Backoff {
 		this.entropy = entropy;
 	}
 
-	/**
-	 * How long to pause.
-	 * @param failed how many attempts have failed, at least 1
-	 * @return nanoseconds
-	 */
+	/** The pause after one or more failed attempts. */
 	long pauseNanos(LockName lock, int failed) {
 		return pauseNanos(level(lock) + failed);
 	}
 
-	/**
-	 * How long to pause, regardless of earlier contention.
-	 * @param step which pause in a row it is, from 1 on
-	 * @return nanoseconds
-	 */
+	/** The first, second, … pause in a row, regardless of earlier contention. */
 	long pauseNanos(int step) {
 		double chance = 1 - this.settings.jitter() * this.entropy.fraction();
 		return (long) (this.settings.intervalNanos(step) * chance);

@@ -23,10 +23,7 @@ final class TokenClock {
 		this.ticker = ticker;
 	}
 
-	/**
-	 * Proposes a token.
-	 * @param seen the highest token seen for the name, zero if none
-	 */
+	/** A token above the highest one seen for the name, which is zero if none was. */
 	long propose(long seen) {
 		long now = this.ticker.wallMicros();
 		// If it was further ahead, the clock was wrong and has been corrected since
@@ -40,11 +37,7 @@ final class TokenClock {
 		return own;
 	}
 
-	/**
-	 * How many tokens to reserve.
-	 * @param token the first one
-	 * @return at least one, and none that lies far ahead of the clock
-	 */
+	/** How many to reserve from a token on: at least one, none far ahead of the clock. */
 	int block(long token, int wanted) {
 		long room = this.ticker.wallMicros() + HORIZON_MICROS - token;
 		return (int) Math.max(1, Math.min(wanted, room));

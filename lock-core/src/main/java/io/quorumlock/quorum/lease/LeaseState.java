@@ -31,28 +31,18 @@ final class LeaseState {
 		return (this.phase instanceof Lost lost) ? lost.how() : null;
 	}
 
-	/**
-	 * The holder releases the lease.
-	 * @return {@code false} if it had ended before
-	 */
+	/** By the holder; {@code false} if the lease had ended before. */
 	boolean release() {
 		return PHASE.getAndUpdate(this, (now) -> (now instanceof Held) ? new Released() : now) instanceof Held;
 	}
 
-	/**
-	 * The lease is lost.
-	 * @return the callbacks to run, {@code null} if it had ended before
-	 */
+	/** Returns the callbacks to run, {@code null} if the lease had ended before. */
 	@Nullable List<Runnable> lose(Loss how) {
 		Phase before = PHASE.getAndUpdate(this, (now) -> (now instanceof Held) ? new Lost(how) : now);
 		return (before instanceof Held held) ? held.callbacks() : null;
 	}
 
-	/**
-	 * Registers a callback for a later loss.
-	 * @return {@code false} if the lease was lost before, so that the caller has to run
-	 * it now
-	 */
+	/** Returns {@code false} if it is lost already: the caller has to run it then. */
 	boolean onLost(Runnable callback) {
 		return !(PHASE.updateAndGet(this,
 				(now) -> (now instanceof Held held) ? held.with(callback) : now) instanceof Lost);

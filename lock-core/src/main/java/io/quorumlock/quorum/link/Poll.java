@@ -23,19 +23,12 @@ public final class Poll<T> {
 
 	private boolean reported;
 
-	/**
-	 * Creates a poll of all nodes.
-	 * @param done receives the results in the order of the nodes
-	 */
+	/** Reports the results of all nodes, in their order. */
 	public Poll(int nodes, Consumer<List<@Nullable T>> done) {
 		this(nodes, (results) -> false, done);
 	}
 
-	/**
-	 * Creates a poll that may end early.
-	 * @param done receives the results in the order of the nodes, {@code null} for those
-	 * that are missing
-	 */
+	/** The same, but may end early, with {@code null} for results that are missing. */
 	@SuppressWarnings("unchecked")
 	public Poll(int nodes, Predicate<List<@Nullable T>> enough, Consumer<List<@Nullable T>> done) {
 		this.results = Arrays.asList((T[]) new Object[nodes]);

@@ -40,11 +40,7 @@ public final class QueuedCaller {
 
 	private @Nullable Runnable withdrawal;
 
-	/**
-	 * Creates a caller whose wait begins now.
-	 * @param leaseTime how long a grant lasts unless renewed
-	 * @param result called with the outcome, unless the caller gave up
-	 */
+	/** The wait begins now. The result is told unless the caller gives up. */
 	public QueuedCaller(LeaseRequest request, Duration leaseTime, Duration wait, Consumer<AcquireResult> result,
 			Ticker ticker, LockListener events) {
 		this.request = request;
@@ -113,10 +109,7 @@ public final class QueuedCaller {
 		return Duration.ofNanos(this.ticker.nanos() - this.since);
 	}
 
-	/**
-	 * The caller gives up.
-	 * @return {@code false} if the wait has ended before
-	 */
+	/** Returns {@code false} if the wait has ended before. */
 	boolean giveUp() {
 		if (!take()) {
 			return false;

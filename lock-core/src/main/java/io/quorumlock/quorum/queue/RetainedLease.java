@@ -38,10 +38,7 @@ final class RetainedLease {
 		return this.last != null && this.last.lease() == lease;
 	}
 
-	/**
-	 * Takes the lease.
-	 * @return the lease of its last caller, {@code null} if none is retained
-	 */
+	/** Takes the lease of the last caller, {@code null} if none is retained. */
 	@Nullable CallerLease end() {
 		CallerLease ended = this.last;
 		this.last = null;

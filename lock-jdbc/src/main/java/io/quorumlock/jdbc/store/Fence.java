@@ -151,10 +151,7 @@ public final class Fence {
 		connection.commit();
 	}
 
-	/**
-	 * Finds the transactions for which one waits.
-	 * @return a few words about each, empty if that is not known
-	 */
+	/** A few words on each transaction for which one waits; empty if not known. */
 	public static String blockers(Connection waiting, Connection other) throws SQLException {
 		if (Dialect.of(other) != Dialect.POSTGRESQL) {
 			return "";
@@ -186,11 +183,7 @@ public final class Fence {
 		}
 	}
 
-	/**
-	 * Raises the token.
-	 * @return {@code false} if that was not necessary or not possible, or if it is not
-	 * known
-	 */
+	/** Returns {@code false} if it was not necessary or possible, or is not known. */
 	private boolean raise(Entry entry, String key, long token) throws SQLException {
 		return switch (entry.dialect) {
 			case POSTGRESQL -> change(entry,
@@ -291,13 +284,7 @@ public final class Fence {
 
 	}
 
-	/**
-	 * A transaction that enters.
-	 *
-	 * @param dialect the dialect of the database
-	 * @param state what has happened in it
-	 * @param seconds how long each statement may take, 0 for any time
-	 */
+	/** A transaction that enters. Each statement may take the seconds; 0 is any time. */
 	private record Entry(Connection connection, Dialect dialect, State state, int seconds) {
 	}
 

@@ -34,10 +34,7 @@ public interface LeaseTables {
 	/** Reads the names that have an owner, page by page. */
 	NodeState.Page names(String cursor) throws SQLException;
 
-	/**
-	 * Reads a session.
-	 * @return the session, {@code null} if there is none; it may have expired
-	 */
+	/** A session, which may have expired. */
 	@Nullable SessionRecord session(SessionId id) throws SQLException;
 
 	boolean listens(String replyChannel) throws SQLException;
@@ -67,10 +64,7 @@ public interface LeaseTables {
 		return false;
 	}
 
-	/**
-	 * Continues an incarnation after a restart in which nothing was lost.
-	 * @return {@code false} if something may have been lost
-	 */
+	/** Continues an incarnation after a restart, unless something may have been lost. */
 	default boolean resume(Incarnation incarnation) throws SQLException {
 		return false;
 	}
@@ -100,22 +94,13 @@ public interface LeaseTables {
 		return false;
 	}
 
-	/**
-	 * Changes what is known about the present incarnation.
-	 * @return whether the former was still the present state
-	 */
+	/** Returns whether the former was still the present state. */
 	boolean change(Incarnation former, Incarnation next) throws SQLException;
 
-	/**
-	 * Adds a session.
-	 * @return {@code false} if there is one with this id, or if its incarnation is over
-	 */
+	/** Returns {@code false} if the id is taken, or the incarnation is over. */
 	boolean add(SessionId id, SessionRecord session) throws SQLException;
 
-	/**
-	 * Changes a session that has not expired.
-	 * @return {@code false} if it has expired, ended or changed
-	 */
+	/** Returns {@code false} if the session has expired, ended or changed. */
 	boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException;
 
 	/** Ends a session. */
@@ -152,18 +137,10 @@ public interface LeaseTables {
 		return Set.of();
 	}
 
-	/**
-	 * Publishes messages. They are hints, so nothing is wrong if they are lost.
-	 * @param messages the messages, in order
-	 */
+	/** In order. They are hints, so nothing is wrong if they are lost. */
 	void publish(List<Decision.Message> messages) throws SQLException;
 
-	/**
-	 * The requesting session, which must still be alive.
-	 *
-	 * @param connection the connection on which it asks; a later one must not have been
-	 * used
-	 */
+	/** A session that must be alive, and must not have used a later connection. */
 	record Asker(SessionId session, long connection) {
 	}
 

@@ -424,12 +424,7 @@ public class SqlLeaseTables implements LeaseTables {
 		}
 	}
 
-	/**
-	 * A page whose unused names were removed.
-	 *
-	 * @param next where the next page begins, empty if this was the last one
-	 * @param hadMany whether there are probably many more
-	 */
+	/** Where the next page begins, if there is one, and whether it is worth a look. */
 	public record Purged(String next, boolean hadMany) {
 	}
 

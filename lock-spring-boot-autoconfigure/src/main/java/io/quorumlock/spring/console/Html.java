@@ -31,10 +31,7 @@ final class Html {
 							"</tr></thead><tbody>\n" + content + "\n</tbody></table>"));
 	}
 
-	/**
-	 * A row of a table.
-	 * @param title its first cell
-	 */
+	/** A row of a table, whose first cell is its title. */
 	static String row(String attributes, String title, String... cells) {
 		return "<tr " + attributes + "><th scope=\"row\">" + title + "</th><td>" + String.join("</td><td>", cells)
 				+ "</td></tr>";

@@ -120,10 +120,7 @@ public class LockConsoleEndpoint {
 		}
 	}
 
-	/**
-	 * Returns a file that the page uses.
-	 * @return the file, {@code null} if there is none of that name
-	 */
+	/** Returns a file that the page uses, {@code null} for any other name. */
 	@ReadOperation(produces = { "text/css", "text/javascript", "image/svg+xml" })
 	public @Nullable WebEndpointResponse<String> file(@Selector String name) throws IOException {
 		MimeType type = FILES.get(name);

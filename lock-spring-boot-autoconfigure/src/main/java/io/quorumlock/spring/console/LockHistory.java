@@ -178,10 +178,7 @@ public final class LockHistory {
 		return lines.toString();
 	}
 
-	/**
-	 * The notes of a kind.
-	 * @return the notes, the longest wait first, otherwise the latest
-	 */
+	/** The longest wait first, otherwise the latest note. */
 	List<Note> latest(Note.Kind kind) {
 		Instant oldest = now().minus(kind.memory);
 		return known(kind).values()

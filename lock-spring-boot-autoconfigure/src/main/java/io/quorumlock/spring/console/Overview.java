@@ -25,12 +25,7 @@ record Overview(String instance, String namespace, Instant at, QuorumHealth heal
 		List<Note> waits, List<Note> holds, List<Note> losses, List<Note> terms, @Nullable String release,
 		@Nullable String stepDown) {
 
-	/**
-	 * A role.
-	 *
-	 * @param leader its leader, {@code null} if there is none, or none is known
-	 * @param candidates the public ids of the instances that could lead it
-	 */
+	/** A role, its leader if one is known, and the ids of those who could lead it. */
 	record Role(String name, @Nullable Leader leader, List<String> candidates) {
 	}
 

@@ -47,11 +47,7 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 
 	private final Supplier<DeclaredNames> names;
 
-	/**
-	 * A new reader.
-	 * @param overrides the times that are configured for a name, called when the first
-	 * annotation is read
-	 */
+	/** The configured times are asked for when the first annotation is read. */
 	public LockDefinitionReader(UnaryOperator<String> placeholders, ScheduledJobReader schedules,
 			Supplier<Function<String, LockTimes>> overrides, Supplier<DeclaredNames> names) {
 		this.placeholders = placeholders;

@@ -48,10 +48,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 */
 	private final Map<String, Map<String, Supplier<LockTimes>>> used = new TreeMap<>();
 
-	/**
-	 * A new inspection.
-	 * @param runs takes the methods that are scheduled, {@code null} in observe mode
-	 */
+	/** There are no runs in observe mode. */
 	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, Manager manager, LockPolicy policy,
 			@Nullable ScheduledRuns runs) {
 		super(DistributedLock.class, reader, proxies);

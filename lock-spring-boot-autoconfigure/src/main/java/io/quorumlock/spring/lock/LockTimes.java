@@ -36,10 +36,7 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 		return text.matches("\\s*[+-]?\\d*[1-9]\\d*\\s*");
 	}
 
-	/**
-	 * These times, completed by others.
-	 * @param others the times to use instead of {@code null}
-	 */
+	/** These times, completed by others. */
 	LockTimes or(LockTimes others) {
 		return new LockTimes(or(this.leaseTime, others.leaseTime), or(this.waitTime, others.waitTime),
 				or(this.maxHold, others.maxHold), or(this.minHold, others.minHold), or(this.retain, others.retain));

@@ -69,10 +69,7 @@ final class JobState {
 		return this.method;
 	}
 
-	/**
-	 * Begins a call.
-	 * @return {@code false} if another one is under way, which is then repeated
-	 */
+	/** Begins a call, unless another one is under way, which is then repeated. */
 	synchronized boolean begin(Trigger trigger) {
 		if (this.busy) {
 			boolean byOperator = trigger == Trigger.OPERATOR || this.again == Trigger.OPERATOR;
@@ -83,10 +80,7 @@ final class JobState {
 		return true;
 	}
 
-	/**
-	 * Ends a call.
-	 * @return why to call the method again, {@code null} if nobody wanted that meanwhile
-	 */
+	/** Ends a call, and returns why to call again if somebody wanted that meanwhile. */
 	synchronized @Nullable Trigger end() {
 		Trigger next = this.again;
 		this.busy = false;
@@ -104,20 +98,14 @@ final class JobState {
 		return result;
 	}
 
-	/**
-	 * Notes whether the nodes can be used.
-	 * @return {@code true} for the first failure in a row
-	 */
+	/** Notes whether the nodes fail, and returns whether that is the first in a row. */
 	synchronized boolean fails(boolean failure) {
 		boolean first = failure && !this.failing;
 		this.failing = failure;
 		return first;
 	}
 
-	/**
-	 * Plans a call.
-	 * @return {@code false} if one is planned that comes early enough
-	 */
+	/** Plans a call, unless one is planned that comes early enough. */
 	synchronized boolean plan(Instant at, Instant now) {
 		Instant planned = this.plannedAt;
 		if (planned != null && planned.isAfter(now) && !planned.isAfter(at)) {

@@ -28,10 +28,7 @@ sealed interface Schedule {
 	/** A method that is called more often is late for a short while at most. */
 	Duration LONG = Duration.ofSeconds(10);
 
-	/**
-	 * When the method is due next.
-	 * @return an instant, in the past if the method is overdue; {@code null} for never
-	 */
+	/** When it is due next: in the past if it is overdue, {@code null} for never. */
 	@Nullable Instant next(Run.Last last, Instant now);
 
 	/** When the method was due that the scheduler calls now, if it never ran before. */
@@ -136,11 +133,7 @@ sealed interface Schedule {
 
 	}
 
-	/**
-	 * Due at a fixed rate, counted from when the method was due before.
-	 *
-	 * @param period the time from one run to the next
-	 */
+	/** Due at a fixed rate, counted from when the method was due before. */
 	record Rate(Duration period) implements Schedule {
 
 		@Override
@@ -182,11 +175,7 @@ sealed interface Schedule {
 
 	}
 
-	/**
-	 * Due a fixed time after the last run has ended.
-	 *
-	 * @param delay the time from the end of one run to the next
-	 */
+	/** Due a fixed time after the last run has ended. */
 	record Delay(Duration delay) implements Schedule {
 
 		@Override

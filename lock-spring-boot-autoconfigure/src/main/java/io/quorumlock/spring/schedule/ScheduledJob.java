@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMissed) {
 
-	/**
-	 * Decides whether a call runs the method.
-	 * @return since when the method is due, {@code null} if it is not
-	 */
+	/** Since when the method is due for a call, {@code null} if it is not. */
 	@Nullable Instant due(Run.@Nullable Last last, Trigger trigger, Instant now) {
 		if (trigger == Trigger.OPERATOR) {
 			return now;
@@ -69,10 +66,7 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 							.min(Instant::compareTo));
 	}
 
-	/**
-	 * When to call the method again that is not due yet.
-	 * @return the instant, {@code null} to leave it to Spring's scheduler
-	 */
+	/** When to call a method that is not due yet; {@code null} leaves it to Spring. */
 	@Nullable Instant callAt(Run.Last last, Instant now) {
 		if (this.onMissed == OnMissed.SKIP) {
 			return null;
@@ -84,10 +78,7 @@ public record ScheduledJob(String name, List<Schedule> schedules, OnMissed onMis
 			.orElse(null);
 	}
 
-	/**
-	 * When the method is due next.
-	 * @return the earliest instant, {@code null} for never
-	 */
+	/** When the method is due next by any schedule, {@code null} for never. */
 	@Nullable Instant next(Run.Last last, Instant now) {
 		return this.schedules.stream()
 			.flatMap((schedule) -> Stream.ofNullable(schedule.next(last, now)))

@@ -57,10 +57,7 @@ public final class ScheduledJobReader {
 		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
 	}
 
-	/**
-	 * Reads a method.
-	 * @return the job, {@code null} if the method is not called again and again
-	 */
+	/** Returns {@code null} if the method is not called again and again. */
 	public @Nullable ScheduledJob read(Class<?> type, Method method, OnMissed onMissed,
 			Consumer<InvalidAnnotation> mistakes) {
 		if (isAsync(type, method)) {

@@ -157,10 +157,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		return found.get(0);
 	}
 
-	/**
-	 * The methods, and what this instance knows of their runs.
-	 * @return a snapshot, in the order of their names
-	 */
+	/** What this instance knows of the methods, in the order of their names. */
 	public List<JobStatus> status() {
 		return this.jobs.values().stream().map((job) -> job.status(now(), nanos(), job.history())).toList();
 	}
@@ -211,10 +208,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		}
 	}
 
-	/**
-	 * The state of a method.
-	 * @return the state, {@code null} if the method runs on every instance
-	 */
+	/** Returns {@code null} if the method runs on every instance. */
 	@Nullable JobState state(ScheduledJob job) {
 		return this.jobs.get(job.name());
 	}

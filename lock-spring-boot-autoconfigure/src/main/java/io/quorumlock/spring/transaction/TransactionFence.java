@@ -216,10 +216,7 @@ public final class TransactionFence {
 					|| this.only == dataSource && !(dataSource instanceof AbstractRoutingDataSource));
 	}
 
-	/**
-	 * Enters with one lock.
-	 * @return {@code false} if the transaction has to enter with all of its locks again
-	 */
+	/** Returns {@code false} if the transaction has to enter with all its locks again. */
 	private boolean enter(Lease lease, Fence.State state, DataSource dataSource) {
 		Connection connection = DataSourceUtils.getConnection(dataSource);
 		Runnable cancel = this.later.run(() -> explain(lease, connection, dataSource));

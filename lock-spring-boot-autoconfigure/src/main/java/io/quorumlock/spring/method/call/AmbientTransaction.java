@@ -36,10 +36,7 @@ public interface AmbientTransaction {
 	 */
 	void check(LockName lock);
 
-	/**
-	 * A lease that an earlier call in the same transaction has left to it.
-	 * @return a lease that covers it, {@code null} if there is none
-	 */
+	/** A covering lease that an earlier call has left to the same transaction. */
 	@Nullable SharedLease find(Object source, LockName lock);
 
 	/**

@@ -18,10 +18,7 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 		return new CallStyle(ReturnStyle.of(method), method.getReturnType(), onLeaseLost, fallback);
 	}
 
-	/**
-	 * The result of a call that is skipped.
-	 * @return {@code null} or an empty result
-	 */
+	/** The result of a call that is skipped: {@code null} or an empty one. */
 	public @Nullable Object skipped() {
 		return SkippedResult.of(this.returnType);
 	}

@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface LeaseSourceResolver<D> {
 
-	/**
-	 * The source for one call.
-	 * @return the source, {@code null} to run the method as if it had no annotation
-	 */
+	/** The source for one call; {@code null} runs it as if it had no annotation. */
 	@Nullable LeaseSource source(D definition, MethodCall call);
 
 }

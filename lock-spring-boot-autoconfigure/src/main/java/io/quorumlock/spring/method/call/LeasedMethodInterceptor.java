@@ -38,10 +38,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 
 	private final ConcurrentMap<MethodClassKey, D> definitions = new ConcurrentHashMap<>();
 
-	/**
-	 * A new interceptor.
-	 * @param reader reads the annotation at the first call of each method
-	 */
+	/** The reader is asked at the first call of each method. */
 	public LeasedMethodInterceptor(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			Supplier<AmbientTransaction> transaction, Supplier<CallObservations> observations) {
 		this.reader = reader;
