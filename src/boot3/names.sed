@@ -40,5 +40,5 @@ s/redis\.masterreplica/redis.cluster/g
 /<module>(sample-app|lock-benchmarks|lock-compatibility|lock-spring-integration)</d
 s/<artifactId>lock-spring-integration</<artifactId>lock-testkit</
 
-# Actuator has meters for Lettuce also without Spring Data Redis, which alone would use them
-s/\|eactiveHealthContributorRegistry"/|eactiveHealthContributorRegistry|ettuceMetrics"/
+# What Lettuce brings has configurations in the one jar of Spring Boot 3.5: for its meters, for Netty and for Reactor
+s/\|eactiveHealthContributorRegistry"/|eactiveHealth|ettuceMetrics|MicrometerOptions|etty(Auto|Prop)|eactor(Auto|Prop)"/
