@@ -126,16 +126,17 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 	}
 
 	/**
-	 * A later due time counts only if it was saved after this round was opened, as its
-	 * clock may have been ahead.
+	 * A later due time covers this round, unless a clock that was far ahead saved it
+	 * before.
 	 */
 	private boolean isCovered(Optional<Checkpoint.Saved> saved) {
 		if (saved.isEmpty() || StoredFormat.newerThan(Run.FORMAT, saved.get().text()).isPresent()) {
 			return saved.isPresent();
 		}
 		Instant due = Run.parse(saved.get().text()).dueAt();
-		return due.equals(this.dueAt)
-				|| (due.isAfter(this.dueAt) && saved.get().age().toNanos() < this.runs.nanos() - this.openedAtNanos);
+		boolean isClockWrong = due.isAfter(this.runs.now().plus(Schedule.LARGEST_SKEW))
+				&& saved.get().age().toNanos() > this.runs.nanos() - this.openedAtNanos;
+		return due.equals(this.dueAt) || (due.isAfter(this.dueAt) && !isClockWrong);
 	}
 
 	/**
