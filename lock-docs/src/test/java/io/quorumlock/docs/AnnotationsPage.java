@@ -52,13 +52,21 @@ final class AnnotationsPage {
 
 	private static String meaning(Method attribute, String text) {
 		StringBuilder meaning = new StringBuilder(text);
-		if (attribute.getReturnType().isEnum()) {
+		if (attribute.getDeclaringClass() == LeaderOnly.class && isEnumOfLocks(attribute.getReturnType())) {
+			meaning.append(" The values are xref:#DistributedLock[those above].");
+		}
+		else if (attribute.getReturnType().isEnum()) {
 			Map<String, String> constants = Javadoc.constants(attribute.getReturnType());
 			for (Object constant : attribute.getReturnType().getEnumConstants()) {
 				meaning.append(" +\n`%s`: %s".formatted(constant, constants.get(constant.toString())));
 			}
 		}
 		return meaning.toString();
+	}
+
+	private static boolean isEnumOfLocks(Class<?> type) {
+		Method[] attributes = DistributedLock.class.getDeclaredMethods();
+		return type.isEnum() && Arrays.stream(attributes).map(Method::getReturnType).anyMatch(type::equals);
 	}
 
 }

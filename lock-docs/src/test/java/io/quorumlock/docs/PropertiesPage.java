@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,13 +57,24 @@ final class PropertiesPage {
 				All properties of the starter. Write durations as `500ms`, `30s`, `10m` or `1h`.
 				""");
 		for (String prefix : ORDER) {
-			text.append("\n[#%s]\n== %s\n\n[cols=\"4,2,2,5\",options=\"header\"]\n|===\n"
-				.formatted(prefix.replaceAll("\\W", "-").replaceAll("-$", ""), TITLES.get(prefix)))
-				.append("| Property | Type | Default | Meaning\n");
-			sections.get(prefix).values().forEach((row) -> row.appendTo(text));
-			text.append("|===\n");
+			String anchor = prefix.replaceAll("\\W", "-").replaceAll("-$", "");
+			text.append("\n[#%s]\n== %s\n\n".formatted(anchor, TITLES.get(prefix)));
+			Collection<Row> rows = sections.get(prefix).values();
+			text.append(prefix.equals("lock.leader.roles.") ? overrides(rows) : table(rows));
 		}
 		return text.toString();
+	}
+
+	private static String table(Collection<Row> rows) {
+		StringBuilder text = new StringBuilder("[cols=\"4,2,2,5\",options=\"header\"]\n|===\n");
+		text.append("| Property | Type | Default | Meaning\n");
+		rows.forEach((row) -> row.appendTo(text));
+		return text.append("|===\n").toString();
+	}
+
+	private static String overrides(Collection<Row> rows) {
+		String names = rows.stream().map(Row::name).collect(Collectors.joining("`\n* `", "* `", "`\n"));
+		return "For one role, these override the property of the same name under `lock.leader`:\n\n" + names;
 	}
 
 	private static List<Row> rows() {
