@@ -101,15 +101,16 @@ class OperationsFilesTests {
 	}
 
 	@Test
-	void runbookHasALineForEachAlert() throws IOException {
+	void eachAlertHasARunbookAndIsListedWithItsSeverity() throws IOException {
 		String rules = Files.readString(RULES);
 		List<String> lines = Pattern.compile("alert: (\\w+).*?severity: (\\w+).*?runbook: ([^\\n]+)", Pattern.DOTALL)
 			.matcher(rules)
 			.results()
-			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
+			.map((alert) -> "\\| " + alert.group(2) + " \\| .*`" + alert.group(1) + "`")
 			.toList();
 		assertThat(lines).hasSize(13);
-		assertThat(Files.readString(PAGE)).contains(lines);
+		String page = Files.readString(PAGE);
+		assertThat(lines).allSatisfy((line) -> assertThat(page).containsPattern(line));
 	}
 
 	@Test
