@@ -13,7 +13,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 class FromShedLock {
 
-	// tag::shedlock-before[]
 	@Configuration
 	@EnableSchedulerLock(defaultLockAtMostFor = "10m")
 	static class ScheduleConfiguration {
@@ -24,8 +23,6 @@ class FromShedLock {
 		}
 
 	}
-
-	// end::shedlock-before[]
 
 	static class Before {
 
@@ -41,14 +38,12 @@ class FromShedLock {
 
 	static class Between {
 
-		// tag::shedlock-job-between[]
 		@Scheduled(cron = "0 0 3 * * *")
 		@SchedulerLock(name = "nightlyReport", lockAtMostFor = "30m", lockAtLeastFor = "1m")
 		@DistributedLock("nightlyReport")
 		public void nightlyReport() {
 			writeReport();
 		}
-		// end::shedlock-job-between[]
 
 	}
 

@@ -33,7 +33,6 @@ class FromSpringIntegration {
 
 	// end::integration-before[]
 
-	// tag::integration-use[]
 	boolean pay(Order order) throws InterruptedException {
 		Lock lock = this.lockRegistry.obtain(order.id());
 		if (!lock.tryLock(5, TimeUnit.SECONDS)) {
@@ -47,7 +46,6 @@ class FromSpringIntegration {
 			lock.unlock();
 		}
 	}
-	// end::integration-use[]
 
 	// tag::integration-after[]
 	@Bean
@@ -56,11 +54,9 @@ class FromSpringIntegration {
 	}
 	// end::integration-after[]
 
-	// tag::integration-leader[]
 	@Bean
 	LockRegistryLeaderInitiator leaderInitiator(LockRegistry<?> lockRegistry) {
 		return new LockRegistryLeaderInitiator(lockRegistry);
 	}
-	// end::integration-leader[]
 
 }

@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests that what the pages show does what they say.
  */
-// tag::test-class[]
 @SpringBootTest
 @AutoConfigureTestLocks
 class OrderServiceTests {
@@ -29,8 +28,6 @@ class OrderServiceTests {
 
 	@Autowired
 	private TestLocks locks;
-
-	// end::test-class[]
 
 	@Autowired
 	private Payments payments;

@@ -36,7 +36,6 @@ class OrderServiceTests {
 	@MockitoBean
 	private Stock stock;
 
-	// tag::held-elsewhere[]
 	@Test
 	void orderIsSkippedWhileOthersKeepTheStockBusy() throws Exception {
 		this.locks.holdElsewhere("stock/coffee");
@@ -49,7 +48,6 @@ class OrderServiceTests {
 		this.locks.holdElsewhere("stock/coffee", Duration.ofMillis(200));
 		assertThat(this.orders.place("coffee")).isPresent();
 	}
-	// end::held-elsewhere[]
 
 	@Test
 	void orderOfAnotherArticleDoesNotWait() throws Exception {

@@ -34,7 +34,6 @@ class ReportJobTests {
 		assertThat(output).contains("report  written");
 	}
 
-	// tag::leader[]
 	@Test
 	void followerWritesNone(CapturedOutput output) {
 		this.locks.follow("reports");
@@ -51,6 +50,5 @@ class ReportJobTests {
 		this.job.write();
 		assertThat(output).contains("leads").contains("report  written");
 	}
-	// end::leader[]
 
 }
