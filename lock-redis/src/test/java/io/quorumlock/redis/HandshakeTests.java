@@ -1,9 +1,9 @@
 package io.quorumlock.redis;
 
 import io.lettuce.core.RedisURI;
-import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class HandshakeTests {
 
 	@Test
 	void memberOfAClusterIsRefused() {
-		try (RedisServer member = RedisServer.start("--cluster-enabled", "yes")) {
+		try (RedisServer member = RedisServer.startMember(false)) {
 			assertRefused(member, Kind.CLUSTER, "it is part of a Redis Cluster");
 		}
 	}

@@ -45,6 +45,17 @@ public final class FreePorts {
 		throw new IllegalStateException("No port between " + LOWEST + " and " + (LOWEST + COUNT) + " is free");
 	}
 
+	/** A free port, and another at a distance that no outgoing connection takes either. */
+	static int nextWithOneAbove(int distance) {
+		while (true) {
+			int port = next();
+			int lower = (port - distance >= LOWEST) ? port - distance : port;
+			if (isFree(lower) && isFree(lower + distance)) {
+				return lower;
+			}
+		}
+	}
+
 	/**
 	 * Whether nobody listens on a port.
 	 * @param port the port

@@ -132,12 +132,8 @@ public final class RedisServer implements AutoCloseable {
 	 * @return the server
 	 */
 	public static RedisServer startMember(boolean alone) {
-		int port = FreePorts.next();
 		// It also listens on the port 10,000 above
-		while (!FreePorts.isFree(port + 10_000)) {
-			port = FreePorts.next();
-		}
-		RedisServer member = startOn(port, "--cluster-enabled", "yes");
+		RedisServer member = startOn(FreePorts.nextWithOneAbove(10_000), "--cluster-enabled", "yes");
 		if (alone) {
 			member.addSlots(0, SLOTS / 2);
 			member.addSlots(SLOTS / 2, SLOTS);

@@ -225,7 +225,7 @@ class StartupCheckTests {
 
 	@Test
 	void cluster() {
-		try (RedisServer member = RedisServer.start("--cluster-enabled", "yes")) {
+		try (RedisServer member = RedisServer.startMember(false)) {
 			refuses("it is part of a Redis Cluster", "not a member of a Redis Cluster", member.uri());
 		}
 	}
