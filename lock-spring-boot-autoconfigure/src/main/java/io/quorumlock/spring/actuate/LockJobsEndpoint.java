@@ -45,8 +45,7 @@ public class LockJobsEndpoint {
 	@ReadOperation
 	public @Nullable JobStatus job(@Selector String name) {
 		try {
-			String full = this.runs.nameOf(name);
-			return jobs().jobs().stream().filter((job) -> job.name().equals(full)).findFirst().orElse(null);
+			return this.runs.readStatus(name).join();
 		}
 		catch (IllegalArgumentException ex) {
 			return null;
@@ -68,11 +67,7 @@ public class LockJobsEndpoint {
 		}
 	}
 
-	/**
-	 * The methods.
-	 *
-	 * @param jobs the methods, in the order of their names
-	 */
+	/** The methods, in the order of their names. */
 	public record JobsDescriptor(List<JobStatus> jobs) implements OperationResponseBody {
 
 	}

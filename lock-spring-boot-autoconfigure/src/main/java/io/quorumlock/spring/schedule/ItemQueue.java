@@ -2,11 +2,12 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -35,10 +36,8 @@ final class ItemQueue {
 
 	private final ScheduledRuns runs;
 
-	private final Set<LockName> ready = new LinkedHashSet<>();
-
-	/** Those that a thread has now, or that are looked at again soon. */
-	private final Set<LockName> busy = new HashSet<>();
+	/** The open items that no thread has now, and that are not postponed. */
+	private final Deque<LockName> ready = new ArrayDeque<>();
 
 	private final List<LockName> postponed = new ArrayList<>();
 
@@ -71,7 +70,7 @@ final class ItemQueue {
 	 * Adds items to a round. Those that earlier rounds have not reached stay in front.
 	 */
 	synchronized void offer(ItemRound present, Map<LockName, Runnable> items, int mostThreads) {
-		if (!present.dueAt().equals(this.round.dueAt())) {
+		if (present.follows(this.round)) {
 			this.round = present;
 			this.done.clear();
 		}
@@ -79,10 +78,13 @@ final class ItemQueue {
 		List<LockName> shuffled = new ArrayList<>(items.keySet());
 		shuffled.removeAll(this.done);
 		Collections.shuffle(shuffled);
+		Instant due = this.round.dueAt();
 		for (LockName name : shuffled) {
 			Item former = close(name);
-			open(name, new Item(Objects.requireNonNull(items.get(name)),
-					(former != null) ? former.since() : present.dueAt(), present.dueAt()));
+			open(name, new Item(Objects.requireNonNull(items.get(name)), (former != null) ? former.since() : due, due));
+			if (former == null) {
+				this.ready.add(name);
+			}
 		}
 		startThreads();
 	}
@@ -90,9 +92,6 @@ final class ItemQueue {
 	private void open(LockName name, Item item) {
 		this.open.put(name, item);
 		this.openSince.merge(item.since(), 1, Integer::sum);
-		if (!this.busy.contains(name)) {
-			this.ready.add(name);
-		}
 	}
 
 	private @Nullable Item close(LockName name) {
@@ -125,9 +124,7 @@ final class ItemQueue {
 			return () -> present.endThoseBefore(before);
 		}
 		if (!this.ready.isEmpty() && !this.runs.isEnding() && !this.runs.postpones(present.job(), Trigger.RETRY)) {
-			LockName item = this.ready.iterator().next();
-			this.ready.remove(item);
-			this.busy.add(item);
+			LockName item = this.ready.remove();
 			Runnable action = Objects.requireNonNull(this.open.get(item)).action();
 			return () -> finish(item, present, reach(present, item, action));
 		}
@@ -151,14 +148,14 @@ final class ItemQueue {
 
 	private synchronized void finish(LockName item, ItemRound its, boolean reached) {
 		if (reached) {
+			this.hasFinished = true;
+			Item closed = Objects.requireNonNull(close(item));
 			if (its.dueAt().equals(this.round.dueAt())) {
 				this.done.add(item);
 			}
-			this.busy.remove(item);
-			this.hasFinished = true;
-			Item closed = close(item);
-			if (closed != null && closed.offeredFor().isAfter(its.dueAt())) {
+			else if (closed.offeredFor().isAfter(its.dueAt())) {
 				open(item, new Item(closed.action(), its.dueAt().plusMillis(1), closed.offeredFor()));
+				this.ready.add(item);
 			}
 			return;
 		}
@@ -170,12 +167,8 @@ final class ItemQueue {
 
 	/** They go first, so that those of a dead instance do not wait for all others. */
 	private synchronized void lookAgain() {
-		List<LockName> others = List.copyOf(this.ready);
-		this.ready.clear();
-		this.postponed.forEach(this.busy::remove);
-		this.ready.addAll(this.postponed);
+		this.postponed.forEach(this.ready::addFirst);
 		this.postponed.clear();
-		this.ready.addAll(others);
 		startThreads();
 	}
 

@@ -134,9 +134,17 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 			return saved.isPresent();
 		}
 		Instant due = Run.parse(saved.get().text()).dueAt();
-		boolean isClockWrong = due.isAfter(this.runs.now().plus(Schedule.LARGEST_SKEW))
-				&& saved.get().age().toNanos() > this.runs.nanos() - this.openedAtNanos;
+		boolean isClockWrong = isFarAhead(due) && saved.get().age().toNanos() > this.runs.nanos() - this.openedAtNanos;
 		return due.equals(this.dueAt) || (due.isAfter(this.dueAt) && !isClockWrong);
+	}
+
+	/** Not if a slow call comes with a round that is over. */
+	boolean follows(ItemRound other) {
+		return this.dueAt.isAfter(other.dueAt) || (this.dueAt.isBefore(other.dueAt) && isFarAhead(other.dueAt));
+	}
+
+	private boolean isFarAhead(Instant due) {
+		return due.isAfter(this.runs.now().plus(Schedule.LARGEST_SKEW));
 	}
 
 	/**

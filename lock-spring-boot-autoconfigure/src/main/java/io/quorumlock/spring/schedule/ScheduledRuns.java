@@ -140,10 +140,6 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 				|| singletons.containsSingleton(job.method().bean());
 	}
 
-	public String nameOf(String end) {
-		return find(end).job().name();
-	}
-
 	/** The job of a name, or of an end of a name that is unique. */
 	JobState find(String name) {
 		List<JobState> found = this.jobs.values()
@@ -167,14 +163,19 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	 * answer.
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
-		List<CompletableFuture<JobStatus>> all = this.jobs.values()
-			.stream()
-			.map((job) -> this.store.isPaused(job)
-				.thenCombine(this.store.history(job), (paused, history) -> history)
-				.handle((history, failure) -> job.status(now(), nanos(), (failure == null) ? history : job.history())))
-			.toList();
+		List<CompletableFuture<JobStatus>> all = this.jobs.values().stream().map(this::readStatus).toList();
 		return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
 			.thenApply((done) -> all.stream().map(CompletableFuture::join).toList());
+	}
+
+	public CompletableFuture<JobStatus> readStatus(String name) {
+		return readStatus(find(name));
+	}
+
+	private CompletableFuture<JobStatus> readStatus(JobState job) {
+		return this.store.isPaused(job)
+			.thenCombine(this.store.history(job), (paused, history) -> history)
+			.handle((history, failure) -> job.status(now(), nanos(), (failure == null) ? history : job.history()));
 	}
 
 	/**

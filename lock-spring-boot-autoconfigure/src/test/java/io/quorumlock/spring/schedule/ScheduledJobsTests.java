@@ -10,42 +10,51 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.lettuce.core.RedisClient;
-import io.lettuce.core.api.sync.RedisCommands;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorumlock.LockManager;
+import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.actuate.LockAuditAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.actuate.LockMetricsAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
-import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.audit.AuditEventRepository;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -101,19 +110,6 @@ class ScheduledJobsTests {
 		Await.until("it runs again", () -> this.shared.of("blocking").size() > runs);
 		assertThat(this.shared.of("blocking").get(runs).run().missedSince())
 			.contains(this.shared.of("blocking").get(runs - 1).run().dueAt().plusSeconds(1));
-	}
-
-	@Test
-	void pauseNamesInstancesThatDoNotKnowIt() {
-		start(Nightly.class);
-		RedisServer server = this.redis.servers().get(0);
-		try (RedisClient client = RedisClient.create(server.uri())) {
-			RedisCommands<String, String> commands = client.connect().sync();
-			String members = ScriptNodeSetRegistry.PEERS_KEY + "shop";
-			commands.hset(members, "old/" + "a".repeat(32), commands.hvals(members).get(0));
-		}
-		assertThat(start(Nightly.class).getBean(Jobs.class).pause("report", null))
-			.contains("Instances of version 0.2 know no pause, and still run the job: old");
 	}
 
 	@Test
@@ -202,6 +198,44 @@ class ScheduledJobsTests {
 		assertThat(this.shared.of("overlap")).isEmpty();
 	}
 
+	/** As an instance has it that was frozen while it read the round. */
+	@Test
+	void itemDoesNotRunForAnEarlierRoundThanItsLast() throws InterruptedException {
+		ConfigurableApplicationContext instance = start(Tenants.class, "--first=1h");
+		Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+		for (Instant each : List.of(due, due.minusSeconds(1))) {
+			round(instance, each).reach(LockName.of("sync", "a"), () -> this.shared.add("a", ScheduledRun.current()));
+		}
+		assertThat(this.shared.of("a")).extracting((seen) -> seen.run().dueAt()).containsExactly(due);
+	}
+
+	@ParameterizedTest(name = "{2}")
+	@CsvSource({ "0, 0, a slow call does not set the round back", "86400, -1, the round of a wrong clock is left" })
+	void itemThatComesWithAnEarlierRound(int present, int expected, String situation) {
+		ConfigurableApplicationContext instance = start(Tenants.class, "--first=1h");
+		Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+		new ItemQueue(round(instance, now.plusSeconds(present))).offer(round(instance, now.minusSeconds(1)),
+				Map.of(LockName.of("sync", "a"), () -> this.shared.add("a", ScheduledRun.current())), 1);
+		Await.until("it has run", () -> !this.shared.of("a").isEmpty());
+		assertThat(this.shared.of("a").get(0).run().dueAt()).as(situation).isEqualTo(now.plusSeconds(expected));
+	}
+
+	@Test
+	void commandsAreAuditedAndEachInstanceMeasuresThePause() {
+		ConfigurableApplicationContext instance = start(Observed.class, "--lock.audit.type=memory");
+		TimeGauge paused = start(Observed.class).getBean(MeterRegistry.class).get("lock.job.paused").timeGauge();
+		Instant until = Instant.now().plusSeconds(3600);
+		instance.getBean(Jobs.class).pause("report", until);
+		Await.until("the meter shows it", () -> paused.value() > 0);
+		instance.getBean(Jobs.class).resume("report");
+		Await.until("the meter is back", () -> paused.value() == 0);
+		AuditEventRepository audit = instance.getBean(AuditEventRepository.class);
+		Await.until("both are audited", () -> !audit.find(null, null, "JOB_RESUMED").isEmpty());
+		assertThat(audit.find(null, null, "JOB_PAUSED").get(0).getData())
+			.containsEntry("job", status(instance, "report").name())
+			.containsEntry("until", until.toString());
+	}
+
 	@Test
 	@Tag("slow")
 	@Tag("once")
@@ -243,6 +277,12 @@ class ScheduledJobsTests {
 		assertThat(this.shared.of("999")).hasSize(20);
 	}
 
+	private static ItemRound round(ApplicationContext instance, Instant due) {
+		ScheduledRuns runs = instance.getBean(ScheduledRuns.class);
+		return new ItemRound(runs.find("sync"), due, runs.nanos() + TimeUnit.SECONDS.toNanos(1), runs,
+				instance.getBean(LockManager.class), new AtomicBoolean(), new AtomicBoolean());
+	}
+
 	private static PastRun awaitOutcome(ApplicationContext instance, String method, PastRun.Outcome outcome) {
 		Await.until("the run is " + outcome,
 				() -> status(instance, method).runs().stream().limit(1).anyMatch((run) -> run.outcome() == outcome));
@@ -250,13 +290,7 @@ class ScheduledJobsTests {
 	}
 
 	private static JobStatus status(ApplicationContext instance, String method) {
-		return instance.getBean(ScheduledRuns.class)
-			.readStatus()
-			.join()
-			.stream()
-			.filter((job) -> job.name().endsWith(method))
-			.findFirst()
-			.orElseThrow();
+		return instance.getBean(ScheduledRuns.class).readStatus(method).join();
 	}
 
 	private ConfigurableApplicationContext start(Class<?> jobs, String... arguments) {
@@ -300,6 +334,12 @@ class ScheduledJobsTests {
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, LockAutoConfiguration.class,
 			RedisLockAutoConfiguration.class })
 	static class Application {
+
+	}
+
+	@Import({ Nightly.class, SimpleMeterRegistry.class })
+	@ImportAutoConfiguration({ LockAuditAutoConfiguration.class, LockMetricsAutoConfiguration.class })
+	static class Observed {
 
 	}
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.job.Jobs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -125,6 +128,17 @@ class MixedVersionsTests {
 			.contains("not used until instance present is gone: instance present keeps the same locks in format 2");
 		former.run("stop");
 		present.run("stop");
+	}
+
+	@Test
+	void pauseNamesTheReleasedInstanceWhichDoesNotKnowIt() throws IOException {
+		use(stores.get(0), "pause");
+		start(released);
+		try (ConfigurableApplicationContext own = CounterApplication.start(this.properties.toArray(String[]::new))) {
+			assertThat(own.getBean(Jobs.class).pause("runHourly", null))
+				.contains("Instances of version 0.2 know no pause, and still run the job: released");
+		}
+		released.run("stop");
 	}
 
 	/** Begins with nothing stored. */
