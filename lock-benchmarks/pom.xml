@@ -26,22 +26,27 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-jdbc</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-redis</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-autoconfigure</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.openjdk.jmh</groupId>
@@ -162,7 +167,7 @@
 					<plugin>
 						<groupId>org.codehaus.mojo</groupId>
 						<artifactId>exec-maven-plugin</artifactId>
-						<version>${exec-maven-plugin.version}</version>
+						<version>3.6.2</version>
 						<executions>
 							<execution>
 								<phase>verify</phase>

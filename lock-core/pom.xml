@@ -65,7 +65,7 @@
 		<dependency>
 			<groupId>org.jetbrains.lincheck</groupId>
 			<artifactId>lincheck</artifactId>
-			<version>${lincheck.version}</version>
+			<version>3.7</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -101,14 +101,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<!-- More simulated histories than an ordinary build has time for: -Psimulation -Dhistories=100000 -Dseed=0 -->
-		<profile>
-			<id>simulation</id>
-			<properties>
-				<test>SimulationTests</test>
-			</properties>
-		</profile>
-	</profiles>
 </project>

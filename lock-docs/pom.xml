@@ -26,21 +26,25 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-shedlock</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter-test</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-integration</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -134,7 +138,7 @@
 							<dependency>
 								<groupId>org.asciidoctor</groupId>
 								<artifactId>asciidoctorj</artifactId>
-								<version>${asciidoctorj.version}</version>
+								<version>3.0.1</version>
 							</dependency>
 						</dependencies>
 						<executions>

@@ -19,10 +19,12 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-autoconfigure</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -41,17 +43,20 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
+			<version>${project.version}</version>
 			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -24,6 +24,7 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.integration</groupId>
@@ -42,17 +43,20 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
+			<version>${project.version}</version>
 			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -30,11 +30,13 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<!-- Redis servers and JVMs for the launcher -->
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -60,7 +62,7 @@
 		<dependency>
 			<groupId>com.deque.html.axe-core</groupId>
 			<artifactId>selenium</artifactId>
-			<version>${axe-core.version}</version>
+			<version>4.11.1</version>
 			<scope>test</scope>
 			<exclusions>
 				<!-- Only its script is used -->
@@ -79,6 +81,7 @@
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter-test</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
