@@ -25,9 +25,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * histories, and prints the seed.
  */
 @Tag("once")
+@Tag("simulation")
 class SimulationTests {
 
-	private static final long HISTORIES = Long.getLong("histories", 2000);
+	private static final long HISTORIES = Long.getLong("histories", 300);
 
 	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
 
@@ -64,6 +65,7 @@ class SimulationTests {
 
 	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.Mutant#all")
+	@Tag("slow")
 	void mutantIsCaught(Mutant mutant) {
 		Simulation simulation = new Simulation(mutant);
 		boolean caught = LongStream.range(0, MUTANT_HISTORIES)

@@ -22,7 +22,6 @@ import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,6 +63,7 @@ class FailoverTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void lockOfADeadHolderIsFreeAfterItsLease() throws Exception {
 		try (PostgresServer server = PostgresServer.start();
 				QuorumLockManager other = connect("other", server.port())) {

@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * PostgreSQL.
  */
 @Tag("once")
+@Tag("slow")
 class HandOverTests {
 
 	private static final long ROUND_TRIP = Duration.ofMillis(40).toNanos();

@@ -21,6 +21,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
  */
 @EnabledIf("isInstalled")
 @Tag("once")
+@Tag("slow")
 class MariaDbContractTests extends DatabaseNodeContract {
 
 	private final InstalledServer server = InstalledServer.mariaDb();

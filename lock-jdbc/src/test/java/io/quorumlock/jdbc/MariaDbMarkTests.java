@@ -23,6 +23,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
  */
 @EnabledIf("isInstalled")
 @Tag("once")
+@Tag("slow")
 class MariaDbMarkTests extends MarkContract {
 
 	private static InstalledServer server;

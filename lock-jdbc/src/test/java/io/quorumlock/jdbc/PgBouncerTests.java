@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Behind PgBouncer, where each transaction may run on another connection.
  */
 @Tag("once")
+@Tag("slow")
 @EnabledIf("isInstalled")
 class PgBouncerTests {
 

@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Databases that were not set up with their defaults.
  */
 @Tag("once")
+@Tag("slow")
 class UnusualDatabaseTests {
 
 	@Test

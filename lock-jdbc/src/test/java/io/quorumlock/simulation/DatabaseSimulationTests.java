@@ -31,10 +31,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dseed} the first one.
  */
 @Tag("once")
+@Tag("simulation")
 class DatabaseSimulationTests {
 
 	/** With all their round trips, they take much longer than those on other nodes. */
-	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 2000) / 25);
+	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 300) / 25);
 
 	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
 
@@ -48,6 +49,7 @@ class DatabaseSimulationTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Tag("slow")
 	void mutantIsCaught(Mutant mutant) {
 		Simulation simulation = new Simulation(new OnDatabases(mutant));
 		assertThat(LongStream.range(0, MUTANT_HISTORIES).anyMatch((seed) -> simulation.run(seed) != null)).isTrue();

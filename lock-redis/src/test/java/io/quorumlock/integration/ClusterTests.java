@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A Redis Cluster as the only node, in whichever member the locks are.
  */
 @Tag("once")
+@Tag("slow")
 @Timeout(60)
 class ClusterTests {
 

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The connection on which a node listens: when it is there, and how it comes back.
  */
 @Tag("once")
+@Tag("slow")
 class SubscriptionsTests {
 
 	private static RedisServer server;

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ChildJvm}, and that a {@link RedisServer} ends with its JVM.
  */
 @Tag("once")
+@Tag("slow")
 @Timeout(60)
 class ChildJvmTests {
 

@@ -6,6 +6,7 @@ import io.quorumlock.LossCause;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * together. Watchdog, sessions, grants and votes are confined to the engine's thread, so
  * there is nothing to check in them; public, as Lincheck requires.
  */
+@Tag("once")
 public class LeaseStateLincheckTests {
 
 	private final LeaseState state = new LeaseState();

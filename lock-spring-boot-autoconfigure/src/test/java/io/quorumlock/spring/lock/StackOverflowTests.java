@@ -9,6 +9,7 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The stack ends at every possible line, also during the first locks of a process.
  */
+@Tag("slow")
 class StackOverflowTests {
 
 	@ParameterizedTest

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SampleLauncher}, on real processes.
  */
+@Tag("slow")
 class SampleLauncherTests {
 
 	private static final Pattern LEADS = Pattern.compile("([ABC]) │ .* leader +leads +term +(\\d+) .*");
@@ -33,7 +34,6 @@ class SampleLauncherTests {
 	private final String httpPort = "--sample.http-port=" + FreePorts.next(4);
 
 	@Test
-	@Tag("once")
 	void showsALeaderAndCompetingLocksAndEndsEverythingInGoodOrder() throws Exception {
 		try (LauncherProcess launcher = new LauncherProcess(this.directory, this.redisPort, this.httpPort,
 				"--sample.order-cron=* * * * * *")) {
