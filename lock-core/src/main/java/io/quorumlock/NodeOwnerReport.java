@@ -5,14 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a lock according to one node.
- *
- * @param node host and port of the node, without credentials
- * @param state whether the lock is held there
- * @param holder the public id of the holder's instance, {@code null} if it is not held
- * @param token the holder's fencing token, {@code null} if it is not held
- * @param remaining how long it is still held if the holder does not renew, {@code null}
- * if it is not held
+ * The owner of a lock according to one node: the public id of its instance, its token,
+ * and how long it holds unless it renews. All three are {@code null} if there is none.
  */
 public record NodeOwnerReport(String node, State state, @Nullable String holder, @Nullable FencingToken token,
 		@Nullable Duration remaining) {

@@ -47,7 +47,6 @@ public final class SharedLease {
 		this.release = release;
 	}
 
-	/** The lease. */
 	public Lease lease() {
 		return this.lease;
 	}
@@ -122,7 +121,6 @@ public final class SharedLease {
 	@FunctionalInterface
 	public interface Work<T extends @Nullable Object, E extends Throwable> {
 
-		/** Does it. */
 		T run() throws E;
 
 	}

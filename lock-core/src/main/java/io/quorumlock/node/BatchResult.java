@@ -5,7 +5,6 @@ import java.util.List;
 /** The answers to a batch of operations, or one reason why none of them has an answer. */
 public sealed interface BatchResult permits BatchResult.Answered, Answer.NotSent, Answer.Unanswered {
 
-	/** The answer to the operation at a position. */
 	default Answer answer(int position) {
 		return (this instanceof Answered all) ? all.answers().get(position) : (Answer) this;
 	}

@@ -17,6 +17,12 @@ import io.quorumlock.QuarantineCause;
  */
 public record Incarnation(long startedAt, long votesFrom, long longestLeaseMillis, QuarantineCause cause) {
 
+	/** Where a node announces that it may have forgotten grants. */
+	public static final String CHANNEL = "births";
+
+	/** Announced there as well, as it is news to a holder if the clock was stepped. */
+	public static final String SESSION_EXPIRED = "expired";
+
 	private static final long NOT_KNOWN = NodeRules.LIMIT - 1;
 
 	/**

@@ -14,7 +14,6 @@ public interface NodeState {
 	/** The node's clock, since the epoch. */
 	long nowMicros();
 
-	/** The present incarnation of the node. */
 	Incarnation incarnation();
 
 	/** Looks up the name that the operation is about. */

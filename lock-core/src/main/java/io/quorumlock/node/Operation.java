@@ -9,12 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Operation {
 
-	/** The session that the operation is about. */
 	default @Nullable SessionId session() {
 		return null;
 	}
 
-	/** The name that the operation is about. */
 	default @Nullable String name() {
 		return null;
 	}

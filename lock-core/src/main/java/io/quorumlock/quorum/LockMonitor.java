@@ -77,7 +77,6 @@ public final class LockMonitor {
 			.toList();
 	}
 
-	/** Why a lease was lost. */
 	public @Nullable LossCause lossCause(Lease lease) {
 		return ((CallerLease) lease).lossCause();
 	}

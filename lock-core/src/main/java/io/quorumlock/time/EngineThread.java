@@ -30,7 +30,6 @@ public final class EngineThread {
 		return this.ticker;
 	}
 
-	/** The timers that run tasks on this thread. */
 	public Timers timers() {
 		return this.timers;
 	}
@@ -45,7 +44,6 @@ public final class EngineThread {
 		return this.ticker.nanos();
 	}
 
-	/** Schedules a task on this thread. */
 	public Timers.Timer schedule(long delayNanos, Runnable task) {
 		return this.timers.schedule(delayNanos, task);
 	}

@@ -13,7 +13,6 @@ public interface Entropy {
 	/** A number for jitter, evenly spread from zero to below one. */
 	double fraction();
 
-	/** The randomness of this machine. */
 	static Entropy system() {
 		SecureRandom random = new SecureRandom();
 		return new Entropy() {

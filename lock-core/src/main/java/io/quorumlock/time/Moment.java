@@ -3,7 +3,6 @@ package io.quorumlock.time;
 /** An instant on both clocks of this process. */
 public record Moment(long nanos, long wallMicros) {
 
-	/** The present. */
 	public static Moment now(Ticker ticker) {
 		return new Moment(ticker.nanos(), ticker.wallMicros());
 	}

@@ -20,7 +20,6 @@ public interface Ticker {
 		return Instant.EPOCH.plus(wallMicros(), ChronoUnit.MICROS);
 	}
 
-	/** The clocks of this machine. */
 	static Ticker system() {
 		return SystemTicker.INSTANCE;
 	}

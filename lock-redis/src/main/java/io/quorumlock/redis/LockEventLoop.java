@@ -66,7 +66,6 @@ final class LockEventLoop implements AutoCloseable {
 		return this.resources;
 	}
 
-	/** Timers on this loop's thread. */
 	Timers timers() {
 		return this.timers;
 	}

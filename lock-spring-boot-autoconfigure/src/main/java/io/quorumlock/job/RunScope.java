@@ -31,7 +31,6 @@ public final class RunScope implements AutoCloseable {
 	/** A lease that was acquired for a run. */
 	public interface Carrier {
 
-		/** The run. */
 		ScheduledRun run();
 
 	}

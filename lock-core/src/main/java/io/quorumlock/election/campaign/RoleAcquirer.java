@@ -136,7 +136,6 @@ final class RoleAcquirer {
 		});
 	}
 
-	/** Ends the cooldown, if there is one. */
 	void endCooldown() {
 		if (this.cooldown != null && this.transitions.state() == LeadershipState.COOLDOWN) {
 			this.cooldown.cancel();

@@ -31,7 +31,6 @@ public final class NodeStatus {
 		this.logger = logger;
 	}
 
-	/** Whether the node can be used. */
 	public boolean isConnected() {
 		return CONNECTED.equals(this.text);
 	}
@@ -56,7 +55,6 @@ public final class NodeStatus {
 		this.text = CLOSED;
 	}
 
-	/** The node can be used. */
 	public void connected() {
 		if (this.text.equals(CLOSED)) {
 			return;

@@ -30,7 +30,6 @@ public final class Reconnect {
 		this.attempt = attempt;
 	}
 
-	/** Tries at once. */
 	public void now() {
 		if (!this.stopped) {
 			this.attempt.run();
@@ -55,7 +54,6 @@ public final class Reconnect {
 		this.failures = 0;
 	}
 
-	/** There are no further attempts. */
 	public void stop() {
 		this.stopped = true;
 		if (this.timer != null) {

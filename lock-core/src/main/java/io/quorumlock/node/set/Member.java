@@ -47,7 +47,6 @@ public record Member(String namespace, String id, Duration lifetime) {
 		return (this.lifetime.compareTo(shortest) < 0) ? new Member(this.namespace, this.id, shortest) : this;
 	}
 
-	/** The id of the instance. */
 	public String instance() {
 		return this.id.substring(0, this.id.indexOf('/'));
 	}

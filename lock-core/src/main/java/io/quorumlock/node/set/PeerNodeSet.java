@@ -62,7 +62,6 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 		return new PeerNodeSet(this.instance, this.format, this.quorum, this.nodes, true);
 	}
 
-	/** The same in another format. */
 	public PeerNodeSet inFormat(String other) {
 		return new PeerNodeSet(this.instance, other, this.quorum, this.nodes, this.elsewhere);
 	}
@@ -75,7 +74,6 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 			.collect(Collectors.joining("", this.format + " " + this.quorum, ""));
 	}
 
-	/** Whether the two exclude each other. */
 	boolean excludes(PeerNodeSet other) {
 		if (other.elsewhere) {
 			// A common node knows more, and sooner

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 
+import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.time.EngineThread;
@@ -16,9 +17,6 @@ import io.quorumlock.time.EngineThread;
  * concern. Confined to the engine's thread.
  */
 public final class NodeMessages {
-
-	/** The channel on which a node announces that it may have forgotten grants. */
-	private static final String INCARNATIONS = "births";
 
 	private final EngineThread thread;
 
@@ -58,7 +56,7 @@ public final class NodeMessages {
 			for (int i = 0; i < nodes.size(); i++) {
 				int node = i;
 				nodes.link(i).subscribe(this.replyChannel, (text) -> heard(node, text));
-				nodes.link(i).subscribe(INCARNATIONS, (text) -> nodes.guard().announced(node, text));
+				nodes.link(i).subscribe(Incarnation.CHANNEL, (text) -> nodes.guard().announced(node, text));
 			}
 		}
 	}

@@ -59,7 +59,6 @@ final class LatencyEstimate {
 		this.timeoutNanos = bounded(this.smoothed + DEVIATIONS * this.deviation);
 	}
 
-	/** No answer came in time. */
 	void timedOut() {
 		this.timeoutNanos = bounded(this.timeoutNanos * 2.0);
 	}

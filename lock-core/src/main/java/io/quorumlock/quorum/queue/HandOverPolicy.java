@@ -51,12 +51,10 @@ public class HandOverPolicy {
 		return handOffs < MAX_BYPASSES && nanos < MAX_BYPASS_NANOS;
 	}
 
-	/** The token of the next holder. */
 	long nextToken(CallerLease last) {
 		return last.token() + 1;
 	}
 
-	/** Whether a caller no longer waits. */
 	boolean hasLeft(QueuedCaller caller) {
 		return caller.isOver();
 	}

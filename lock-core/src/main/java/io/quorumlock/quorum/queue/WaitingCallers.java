@@ -27,7 +27,6 @@ final class WaitingCallers {
 
 	private long timerDue;
 
-	/** Creates an empty list. */
 	WaitingCallers(EngineThread thread, HandOverPolicy rules, Runnable due) {
 		this.thread = thread;
 		this.rules = rules;
@@ -64,7 +63,6 @@ final class WaitingCallers {
 		this.callers.removeIf(this.rules::hasLeft);
 	}
 
-	/** Removes the callers whose wait is over. */
 	List<QueuedCaller> removeOverdue() {
 		stop();
 		List<QueuedCaller> overdue = new ArrayList<>();

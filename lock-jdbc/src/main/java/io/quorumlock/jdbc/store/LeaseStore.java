@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class LeaseStore {
 
-	/** The channel on which a node announces that it may have forgotten grants. */
-	private static final String INCARNATIONS = "births";
-
 	/** Stored before the first lease time, as long as there is nothing to forget. */
 	private static final long NEVER_USED = -1;
 
@@ -176,7 +173,7 @@ public class LeaseStore {
 		Incarnation next = unused ? new Incarnation(since, 0, Math.max(0, longest), QuarantineCause.NEW)
 				: this.rules.next(cause, longest, since);
 		if (this.tables.begin(former, (former != null) ? next.above(former) : next, longest)) {
-			this.tables.publish(List.of(new Decision.Message(INCARNATIONS, "born")));
+			this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, "born")));
 		}
 	}
 
@@ -209,8 +206,7 @@ public class LeaseStore {
 				continue;
 			}
 			if (this.tables.removeIfExpired(each.getKey(), node.incarnation())) {
-				// News to its instance if the clock was stepped
-				this.tables.publish(List.of(new Decision.Message(INCARNATIONS, "expired")));
+				this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED)));
 			}
 			else if (this.tables.session(each.getKey()) != null) {
 				return false;

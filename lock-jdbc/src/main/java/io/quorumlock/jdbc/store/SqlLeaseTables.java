@@ -53,7 +53,6 @@ public class SqlLeaseTables implements LeaseTables {
 		this.sql = new Statements(dialect, prefix);
 	}
 
-	/** The tables for a database. */
 	public static SqlLeaseTables on(Connection connection, Dialect dialect, String prefix, NodeRules rules)
 			throws SQLException {
 		return switch (dialect) {

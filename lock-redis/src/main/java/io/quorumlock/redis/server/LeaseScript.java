@@ -50,7 +50,6 @@ public final class LeaseScript {
 		return key + ":channel:";
 	}
 
-	/** Reads a script. */
 	public static String read(String resource) {
 		try (InputStream in = LeaseScript.class.getResourceAsStream(resource)) {
 			if (in == null) {

@@ -37,7 +37,6 @@ public class LeadershipEndpoint {
 		this.election = election;
 	}
 
-	/** Returns the status of all roles. */
 	@ReadOperation
 	public LeadershipDescriptor leadership() {
 		Map<String, RoleStatus> roles = new TreeMap<>();

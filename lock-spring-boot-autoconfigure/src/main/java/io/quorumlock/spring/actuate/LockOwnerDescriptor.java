@@ -18,17 +18,7 @@ public record LockOwnerDescriptor(String lock, List<NodeDescriptor> nodes) imple
 		return new LockOwnerDescriptor(lock.toString(), sightings.stream().map(NodeDescriptor::of).toList());
 	}
 
-	/**
-	 * The owner of a lock on one node.
-	 *
-	 * @param node host and port of the node
-	 * @param state whether the lock is held there
-	 * @param holder the public id of the holder's instance, {@code null} if it is not
-	 * held
-	 * @param token the holder's fencing token, {@code null} if it is not held
-	 * @param remaining how long the node keeps the lock if the holder does not renew it,
-	 * {@code null} if it is not held
-	 */
+	/** The report of one node, as the endpoint shows it. */
 	public record NodeDescriptor(String node, State state, @Nullable String holder, @Nullable Long token,
 			@Nullable Duration remaining) {
 

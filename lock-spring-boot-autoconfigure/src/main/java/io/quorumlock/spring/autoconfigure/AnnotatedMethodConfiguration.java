@@ -153,7 +153,7 @@ class AnnotatedMethodConfiguration {
 	ScheduledRuns lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ConfigurableApplicationContext context,
 			Environment environment) {
 		Supplier<Optional<LockEngine>> engine = SingletonSupplier.of(() -> Optional.ofNullable(manager.getIfUnique())
-			.filter((found) -> !context.containsBean("lockManagerWithoutStore"))
+			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
 			.map(QuorumLockManager::engine));
 		JobStore store = new JobStore(() -> engine.get().orElse(null), Ticker.system());
 		return new ScheduledRuns(context.getBeanFactory(), store, BootLine.hasVirtualThreads(environment),

@@ -36,6 +36,8 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 
 	static final String NAME = "quorumLockManager";
 
+	static final String WITHOUT_STORE = "lockManagerWithoutStore";
+
 	private static final Logger logger = LoggerFactory.getLogger(ReplacedLockManager.class);
 
 	@Override
@@ -49,7 +51,7 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 			RootBeanDefinition engine = new RootBeanDefinition(QuorumLockManager.class,
 					() -> withoutStore(beans.getBean(LockSettings.class)));
 			engine.setFallback(true);
-			registry.registerBeanDefinition("lockManagerWithoutStore", engine);
+			registry.registerBeanDefinition(WITHOUT_STORE, engine);
 		}
 	}
 

@@ -27,7 +27,6 @@ final class Holders {
 		locks.forEach((lock) -> Note.subjects(lock.lock()).forEach((subject) -> this.present.put(subject, lock)));
 	}
 
-	/** Draws the holders of a lock. */
 	String html(String subject, UnaryOperator<String> colors) {
 		Timeline timeline = new Timeline(this.now.minus(Note.Kind.HELD.memory), this.now);
 		List<Note> times = this.former.getOrDefault(subject, List.of());

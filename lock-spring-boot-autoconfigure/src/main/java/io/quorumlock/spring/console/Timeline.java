@@ -24,7 +24,6 @@ final class Timeline {
 		this.end = end;
 	}
 
-	/** Adds a bar. */
 	void add(String instance, String look, Instant from, Instant to) {
 		Instant start = from.isBefore(this.begin) ? this.begin : from;
 		String text = instance + " for " + Times.text(Duration.between(from, to));

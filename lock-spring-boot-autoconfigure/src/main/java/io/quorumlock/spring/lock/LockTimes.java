@@ -9,15 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.convert.DurationStyle;
 
-/**
- * The times of a lock. A time that is {@code null} is taken from elsewhere.
- *
- * @param leaseTime how long the lock stays taken after its holder has died
- * @param waitTime how long to wait while another holder has the lock
- * @param maxHold the time after which the lock is given up
- * @param minHold the shortest time for which the lock stays taken
- * @param retain how long the instance keeps the lock after its release
- */
+/** The times of the annotation. One that is {@code null} is taken from elsewhere. */
 public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
 		@Nullable Duration minHold, @Nullable Duration retain) {
 

@@ -12,7 +12,6 @@ public interface CallObservation {
 	CallObservation NONE = new CallObservation() {
 	};
 
-	/** The call has its lease. */
 	default void acquired(Lease lease) {
 	}
 
@@ -24,7 +23,6 @@ public interface CallObservation {
 	default void refused(@Nullable Throwable refusal) {
 	}
 
-	/** The call has failed. */
 	default void failed(Throwable failure) {
 	}
 

@@ -94,7 +94,6 @@ public record Run(Instant dueAt, Instant startedAt, Instant endedAt, @Nullable I
 			return new Last(parse(saved.text()), saved.age());
 		}
 
-		/** How long ago the method was due. */
 		Duration sinceDue() {
 			return Duration.between(this.run.dueAt, this.run.endedAt).plus(this.age);
 		}

@@ -65,7 +65,6 @@ public final class KeyText {
 	private KeyText() {
 	}
 
-	/** The key of an item of a job. */
 	public static String ofItem(@Nullable Object item) {
 		if (item == null || !overrides(item.getClass(), "toString")) {
 			throw new IllegalArgumentException(

@@ -28,7 +28,6 @@ public final class Fallback {
 		this.variants = variants;
 	}
 
-	/** Finds a fallback by its name. */
 	public static @Nullable Fallback find(String name, Class<?> type, Method method,
 			Class<? extends RuntimeException> refusal, Consumer<InvalidAnnotation> mistakes) {
 		if (name.isEmpty()) {

@@ -14,7 +14,6 @@ import org.springframework.aop.support.AopUtils;
  */
 public record MethodCall(MethodInvocation invocation, @Nullable Object target, Class<?> targetClass) {
 
-	/** The call behind an invocation. */
 	public static MethodCall of(MethodInvocation invocation) {
 		Object target = invocation.getThis();
 		return new MethodCall(invocation, target,
