@@ -1,4 +1,4 @@
-# Alerts for applications that take locks. Each says what to do in "runbook". The meters are in src/docs/operations.adoc
+# Alerts for applications that take locks. Each has a line in the runbook: src/docs/operations.adoc
 groups:
   - name: lock
     rules:

@@ -101,16 +101,15 @@ class OperationsFilesTests {
 	}
 
 	@Test
-	void eachAlertHasARunbookAndIsListedWithItsSeverity() throws IOException {
+	void runbookHasALineForEachAlert() throws IOException {
 		String rules = Files.readString(RULES);
 		List<String> lines = Pattern.compile("alert: (\\w+).*?severity: (\\w+).*?runbook: ([^\\n]+)", Pattern.DOTALL)
 			.matcher(rules)
 			.results()
-			.map((alert) -> "\\| " + alert.group(2) + " \\| .*`" + alert.group(1) + "`")
+			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
 			.toList();
 		assertThat(lines).hasSize(13);
-		String page = Files.readString(PAGE);
-		assertThat(lines).allSatisfy((line) -> assertThat(page).containsPattern(line));
+		assertThat(Files.readString(PAGE)).contains(lines);
 	}
 
 	@Test
