@@ -11,6 +11,10 @@ public enum Contestant {
 
 	QUORUM_LOCK_THREE("Quorum Lock, 3 Redis", Store.THREE_REDIS, QuorumLocks::onRedis),
 
+	QUORUM_LOCK_TOKEN("Quorum Lock, 1 Redis, token by hand", Store.REDIS, QuorumLocks::onRedis),
+
+	QUORUM_LOCK_PLAIN("Quorum Lock, 1 Redis, no fence", Store.REDIS, QuorumLocks::onRedis),
+
 	SHEDLOCK_JDBC("ShedLock, PostgreSQL", Store.POSTGRES, ShedLocks::onDatabase),
 
 	SHEDLOCK_REDIS("ShedLock, Redis", Store.REDIS, ShedLocks::onRedis),
@@ -26,6 +30,8 @@ public enum Contestant {
 	ADVISORY("`pg_advisory_lock`", Store.POSTGRES, (setup) -> new AdvisoryLocks(setup.pool())),
 
 	ETCD("etcd lease", Store.ETCD, EtcdLocks::new),
+
+	ETCD_FENCED("etcd lease, revision by hand", Store.ETCD, EtcdLocks::new),
 
 	SET_NX("`SET NX`", Store.REDIS, (setup) -> new SetNxLocks(setup, false)),
 
@@ -53,14 +59,25 @@ public enum Contestant {
 		return this.store;
 	}
 
-	/** Whether its transactions have our fence. */
-	public boolean isOurs() {
-		return name().startsWith("QUORUM_LOCK");
+	/** What guards its transactions beside the lock. */
+	public Guard guard() {
+		return switch (this) {
+			case QUORUM_LOCK_JDBC, QUORUM_LOCK_REDIS, QUORUM_LOCK_THREE -> Guard.FENCE;
+			case QUORUM_LOCK_TOKEN, REDISSON_FENCED, ETCD_FENCED -> Guard.TOKEN;
+			default -> Guard.NONE;
+		};
 	}
 
 	/** Once in each process. */
 	public Locks connect(Locks.Setup setup) {
 		return this.connector.apply(setup);
+	}
+
+	/** Our fence, a token that the application checks by hand, or nothing. */
+	public enum Guard {
+
+		FENCE, TOKEN, NONE
+
 	}
 
 	/** Where locks are kept. Contestants of one store share its servers. */

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 /**
  * The lock service of etcd under a lease that is kept alive, after the
  * <a href="https://etcd.io/docs/v3.4/dev-guide/api_concurrency_reference_v3/">concurrency
- * API</a>.
+ * API</a>. Its token is the revision of the grant.
  */
 record EtcdLocks(Client client, Duration lease) implements Locks {
 
@@ -41,10 +41,12 @@ record EtcdLocks(Client client, Duration lease) implements Locks {
 			this.client.getLeaseClient().revoke(id).get(5, TimeUnit.SECONDS);
 		};
 		try {
-			this.client.getLockClient()
+			long revision = this.client.getLockClient()
 				.lock(ByteSequence.from(name, StandardCharsets.UTF_8), id)
-				.get(1, TimeUnit.SECONDS);
-			return new Held(0, held::get, release);
+				.get(1, TimeUnit.SECONDS)
+				.getHeader()
+				.getRevision();
+			return new Held(revision, held::get, release);
 		}
 		catch (TimeoutException | ExecutionException ex) {
 			release.close();

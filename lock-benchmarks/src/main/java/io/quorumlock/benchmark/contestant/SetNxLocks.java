@@ -14,7 +14,7 @@ import org.springframework.util.Assert;
 /**
  * What people write themselves, after the pattern on the page of
  * <a href="https://redis.io/docs/latest/commands/set/">SET</a>: a random value, and a
- * script that deletes only that.
+ * script that deletes only that. The page itself advises against it.
  */
 record SetNxLocks(StringRedisTemplate redis, @Nullable Duration expiry) implements Locks {
 

@@ -34,6 +34,8 @@ final class ShedLocks implements Locks {
 		return new ShedLocks(new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
 			.withJdbcTemplate(new JdbcTemplate(setup.pool()))
 			.usingDbTime()
+			// The name of the host, otherwise, which holder and rival share here
+			.withLockedByValue("process-" + ProcessHandle.current().pid())
 			.build()), setup.lease());
 	}
 

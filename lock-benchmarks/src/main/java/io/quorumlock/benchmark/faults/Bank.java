@@ -47,7 +47,7 @@ record Bank(JdbcTemplate jdbc, Fence fence) {
 	boolean deposit(Contestant contestant, String account, long token, Runnable work) throws SQLException {
 		try (Connection connection = Objects.requireNonNull(this.jdbc.getDataSource()).getConnection()) {
 			JdbcTemplate own = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-			long checked = contestant.isOurs() ? 0 : token;
+			long checked = (contestant.guard() == Contestant.Guard.TOKEN) ? token : 0;
 			// By hand, and before the read: a former holder could otherwise write between
 			// this read and write
 			if (checked > 0 && own.update("update account set token = ? where name = ? and token < ?", token, account,
@@ -55,7 +55,7 @@ record Bank(JdbcTemplate jdbc, Fence fence) {
 				return false;
 			}
 			connection.setAutoCommit(false);
-			if (contestant.isOurs()
+			if (contestant.guard() == Contestant.Guard.FENCE
 					&& this.fence.enter(connection, Fence.State.NEW, account, token, 0) != Fence.Outcome.ENTERED) {
 				return false;
 			}

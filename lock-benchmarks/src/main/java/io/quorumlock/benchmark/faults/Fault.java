@@ -10,11 +10,14 @@ enum Fault {
 
 	KILL("Holder killed", "The holder's process is killed."),
 
-	CUT("Connection silent", "All bytes between the holder and the store are lost until the holder has finished."),
+	CUT("Connection silent", "All bytes between the holder and the store are lost until the holder has finished. "
+			+ "Then its connections are reset, which frees an advisory lock sooner than TCP's keep-alive would."),
 
 	RESET("Connection reset", "The same, after its connections were reset."),
 
-	RESTART("Store restarted", "Each server is killed, and started again at once with the data on its disk."),
+	RESTART("Store restarted",
+			"Each server is killed, and started again at once with the data on its disk. "
+					+ "The holder in etcd is told of a passing error, and keeps its lock."),
 
 	FAILOVER("Lagging replica",
 			"The replica gets nothing from before the holders ask, and takes over under the same "

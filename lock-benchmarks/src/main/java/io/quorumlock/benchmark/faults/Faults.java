@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,16 +36,20 @@ public final class Faults {
 			another process asks for the lock, deposits and keeps it. 47 s after the fault the holder writes,
 			whatever it was told. All contestants run at the same time on the same servers, which wait for their disk.
 
-			The money is in a PostgreSQL of its own. Quorum Lock has its fence there, and the token of `RFencedLock` is
-			checked by hand. All others are plain: an advisory lock on the connection of the transaction, or a revision
-			of etcd as a token, would protect more. ShedLock is meant for scheduled tasks, not for money.
+			The money is in a PostgreSQL of its own. It is a fence that protects it, not a lock. That of Quorum Lock
+			locks a row, so the rival waits for the holder's open transaction, as it would with `select … for
+			update` under any library. A token that is checked by hand, as that of `RFencedLock` is, refuses the
+			holder instead. All others are plain; an advisory lock on the connection of the transaction would
+			protect more. ShedLock is meant for scheduled tasks, and its keep-alive tells only the log of a failure.
+			`SET NX PX` is never renewed, so it expires under each fault, the harmless ones too.
 
 			- **updates lost**: committed deposits that the balance lacks. One that was refused is not counted.
+			- **without a warning**: those of them whose holder had not been told before it wrote.
 			- **two holders**: the rival has the lock, and the holder runs without having been told.
 			- **holder told**: when its check or its release first failed, counted from the fault.
 			- **its lock free in vain**: from the end of the holder until the rival has the lock.
 			- **any lock in vain**: the longest time without a grant, for new names that are tried ten times a second.
-			- **rival done**: its commit, counted from the fault. Our fence waits for an open transaction.
+			- **rival done**: its commit, counted from the fault.
 			""";
 
 	private Faults() {
@@ -70,25 +75,28 @@ public final class Faults {
 				}
 			}
 		}
-		report.add(METHOD + "\n## Updates lost\n"
-				+ table(Stream.concat(Stream.of("", "all"), outcomes.keySet().stream().map((fault) -> fault.title))
+		report.add(METHOD + "\n## Updates lost\n" + table(
+				Stream
+					.concat(Stream.of("", "all", "without a warning"),
+							outcomes.keySet().stream().map((fault) -> fault.title))
 					.toList(),
-						Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
+				Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
 		outcomes.forEach((fault, rows) -> report.add("\n## " + fault.title + "\n\n" + fault.description + "\n"
 				+ table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
 	}
 
 	private static List<String> summary(Contestant contestant, Collection<List<Outcome>> trials) {
-		List<String> cells = new ArrayList<>(
-				List.of(contestant.title(), lost(contestant, trials.stream().flatMap(List::stream))));
-		trials.forEach((trial) -> cells.add(lost(contestant, trial.stream())));
+		List<Outcome> all = trials.stream().flatMap(List::stream).toList();
+		List<String> cells = new ArrayList<>(List.of(contestant.title(), share(contestant, all, Outcome::lost),
+				share(contestant, all, Outcome::lostUnwarned)));
+		trials.forEach((trial) -> cells.add(share(contestant, trial, Outcome::lost)));
 		return cells;
 	}
 
-	private static String lost(Contestant contestant, Stream<Outcome> outcomes) {
-		List<Outcome> own = outcomes.filter((outcome) -> outcome.contestant() == contestant).toList();
+	private static String share(Contestant contestant, List<Outcome> outcomes, ToIntFunction<Outcome> lost) {
+		List<Outcome> own = outcomes.stream().filter((outcome) -> outcome.contestant() == contestant).toList();
 		return own.isEmpty() ? "–"
-				: own.stream().mapToInt(Outcome::lost).sum() + " of " + own.stream().mapToInt(Outcome::deposits).sum();
+				: own.stream().mapToInt(lost).sum() + " of " + own.stream().mapToInt(Outcome::deposits).sum();
 	}
 
 	private static String table(List<String> columns, Stream<List<String>> rows) {

@@ -17,6 +17,11 @@ record Outcome(Contestant contestant, List<Account> accounts, long longestGap, i
 		return this.accounts.stream().mapToInt(Account::lost).sum();
 	}
 
+	/** What a holder would lose even if it stopped when it was told. */
+	int lostUnwarned() {
+		return this.accounts.stream().filter((account) -> !account.warned()).mapToInt(Account::lost).sum();
+	}
+
 	int deposits() {
 		return this.accounts.stream().mapToInt(Account::deposits).sum();
 	}
@@ -48,7 +53,8 @@ record Outcome(Contestant contestant, List<Account> accounts, long longestGap, i
 		return String.format(Locale.ROOT, "%.1f", millis / 1e3);
 	}
 
-	record Account(int deposits, int lost, long overlap, long vacancy, OptionalLong told, OptionalLong rivalDone) {
+	record Account(int deposits, int lost, boolean warned, long overlap, long vacancy, OptionalLong told,
+			OptionalLong rivalDone) {
 	}
 
 }

@@ -136,7 +136,7 @@ final class Trial {
 		long finished = this.events.first(Kind.FINISHED, account, this.struckAt);
 		long granted = this.events.first(Kind.RIVAL_GRANTED, account, this.endedAt);
 		long believedUntil = Math.min(finished, this.events.first(Kind.TOLD, account, finished));
-		return new Outcome.Account(deposits, deposits - bank.balance(account),
+		return new Outcome.Account(deposits, deposits - bank.balance(account), believedUntil < finished,
 				Math.max(0, believedUntil - Math.max(granted, this.awakeAt)), Math.max(0, granted - finished),
 				sinceFault(Kind.TOLD, account), sinceFault(Kind.RIVAL_DEPOSITED, account));
 	}

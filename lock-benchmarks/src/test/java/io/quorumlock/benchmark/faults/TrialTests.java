@@ -2,7 +2,6 @@ package io.quorumlock.benchmark.faults;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.testkit.PostgresServer;
@@ -18,13 +17,14 @@ class TrialTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(3);
 
+	private static final List<Contestant> OURS = List.of(Contestant.QUORUM_LOCK_JDBC, Contestant.QUORUM_LOCK_REDIS,
+			Contestant.QUORUM_LOCK_THREE);
+
 	@ParameterizedTest
 	@EnumSource(names = { "PAUSE", "RESET" })
 	void noUpdateIsLostAndTheHolderIsTold(Fault fault) throws Exception {
 		try (PostgresServer money = PostgresServer.start()) {
-			List<Outcome> outcomes = new Trial(fault,
-					Stream.of(Contestant.values()).filter(Contestant::isOurs).toList(), LEASE)
-				.run(money, 1);
+			List<Outcome> outcomes = new Trial(fault, OURS, LEASE).run(money, 1);
 			assertThat(outcomes).flatMap(Outcome::accounts).hasSize(15).allSatisfy((account) -> {
 				assertThat(account.lost()).isZero();
 				assertThat(account.deposits()).isEqualTo(2);
