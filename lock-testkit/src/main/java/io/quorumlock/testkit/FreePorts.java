@@ -45,7 +45,9 @@ public final class FreePorts {
 		throw new IllegalStateException("No port between " + LOWEST + " and " + (LOWEST + COUNT) + " is free");
 	}
 
-	/** A free port, and another at a distance that no outgoing connection takes either. */
+	/**
+	 * A free port, and another at a distance that no outgoing connection takes either.
+	 */
 	static int nextWithOneAbove(int distance) {
 		while (true) {
 			int port = next();
