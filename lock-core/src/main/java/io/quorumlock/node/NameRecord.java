@@ -59,7 +59,7 @@ public record NameRecord(long fence, @Nullable Grant grant, long keptUntil, List
 	NameRecord without(SessionId session, long lease) {
 		for (Waiter waiter : this.queue) {
 			if (waiter.lease == lease && waiter.session.equals(session)) {
-				return withQueue(this.queue.stream().filter((other) -> other != waiter).toList());
+				return withQueue(this.queue.stream().filter((other) -> !other.equals(waiter)).toList());
 			}
 		}
 		return this;

@@ -235,7 +235,7 @@ public class NodeRules {
 		if (mayRelease(release, name.grant())) {
 			return grantToNext(name.released(node.nowMillis() + this.fenceRetentionMillis), node);
 		}
-		return (name != found) ? Decision.of(new Answer.Ok(), name, List.of()) : Decision.of(new Answer.Ok());
+		return name.equals(found) ? Decision.of(new Answer.Ok()) : Decision.of(new Answer.Ok(), name, List.of());
 	}
 
 	private Decision queryStatus(Operation.QueryStatus query, NodeState node) {

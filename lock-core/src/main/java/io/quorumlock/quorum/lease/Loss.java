@@ -34,10 +34,10 @@ record Loss(LossCause cause, String detail) {
 		if (overdue < -leaseNanos / 10) {
 			return new Loss(LossCause.HELD_UP, "the machine slept, or its clock was set forward");
 		}
-		return new Loss(LossCause.NOT_RENEWED, group.thread().timers().inThread() ? missing(group, voterSet) : "");
+		return new Loss(LossCause.NOT_RENEWED, group.thread().timers().inThread() ? missing(group) : "");
 	}
 
-	private static String missing(LeaseGroup group, VoterSet voterSet) {
+	private static String missing(LeaseGroup group) {
 		StringJoiner names = new StringJoiner(", ", "", " did not confirm it").setEmptyValue("");
 		for (int node = 0; node < group.nodes().size(); node++) {
 			Session session = group.sessions().current(node);

@@ -64,7 +64,7 @@ public final class VoterSet {
 
 	/** The same with the vote of one more node. */
 	int with(int node) {
-		return this.nodes & ~(1 << node + FORMER) | 1 << node;
+		return (this.nodes & ~(1 << (node + FORMER))) | (1 << node);
 	}
 
 	/** Returns the set without the vote of a node under its present session. */
@@ -74,7 +74,7 @@ public final class VoterSet {
 
 	/** The same after a node was restarted or emptied. */
 	int withFormer(int node, boolean again) {
-		int former = 1 << node + FORMER;
+		int former = 1 << (node + FORMER);
 		int others = this.nodes & ~(1 << node | former);
 		return (includes(node) || (again && (this.nodes & former) != 0)) ? others | former : others;
 	}

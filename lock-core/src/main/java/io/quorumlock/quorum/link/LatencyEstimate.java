@@ -64,7 +64,7 @@ final class LatencyEstimate {
 	}
 
 	private long bounded(double nanos) {
-		return (long) Math.max(this.minNanos, Math.min(nanos, this.maxNanos));
+		return Math.max(this.minNanos, Math.min((long) nanos, this.maxNanos));
 	}
 
 }

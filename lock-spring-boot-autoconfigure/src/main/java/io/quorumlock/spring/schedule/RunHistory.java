@@ -78,7 +78,7 @@ record RunHistory(List<PastRun> runs, boolean isOfNewerVersion) {
 	/** Never completes exceptionally, as no run fails with it. */
 	CompletionStage<Void> save(Lease lease, ScheduledJob job) {
 		return this.isOfNewerVersion ? CompletableFuture.completedFuture(null)
-				: lease.checkpoint(key(job)).saveAsync(text(), Run.RETENTION).handle((done, failure) -> done);
+				: lease.checkpoint(key(job)).saveAsync(text(), Run.RETENTION).handle((done, failure) -> null);
 	}
 
 }

@@ -126,7 +126,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		Run last = endedRun();
 		return last.save(this.checkpoint, Run.RETENTION, () -> this.job.isLast(last)).handle((done, failure) -> {
 			saved(failure);
-			return done;
+			return null;
 		});
 	}
 

@@ -213,7 +213,7 @@ public final class TransactionFence {
 			.filter((dataSource) -> TransactionSynchronizationManager
 				.getResource(dataSource) instanceof ConnectionHolder)
 			.filter((dataSource) -> this.only == null
-					|| this.only == dataSource && !(dataSource instanceof AbstractRoutingDataSource));
+					|| (this.only == dataSource && !(dataSource instanceof AbstractRoutingDataSource)));
 	}
 
 	/** Returns {@code false} if the transaction has to enter with all its locks again. */
