@@ -47,6 +47,7 @@ public final class SharedLease {
 		this.release = release;
 	}
 
+	/** The lease. */
 	public Lease lease() {
 		return this.lease;
 	}
@@ -121,6 +122,7 @@ public final class SharedLease {
 	@FunctionalInterface
 	public interface Work<T extends @Nullable Object, E extends Throwable> {
 
+		/** Does it. */
 		T run() throws E;
 
 	}

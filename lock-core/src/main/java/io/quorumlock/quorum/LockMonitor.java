@@ -77,6 +77,7 @@ public final class LockMonitor {
 			.toList();
 	}
 
+	/** Why a lease was lost. */
 	public @Nullable LossCause lossCause(Lease lease) {
 		return ((CallerLease) lease).lossCause();
 	}

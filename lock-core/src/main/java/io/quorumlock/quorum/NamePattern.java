@@ -22,6 +22,7 @@ public record NamePattern(String text) {
 		}
 	}
 
+	/** Whether a name matches. */
 	public boolean matches(String name) {
 		int inText = 0;
 		int inName = 0;

@@ -31,6 +31,7 @@ public final class RunScope implements AutoCloseable {
 	/** A lease that was acquired for a run. */
 	public interface Carrier {
 
+		/** The run. */
 		ScheduledRun run();
 
 	}

@@ -33,10 +33,12 @@ public final class BatchCodec {
 
 	private final String skewMicros;
 
+	/** A codec for one node. */
 	public BatchCodec(RedisNodeSettings settings) {
 		this.skewMicros = Long.toString(TimeUnit.MILLISECONDS.toMicros(settings.maxClockSkew().toMillis()));
 	}
 
+	/** Writes a batch. */
 	public String[] encode(long connection, String run, List<Operation> operations) {
 		List<String> arguments = new ArrayList<>(SETTINGS + operations.size() * MAX_OPERATION_LENGTH);
 		arguments.add(Long.toString(connection));

@@ -50,6 +50,7 @@ public final class LeaseScript {
 		return key + ":channel:";
 	}
 
+	/** Reads a script. */
 	public static String read(String resource) {
 		try (InputStream in = LeaseScript.class.getResourceAsStream(resource)) {
 			if (in == null) {

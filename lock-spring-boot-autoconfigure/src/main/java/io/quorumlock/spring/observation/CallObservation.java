@@ -12,6 +12,7 @@ public interface CallObservation {
 	CallObservation NONE = new CallObservation() {
 	};
 
+	/** The call has its lease. */
 	default void acquired(Lease lease) {
 	}
 
@@ -23,6 +24,7 @@ public interface CallObservation {
 	default void refused(@Nullable Throwable refusal) {
 	}
 
+	/** The call has failed. */
 	default void failed(Throwable failure) {
 	}
 
