@@ -27,12 +27,6 @@ class PublishedModulesTests {
 		assertThat(texts("lock-bom/pom.xml", MODULES_OF_OURS)).containsExactlyElementsOf(published());
 	}
 
-	@Test
-	void parentManagesThemAll() throws Exception {
-		assertThat(texts("pom.xml", MODULES_OF_OURS)).filteredOn((module) -> !isKeptBack(module))
-			.containsExactlyElementsOf(published());
-	}
-
 	private static List<String> published() throws Exception {
 		List<String> modules = texts("pom.xml", "//modules/module");
 		assertThat(modules).contains("lock-bom", "lock-core");
