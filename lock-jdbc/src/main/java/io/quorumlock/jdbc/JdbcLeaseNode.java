@@ -2,13 +2,10 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,6 +15,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.jdbc.BatchQueue.Batch;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Answer;
@@ -60,8 +58,6 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** How many pages of names it looks at in a minute, if there is little to remove. */
 	private static final int PAGES = 20;
 
-	private static final long COMPANY_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
-
 	private final String name;
 
 	private final DataSource dataSource;
@@ -85,7 +81,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** Waits for the database, which the engine's thread must not. */
 	private final ExecutorService worker;
 
-	private final Queue<Batch> waiting = new ConcurrentLinkedQueue<>();
+	private final BatchQueue waiting;
 
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
 
@@ -112,6 +108,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.guard = guard;
 		this.registry = new TableNodeSetRegistry(this, guard);
 		this.ticker = ticker;
+		this.waiting = new BatchQueue(ticker);
 		this.thread = timers;
 		this.status = new NodeStatus(name, logger);
 		this.worker = Executors.newSingleThreadExecutor((task) -> daemon(task, "lock-database"));
@@ -327,14 +324,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	/** Runs all batches that came while the last ones were run, as one. */
 	private void runWaiting() {
-		List<Batch> batches = new ArrayList<>();
-		takeWaiting(batches);
-		if (batches.size() == 1 && batches.get(0).isLoneRelease()) {
-			awaitCompany();
-			takeWaiting(batches);
-		}
+		List<Batch> batches = this.waiting.take();
 		if (!batches.isEmpty()) {
 			BatchResult result = run(batches.stream().flatMap((batch) -> batch.operations().stream()).toList());
+			if (result instanceof BatchResult.Answered) {
+				this.waiting.answered();
+			}
 			this.thread.later(() -> {
 				int from = 0;
 				for (Batch batch : batches) {
@@ -343,24 +338,6 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 					from = to;
 				}
 			});
-		}
-	}
-
-	private void takeWaiting(List<Batch> batches) {
-		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
-			batches.add(next);
-		}
-	}
-
-	/**
-	 * The next acquire often follows a release at once, and would wait for a whole round
-	 * trip. To park takes longer than this waits.
-	 */
-	@SuppressWarnings("ThreadPriorityCheck")
-	private void awaitCompany() {
-		long begun = this.ticker.nanos();
-		while (this.waiting.isEmpty() && this.ticker.nanos() - begun < COMPANY_NANOS) {
-			Thread.yield();
 		}
 	}
 
@@ -448,14 +425,6 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	@Override
 	public String toString() {
 		return "JdbcLeaseNode[" + this.name + ", " + this.status.text() + "]";
-	}
-
-	private record Batch(List<Operation> operations, Consumer<BatchResult> result) {
-
-		boolean isLoneRelease() {
-			return this.operations.size() == 1 && this.operations.get(0) instanceof Operation.Release;
-		}
-
 	}
 
 }

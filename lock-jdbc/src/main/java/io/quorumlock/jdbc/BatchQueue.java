@@ -1,0 +1,125 @@
+package io.quorumlock.jdbc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Operation;
+import io.quorumlock.time.Ticker;
+
+/**
+ * The batches that wait for the one connection of a node. What just misses a statement
+ * waits for a whole round trip, so a statement waits a moment for what is about to come.
+ * Any thread adds; one thread takes.
+ */
+final class BatchQueue {
+
+	/** The next acquire often follows a release at once. */
+	private static final long AFTER_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+	/**
+	 * So many callers of one statement are likely to work in loops. They would form two
+	 * groups, each of which waits for the round trip of the other.
+	 */
+	private static final int CROWD = 8;
+
+	/** The longest wait for them, which pays only if a round trip takes longer. */
+	private static final long AFTER_CROWD_NANOS = TimeUnit.MICROSECONDS.toNanos(900);
+
+	private static final long LOOK_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
+
+	private final Queue<Batch> waiting = new ConcurrentLinkedQueue<>();
+
+	private final AtomicInteger waitingAcquires = new AtomicInteger();
+
+	private final Ticker ticker;
+
+	private long takenAt;
+
+	private int takenAcquires;
+
+	private long shortestTrip = Long.MAX_VALUE;
+
+	private int expectedAcquires;
+
+	private long answeredAt;
+
+	BatchQueue(Ticker ticker) {
+		this.ticker = ticker;
+	}
+
+	void add(Batch batch) {
+		this.waitingAcquires.addAndGet(batch.acquires());
+		this.waiting.add(batch);
+	}
+
+	/** All that wait, in their order. */
+	List<Batch> take() {
+		List<Batch> batches = new ArrayList<>();
+		Batch first = this.waiting.poll();
+		if (first == null) {
+			return batches;
+		}
+		if (first.isLoneRelease()) {
+			awaitAny();
+		}
+		awaitCrowd();
+		this.takenAcquires = 0;
+		for (Batch next = first; next != null; next = this.waiting.poll()) {
+			batches.add(next);
+			this.takenAcquires += next.acquires();
+		}
+		this.waitingAcquires.addAndGet(-this.takenAcquires);
+		this.takenAt = this.ticker.nanos();
+		return batches;
+	}
+
+	/** The database has answered what was taken last. */
+	void answered() {
+		this.answeredAt = this.ticker.nanos();
+		if (this.takenAcquires > 0) {
+			this.shortestTrip = Math.min(this.shortestTrip, this.answeredAt - this.takenAt);
+		}
+		boolean pays = this.takenAcquires >= CROWD && this.shortestTrip > AFTER_CROWD_NANOS;
+		this.expectedAcquires = pays ? this.waitingAcquires.get() + this.takenAcquires : 0;
+	}
+
+	/** To park takes longer than this waits. */
+	@SuppressWarnings("ThreadPriorityCheck")
+	private void awaitAny() {
+		long begun = this.ticker.nanos();
+		while (this.waiting.isEmpty() && this.ticker.nanos() - begun < AFTER_RELEASE_NANOS) {
+			Thread.yield();
+		}
+	}
+
+	private void awaitCrowd() {
+		while (this.waitingAcquires.get() < this.expectedAcquires
+				&& this.ticker.nanos() - this.answeredAt < AFTER_CROWD_NANOS) {
+			LockSupport.parkNanos(LOOK_NANOS);
+		}
+	}
+
+	record Batch(List<Operation> operations, Consumer<BatchResult> result) {
+
+		boolean isLoneRelease() {
+			return this.operations.size() == 1 && this.operations.get(0) instanceof Operation.Release;
+		}
+
+		int acquires() {
+			int count = 0;
+			for (Operation operation : this.operations) {
+				count += (operation instanceof Operation.Acquire) ? 1 : 0;
+			}
+			return count;
+		}
+
+	}
+
+}
