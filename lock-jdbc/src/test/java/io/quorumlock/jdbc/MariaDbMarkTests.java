@@ -2,10 +2,14 @@ package io.quorumlock.jdbc;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.SqlLeaseTables;
+import io.quorumlock.node.NodeRules;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.mariadb.jdbc.MariaDbDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * What MariaDB notices of what administrators do.
@@ -58,6 +64,25 @@ class MariaDbMarkTests extends MarkContract {
 	void newInstanceThatCreatesTheTablesNoticesOthers() throws InterruptedException {
 		requireGuardOfNewInstance(100,
 				() -> execute(100, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance"));
+	}
+
+	/** Its next start could not be told from this one. */
+	@Test
+	void serverWhoseCommitsAreNotDurableGrantsNothingInTheSecondOfItsStart() throws SQLException {
+		connect(101, "first").close();
+		awaitNextSecond();
+		server.restart();
+		execute(101, "set global innodb_flush_log_at_trx_commit = 2");
+		try (Connection connection = DriverManager.getConnection(url(101));
+				Statement statement = connection.createStatement()) {
+			SqlLeaseTables.on(connection, Dialect.MARIADB, "lock_", new NodeRules()).join(true);
+			ResultSet uptime = statement.executeQuery("show status like 'Uptime'");
+			assertThat(uptime.next()).isTrue();
+			assertThat(uptime.getLong("Value")).isPositive();
+		}
+		finally {
+			execute(101, "set global innodb_flush_log_at_trx_commit = 1");
+		}
 	}
 
 	private static String url(int store) {
@@ -105,14 +130,18 @@ class MariaDbMarkTests extends MarkContract {
 	 * second a table was created.
 	 */
 	private static void restore(int store) {
-		long second = System.currentTimeMillis() / 1000;
-		Await.until("the next second has begun", () -> System.currentTimeMillis() / 1000 > second);
+		awaitNextSecond();
 		for (String table : List.of("lock_name", "lock_session", "lock_node")) {
 			execute(store, "create table old like " + table,
 					"insert into old select * from " + table
 							+ (table.equals("lock_name") ? " where session_id is null" : ""),
 					"drop table " + table, "rename table old to " + table);
 		}
+	}
+
+	private static void awaitNextSecond() {
+		long second = System.currentTimeMillis() / 1000;
+		Await.until("the next second has begun", () -> System.currentTimeMillis() / 1000 > second);
 	}
 
 }

@@ -147,6 +147,10 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 			// one
 			prepare("set session information_schema_stats_expiry = 0").execute();
 		}
+		// A restart within the second of the last one would go unnoticed
+		prepare("select sleep(1 - microsecond(now(6)) / 1000000) from dual where not " + DURABLE + " and "
+				+ this.started + " = unix_timestamp()")
+			.execute();
 		long known;
 		long started;
 		boolean durable;
