@@ -60,7 +60,7 @@
 		<!-- A fixed time in the archives makes the same sources give the same jars -->
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 		<!-- Most tests start much and run it once: to compile that well costs more than it gives -->
-		<argLine>-XX:TieredStopAtLevel=1</argLine>
+		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 		<!-- They run in .ci/run, and when they are named by -Dtest -->
 		<excludedGroups>slow</excludedGroups>
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -94,6 +94,13 @@
 					</annotationProcessorPaths>
 				</configuration>
 			</plugin>
+			<plugin>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- Most tests wait for due times -->
+					<forkCount>2</forkCount>
+				</configuration>
+			</plugin>
 		</plugins>
 	</build>
 </project>

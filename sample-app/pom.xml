@@ -107,8 +107,9 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Many tests wait for real processes -->
+					<!-- Many tests wait for real processes; in this order the two longest begin together -->
 					<forkCount>2</forkCount>
+					<runOrder>alphabetical</runOrder>
 				</configuration>
 			</plugin>
 			<plugin>
