@@ -71,7 +71,10 @@ final class Sizes implements AutoCloseable {
 		report.fact("rounds",
 				ROUNDS + " of " + CALLS + " calls of one thread, each for a new name, on the loopback interface");
 		report.fact("used once", "as fast as the store can, so that all are there at the same time");
-		report.fact("heap", "of the instance, beyond what it had without any name; H2 has its tables there");
+		report.fact("heap", "beyond what there was without any name; in the last two rows that "
+				+ "of the next stores as well, as the first three share a process; H2 has its tables there");
+		report.fact("free names", "a database removes them each minute; Redis does while new ones come, "
+				+ "so an idle one keeps them, and its last row shows calls that remove them");
 		try (RedisServer redis = RedisServer.start();
 				PostgresServer postgres = PostgresServer.start();
 				InstalledServer mariaDb = InstalledServer.mariaDb()) {
