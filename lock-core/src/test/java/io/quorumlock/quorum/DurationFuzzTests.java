@@ -22,6 +22,7 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Random durations are refused in clear words where they are set, or work to the end.
  */
+@Tag("slow")
 class DurationFuzzTests {
 
 	private static final int INPUTS = 20_000;

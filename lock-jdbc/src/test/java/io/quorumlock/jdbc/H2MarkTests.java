@@ -11,6 +11,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What H2 notices of what developers do.
  */
+@Tag("slow")
 class H2MarkTests extends MarkContract {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");

@@ -5,6 +5,7 @@ import java.time.Duration;
 
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fencing tokens rise in the order of grants, whichever JVM they were granted to.
  */
 @Timeout(60)
+@Tag("slow")
 class TokenTests {
 
 	private static final int THREADS = 4;

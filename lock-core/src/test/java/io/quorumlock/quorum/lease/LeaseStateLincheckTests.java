@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * there is nothing to check in them; public, as Lincheck requires.
  */
 @Tag("once")
+@Tag("slow")
 public class LeaseStateLincheckTests {
 
 	private final LeaseState state = new LeaseState();

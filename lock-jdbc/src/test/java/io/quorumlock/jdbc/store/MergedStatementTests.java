@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * database of {@code -Durl}. {@code -Dminutes} says how long batches overlap.
  */
 @Tag("once")
+@Tag("slow")
 class MergedStatementTests {
 
 	private static final NodeRules RULES = new NodeRules();

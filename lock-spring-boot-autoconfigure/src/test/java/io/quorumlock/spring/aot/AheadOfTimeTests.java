@@ -15,6 +15,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfi
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.generate.DefaultGenerationContext;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for applications that are processed ahead of time.
  */
+@Tag("slow")
 class AheadOfTimeTests {
 
 	@Test

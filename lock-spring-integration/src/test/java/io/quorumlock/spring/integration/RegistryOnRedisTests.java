@@ -21,6 +21,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 // When each lock is released is what is tested
 @SuppressWarnings("LockNotBeforeTry")
 @Timeout(60)
+@Tag("slow")
 class RegistryOnRedisTests {
 
 	private final RedisQuorum quorum = RedisQuorum.start(3);

@@ -23,6 +23,7 @@ import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * A new instance that would keep its locks in another store than the others. These are
  * entries here, and processes in {@code MovingTests}.
  */
+@Tag("slow")
 class OtherStoreTests {
 
 	private static final String MEMBERS = "lock:{0}:members:shop";

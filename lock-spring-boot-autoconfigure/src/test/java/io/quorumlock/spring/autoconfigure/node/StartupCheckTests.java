@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what an application says of its nodes when it starts.
  */
 @Tag("once")
+@Tag("slow")
 class StartupCheckTests {
 
 	private static final int NOBODY = FreePorts.next();

@@ -16,6 +16,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a node that may fail over: behind a real Sentinel, a Redis Cluster, or one of
  * several replicas.
  */
+@Tag("slow")
 class SentinelTests {
 
 	private static final LeaseRequest ORDER = LeaseRequest.of("orders", "42");

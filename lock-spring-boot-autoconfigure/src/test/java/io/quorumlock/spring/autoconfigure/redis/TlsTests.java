@@ -15,6 +15,7 @@ import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for connections to nodes that accept encrypted ones only.
  */
 @EnabledIf(value = "serverKnowsTls", disabledReason = "The redis-server here was built without TLS")
+@Tag("slow")
 class TlsTests {
 
 	private static GeneratedCertificate right;
