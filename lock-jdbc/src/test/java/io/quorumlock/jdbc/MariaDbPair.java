@@ -91,7 +91,7 @@ final class MariaDbPair implements AutoCloseable {
 
 	/** The primary crashes, and its replica takes over. */
 	void failOver() {
-		this.primary.close();
+		this.primary.crash();
 		execute(this.replica, "stop slave", "reset slave all");
 		InstalledServer former = this.primary;
 		this.primary = this.replica;

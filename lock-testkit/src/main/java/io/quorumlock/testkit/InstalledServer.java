@@ -26,9 +26,12 @@ public final class InstalledServer implements AutoCloseable {
 
 	private final String url;
 
+	private final Path directory;
+
 	private Process process;
 
-	private InstalledServer(List<String> command, String url) {
+	private InstalledServer(List<String> command, Path directory, String url) {
+		this.directory = directory;
 		this.command = command;
 		this.url = url;
 		this.process = launch();
@@ -72,7 +75,7 @@ public final class InstalledServer implements AutoCloseable {
 			command.addAll(List.of("-u", "nobody"));
 		}
 		command.add(configuration.toString());
-		return new InstalledServer(command,
+		return new InstalledServer(command, directory,
 				"jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&sslmode=disable");
 	}
 
@@ -107,7 +110,7 @@ public final class InstalledServer implements AutoCloseable {
 		if (isRoot()) {
 			command.add("--user=root");
 		}
-		return new InstalledServer(wrapper.apply(command),
+		return new InstalledServer(wrapper.apply(command), directory,
 				"jdbc:mariadb://127.0.0.1:" + port + "/locks?user=root&createDatabaseIfNotExist=true");
 	}
 
@@ -199,9 +202,17 @@ public final class InstalledServer implements AutoCloseable {
 		this.process = launch();
 	}
 
+	/**
+	 * Kills the server. Its data stays for a restart.
+	 */
+	public void crash() {
+		Signals.kill(this.process);
+	}
+
 	@Override
 	public void close() {
-		Signals.kill(this.process);
+		crash();
+		Directories.delete(this.directory);
 	}
 
 }

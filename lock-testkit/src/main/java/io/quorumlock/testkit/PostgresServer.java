@@ -14,11 +14,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -186,11 +185,7 @@ public final class PostgresServer implements AutoCloseable {
 
 	/** Kills the server, which loses whatever is not on its disk. */
 	public void crash() {
-		List<ProcessHandle> children = this.process.children().toList();
-		this.process.destroyForcibly();
-		children.forEach(ProcessHandle::destroyForcibly);
-		Await.until("PostgreSQL has ended", PATIENCE,
-				() -> !isRunning() && children.stream().noneMatch(ProcessHandle::isAlive));
+		Signals.killWithChildren(this.process);
 	}
 
 	/** Stops the server as an administrator does, without waiting for its clients. */
@@ -318,14 +313,7 @@ public final class PostgresServer implements AutoCloseable {
 		if (isRunning()) {
 			crash();
 		}
-		try (Stream<Path> files = Files.walk(this.data.getParent())) {
-			for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.deleteIfExists(each);
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		Directories.delete(Objects.requireNonNull(this.data.getParent()));
 	}
 
 }

@@ -12,14 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A real redis-server process on the loopback interface, without persistence. It ends
@@ -331,14 +329,7 @@ public final class RedisServer implements AutoCloseable {
 	@Override
 	public void close() {
 		kill();
-		try (Stream<Path> files = Files.walk(this.directory)) {
-			for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.deleteIfExists(each);
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		Directories.delete(this.directory);
 	}
 
 }

@@ -2,6 +2,10 @@ package io.quorumlock.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,6 +40,31 @@ final class Signals {
 		process.destroyForcibly().onExit().join();
 		paused.remove(process);
 		return sentAt;
+	}
+
+	static void killWithChildren(Process process) {
+		if (process.isAlive()) {
+			// Or it might start another child
+			send("STOP", process);
+		}
+		List<ProcessHandle> children = process.children().toList();
+		children.forEach(ProcessHandle::destroyForcibly);
+		kill(process);
+		Await.until("its children have ended", Duration.ofMinutes(1),
+				() -> children.stream().allMatch(Signals::hasEnded));
+	}
+
+	/**
+	 * For Java, an orphan is alive until it is reaped, which can take seconds in a
+	 * container.
+	 */
+	private static boolean hasEnded(ProcessHandle process) {
+		try {
+			return Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat")).contains(") Z ");
+		}
+		catch (IOException ex) {
+			return !process.isAlive();
+		}
 	}
 
 	private static long send(String signal, Process process) {
