@@ -196,7 +196,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		else {
 			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
-			this.thread.later(() -> result.accept(notSent));
+			this.thread.later(() -> {
+				this.reconnect.notSent(operations);
+				result.accept(notSent);
+			});
 		}
 	}
 

@@ -15,8 +15,10 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
@@ -101,6 +103,28 @@ class ConnectTests {
 				client.node.start().toCompletableFuture().join();
 				assertThat(client.node.problem()).isPresent();
 			}
+		}
+	}
+
+	/** The pauses between so many attempts would add up to a minute. */
+	@Test
+	void renewalDoesNotWaitForTheNextAttempt() {
+		AtomicInteger attempts = new AtomicInteger();
+		DataSource dataSource = new PGSimpleDataSource() {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				if (attempts.incrementAndGet() < 20) {
+					throw new SQLException("Connection refused", "08001");
+				}
+				return server.dataSource().getConnection();
+			}
+
+		};
+		try (DatabaseClient client = new DatabaseClient(dataSource)) {
+			client.node.start();
+			Operation renewal = new Operation.Renew(new SessionId("session-of-a-holder"), 30_000);
+			Await.until("the renewal is answered", () -> client.run(renewal) instanceof BatchResult.Answered);
 		}
 	}
 

@@ -94,6 +94,20 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
+	void renewalDoesNotWaitForTheNextAttempt() {
+		Duration hour = Duration.ofHours(1);
+		Duration patience = Duration.ofSeconds(5);
+		server.kill();
+		try (NodeFixture fixture = new NodeFixture(RedisURI.create(server.uri()),
+				new RedisNodeSettings(hour, false, 0, 1, patience, patience, patience, hour, hour))) {
+			fixture.node.start().toCompletableFuture().join();
+			server.restart();
+			assertThat(fixture.run(new Operation.Renew(SESSION, 60_000))).isInstanceOf(Answer.NotSent.class);
+			Await.until("the node is connected", fixture.node::connected);
+		}
+	}
+
+	@Test
 	void serverThatIsDownAtStartIsTriedAgain() {
 		server.kill();
 		try (NodeFixture fixture = new NodeFixture(server.uri()); LogRecorder log = new LogRecorder()) {

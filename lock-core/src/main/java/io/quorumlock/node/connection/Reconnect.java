@@ -1,8 +1,10 @@
 package io.quorumlock.node.connection;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.Operation;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public final class Reconnect {
+
+	/**
+	 * More than there are renewals in a lease time, after which no lease is left to save.
+	 */
+	private static final int HURRIED_ATTEMPTS = 30;
 
 	private final Timers timers;
 
@@ -47,6 +54,19 @@ public final class Reconnect {
 			this.timer = null;
 			now();
 		});
+	}
+
+	/**
+	 * Ends the pause if a renewal found no connection, or a lease could end while its
+	 * node is back.
+	 */
+	public void notSent(List<Operation> operations) {
+		if (this.timer != null && this.failures < HURRIED_ATTEMPTS
+				&& operations.stream().anyMatch(Operation.Renew.class::isInstance)) {
+			this.timer.cancel();
+			this.timer = null;
+			now();
+		}
 	}
 
 	/** The next pause is a short one again. */

@@ -1,9 +1,12 @@
 package io.quorumlock.node.connection;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.ManualTimers;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +51,19 @@ class ReconnectTests {
 		this.reconnect.later();
 		this.timers.advance(Duration.ofSeconds(1));
 		assertThat(this.attempts).hasValue(1);
+	}
+
+	@Test
+	void onlyRenewalsEndAPauseAndNotForEver() {
+		this.reconnect.later();
+		this.reconnect.notSent(List.of(new Operation.QueryStatus(1)));
+		assertThat(this.attempts).hasValue(0);
+		for (int i = 0; i < 100; i++) {
+			this.reconnect.notSent(List.of(new Operation.Renew(new SessionId("session-of-a-holder"), 1000)));
+			this.reconnect.later();
+		}
+		assertThat(this.attempts).hasValue(29);
+		assertThat(this.timers.pending()).isOne();
 	}
 
 	@Test
