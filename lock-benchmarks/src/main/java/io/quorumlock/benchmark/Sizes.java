@@ -34,9 +34,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * What one lock costs in each store while many names are held, and after a million were
  * used once.
  */
-final class Sizes implements AutoCloseable {
-
-	private static final int USED_ONCE = 1_000_000;
+final class Sizes {
 
 	private static final int AT_A_TIME = 200;
 
@@ -45,7 +43,7 @@ final class Sizes implements AutoCloseable {
 	private static final int CALLS = 400;
 
 	/** A name is kept for a minute, and each minute an instance removes such names. */
-	private static final Duration TIDY = Duration.ofSeconds(150);
+	private static final Duration TIDY = Duration.ofSeconds(130);
 
 	private final String store;
 
@@ -59,8 +57,6 @@ final class Sizes implements AutoCloseable {
 
 	private long heapBefore;
 
-	private long usedAt;
-
 	private Sizes(String store, QuorumLockManager locks, LongSupplier rows) {
 		this.store = store;
 		this.locks = locks;
@@ -71,35 +67,33 @@ final class Sizes implements AutoCloseable {
 		report.fact("rounds",
 				ROUNDS + " of " + CALLS + " calls of one thread, each for a new name, on the loopback interface");
 		report.fact("used once", "as fast as the store can, so that all are there at the same time");
-		report.fact("heap", "beyond what there was without any name; in the last two rows that "
-				+ "of the next stores as well, as the first three share a process; H2 has its tables there");
-		report.fact("free names", "a database removes them each minute; Redis does while new ones come, "
-				+ "so an idle one keeps them, and its last row shows calls that remove them");
-		try (RedisServer redis = RedisServer.start();
-				PostgresServer postgres = PostgresServer.start();
-				InstalledServer mariaDb = InstalledServer.mariaDb()) {
-			redis.letVote();
-			measure(report, on("PostgreSQL", postgres.url()), on("MariaDB", mariaDb.url()),
-					new Sizes("Redis", RedisLocks.connect(redis.uri()),
-							() -> Long.parseLong(redis.execute("HLEN lock:{0}:v1").replaceAll("\\D", ""))));
+		report.fact("heap", "of the instance, beyond what it had without any name; H2 has its tables there");
+		report.fact("free names",
+				"a database removes them each minute; Redis does while new ones come, so an idle one keeps them");
+		try (PostgresServer postgres = PostgresServer.start()) {
+			on("PostgreSQL", postgres.url()).measure(report);
 		}
-		measure(report, on("H2", "jdbc:h2:mem:sizes"));
+		try (InstalledServer mariaDb = InstalledServer.mariaDb()) {
+			on("MariaDB", mariaDb.url()).measure(report);
+		}
+		try (RedisServer redis = RedisServer.start()) {
+			redis.letVote();
+			new Sizes("Redis", RedisLocks.connect(redis.uri()),
+					() -> Long.parseLong(redis.execute("HLEN lock:{0}:v1").replaceAll("\\D", "")))
+				.measure(report);
+		}
+		on("H2", "jdbc:h2:mem:sizes").measure(report);
 	}
 
-	private static void measure(Report report, Sizes... stores) throws InterruptedException {
-		for (Sizes sizes : stores) {
-			sizes.holdMany();
+	private void measure(Report report) throws InterruptedException {
+		try (this.locks) {
+			holdMany();
+			use(1_000_000);
+			Thread.sleep(TIDY.toMillis());
+			look(TIDY.toSeconds() + " s later");
+			use(50_000);
 		}
-		for (Sizes sizes : stores) {
-			sizes.useMany();
-		}
-		Thread.sleep(TIDY.toMillis());
-		for (Sizes sizes : stores) {
-			try (sizes) {
-				sizes.look(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sizes.usedAt) + " s later");
-				report.table(sizes.store, sizes.table);
-			}
-		}
+		report.table(this.store, this.table);
 	}
 
 	private static Sizes on(String store, String url) {
@@ -126,13 +120,13 @@ final class Sizes implements AutoCloseable {
 		}
 	}
 
-	private void useMany() throws InterruptedException {
+	private void use(int count) throws InterruptedException {
 		long begun = System.nanoTime();
-		for (int used = 0; used < USED_ONCE; used += AT_A_TIME) {
+		for (int used = 0; used < count; used += AT_A_TIME) {
 			release(acquire());
 		}
-		look("1,000,000 used once in " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + " s");
-		this.usedAt = System.nanoTime();
+		look(String.format(Locale.ROOT, "%,d used once in %d s", count,
+				TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun)));
 	}
 
 	private List<Lease> acquire() {
@@ -175,11 +169,6 @@ final class Sizes implements AutoCloseable {
 	private static long heap() {
 		System.gc();
 		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-	}
-
-	@Override
-	public void close() {
-		this.locks.close();
 	}
 
 }
