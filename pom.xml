@@ -63,6 +63,8 @@
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 		<!-- They run in .ci/run, and when they are named by -Dtest -->
 		<excludedGroups>slow</excludedGroups>
+		<!-- Likewise the advice of Error Prone on tests; its errors always count -->
+		<lint.of.tests>-XepDisableAllWarnings</lint.of.tests>
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
 		<!-- The sample skips both, and does not download them: "none" -->
@@ -214,7 +216,7 @@
 								<arg>-Xlint:all,-path,-processing,-serial</arg>
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+								<arg>-Xplugin:ErrorProne ${lint.of.tests} -Xep:NullAway:OFF</arg>
 							</compilerArgs>
 						</configuration>
 					</execution>

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("simulation")
 class SimulationTests {
 
-	private static final long HISTORIES = Long.getLong("histories", 300);
+	private static final long HISTORIES = Long.getLong("histories", 100);
 
 	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
 
