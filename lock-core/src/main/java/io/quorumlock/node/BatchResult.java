@@ -9,7 +9,6 @@ public sealed interface BatchResult permits BatchResult.Answered, Answer.NotSent
 		return (this instanceof Answered all) ? all.answers().get(position) : (Answer) this;
 	}
 
-	/** The result of some of the operations. */
 	default BatchResult part(int from, int to) {
 		return (this instanceof Answered all) ? new Answered(all.answers().subList(from, to)) : this;
 	}

@@ -13,7 +13,6 @@ public sealed interface NodeMessage {
 
 	long lease();
 
-	/** The message as it is published. */
 	String text();
 
 	/** Reads a published message, strictly. */

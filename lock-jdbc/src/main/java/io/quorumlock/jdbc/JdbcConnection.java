@@ -146,7 +146,6 @@ final class JdbcConnection implements AutoCloseable {
 		}
 	}
 
-	/** The table of instances, if it can be used. */
 	@Nullable Instances instances() {
 		return this.hasInstances ? this.instances : null;
 	}

@@ -130,8 +130,6 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 
 	/**
 	 * A method that ShedLock locks.
-	 *
-	 * @param type the class of the bean
 	 */
 	private record LockedMethod(LockName lock, Class<?> type, BeanMethod method) {
 	}

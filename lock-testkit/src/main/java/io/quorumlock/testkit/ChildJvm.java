@@ -102,7 +102,7 @@ public final class ChildJvm implements AutoCloseable {
 			// The process was killed
 		}
 		this.replies.add(ENDED);
-		this.process.onExit().thenAccept((ended) -> this.exit.complete(ended.exitValue()));
+		this.exit.complete(this.process.onExit().join().exitValue());
 	}
 
 	/**

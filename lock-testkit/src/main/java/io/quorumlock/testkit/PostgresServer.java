@@ -70,6 +70,7 @@ public final class PostgresServer implements AutoCloseable {
 		return start(clock::in);
 	}
 
+	@SuppressWarnings("try")
 	private static PostgresServer start(UnaryOperator<List<String>> wrapper) {
 		int port = FreePorts.next();
 		try {

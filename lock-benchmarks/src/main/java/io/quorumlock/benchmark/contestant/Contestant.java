@@ -41,6 +41,7 @@ public enum Contestant {
 
 	private final Store store;
 
+	@SuppressWarnings("ImmutableEnumChecker")
 	private final Function<Locks.Setup, Locks> connector;
 
 	Contestant(String title, Store store, Function<Locks.Setup, Locks> connector) {

@@ -51,6 +51,7 @@ public enum Library {
 
 	private final boolean database;
 
+	@SuppressWarnings("ImmutableEnumChecker")
 	private final Function<List<String>, LockClient> connector;
 
 	Library(String title, Function<String, LockClient> connector) {

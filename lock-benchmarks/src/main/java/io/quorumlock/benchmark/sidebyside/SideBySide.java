@@ -3,7 +3,6 @@ package io.quorumlock.benchmark.sidebyside;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ public final class SideBySide {
 					WARM_UP_SECONDS));
 			SideBySide comparison = new SideBySide(rounds, seconds);
 			for (String id : selected) {
-				comparison.measure(Workload.valueOf(id.toUpperCase(Locale.ROOT).replace('-', '_')), nodes, report);
+				comparison.measure(Workload.of(id), nodes, report);
 			}
 		}
 	}

@@ -52,6 +52,10 @@ enum Workload {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 
+	static Workload of(String id) {
+		return valueOf(id.toUpperCase(Locale.ROOT).replace('-', '_'));
+	}
+
 	String title() {
 		return this.title;
 	}

@@ -1,5 +1,6 @@
 package io.quorumlock.benchmark.versions;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,8 @@ final class VersionClient {
 	public static void main(String[] arguments) {
 		Library library = arguments[0].startsWith("jdbc:") ? Library.QUORUM_LOCK_JDBC : Library.QUORUM_LOCK;
 		ExecutorService threads = Executors.newCachedThreadPool();
-		try (LockClient client = library.connect(List.of(arguments[0])); Scanner tasks = new Scanner(System.in)) {
+		try (LockClient client = library.connect(List.of(arguments[0]));
+				Scanner tasks = new Scanner(System.in, StandardCharsets.UTF_8)) {
 			while (tasks.hasNextInt()) {
 				int callers = tasks.nextInt();
 				long end = System.nanoTime() + tasks.nextLong() * 1_000_000;

@@ -135,7 +135,7 @@ public final class VersionComparison {
 
 		private static long processorNanos(File thread) {
 			try {
-				return Long.parseLong(Files.readString(thread.toPath().resolve("schedstat")).split(" ")[0]);
+				return Long.parseLong(Files.readString(thread.toPath().resolve("schedstat")).split(" ", 2)[0]);
 			}
 			catch (IOException ex) {
 				// It has just ended

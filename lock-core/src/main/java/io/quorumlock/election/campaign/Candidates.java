@@ -116,7 +116,6 @@ final class Candidates {
 		}
 	}
 
-	/** Notes that an instance campaigns. */
 	void announced(Candidate candidate, boolean asks) {
 		if (candidate.instanceId().equals(this.context.self())) {
 			this.asking &= !asks;

@@ -45,7 +45,6 @@ public class LeaderGate {
 		return this.lease.fencingToken().value();
 	}
 
-	/** Whether work may begin. */
 	public boolean isOpen() {
 		return this.open && this.lease.isHeld();
 	}

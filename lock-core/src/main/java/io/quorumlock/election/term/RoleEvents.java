@@ -66,7 +66,6 @@ public final class RoleEvents {
 		return new RoleEvents(role, ticker, listener, executor, executor::shutdown);
 	}
 
-	/** The time that events are stamped with. */
 	public Instant now() {
 		return this.ticker.now();
 	}
@@ -132,7 +131,6 @@ public final class RoleEvents {
 		return (since != IDLE) ? Duration.ofNanos(this.ticker.nanos() - since) : Duration.ZERO;
 	}
 
-	/** Delivers no more events. */
 	public void close(Runnable last) {
 		afterwards(last);
 		this.closed = true;

@@ -60,7 +60,6 @@ public final class TermLifecycle {
 		this.renewals = new RenewalWatch(context.engine().timers(), lease, context.leaseTime(), this::riskChanged);
 	}
 
-	/** The gate to the work of the leader. */
 	public LeaderGate gate() {
 		return this.gate;
 	}

@@ -42,7 +42,6 @@ public record Member(String namespace, String id, Duration lifetime) {
 		return Collections.max(List.of(longestLease.plus(longestLease.dividedBy(2)), SHORTEST_LIFETIME));
 	}
 
-	/** The same, counting for at least this long. */
 	public Member forAtLeast(Duration shortest) {
 		return (this.lifetime.compareTo(shortest) < 0) ? new Member(this.namespace, this.id, shortest) : this;
 	}

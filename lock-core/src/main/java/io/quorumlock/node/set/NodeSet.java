@@ -7,7 +7,6 @@ import java.util.Set;
  * The nodes that an instance asks for their votes, and how many of them it needs.
  *
  * @param nodes the identities of the nodes
- * @param quorum how many of them must grant
  */
 record NodeSet(Set<String> nodes, int quorum) {
 

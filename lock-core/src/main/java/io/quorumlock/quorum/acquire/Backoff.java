@@ -51,7 +51,6 @@ final class Backoff {
 		return (long) (this.settings.intervalNanos(step) * chance);
 	}
 
-	/** A lock was acquired. */
 	void succeeded(LockName lock, int failed) {
 		int level = Math.min(level(lock) + failed - 1, HIGHEST_LEVEL);
 		if (level > 0) {

@@ -10,8 +10,6 @@ import io.quorumlock.time.Ticker;
 
 /**
  * How a lease was lost.
- *
- * @param detail more details, possibly empty
  */
 record Loss(LossCause cause, String detail) {
 

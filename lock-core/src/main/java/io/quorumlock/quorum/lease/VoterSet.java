@@ -62,7 +62,6 @@ public final class VoterSet {
 		return (this.nodes & 1 << node) != 0;
 	}
 
-	/** The same with the vote of one more node. */
 	int with(int node) {
 		return (this.nodes & ~(1 << (node + FORMER))) | (1 << node);
 	}

@@ -37,7 +37,6 @@ final class LatencyEstimate {
 		this.timeoutNanos = maxNanos;
 	}
 
-	/** How long to wait for an answer now. */
 	long timeoutNanos() {
 		return this.timeoutNanos;
 	}

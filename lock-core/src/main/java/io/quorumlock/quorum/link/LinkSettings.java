@@ -7,7 +7,6 @@ import java.time.Duration;
  *
  * @param minTimeout how long to wait for an answer of a node that is known to be fast
  * @param timeout how long to wait for an answer at most
- * @param maxBatch the maximum number of operations in one batch
  * @param breakerCalls the number of calls over which the breaker counts failures; it
  * opens when half of them failed
  * @param breakerWait how long an open breaker blocks calls before one of them tries again
@@ -15,7 +14,6 @@ import java.time.Duration;
 public record LinkSettings(Duration minTimeout, Duration timeout, int maxBatch, int breakerCalls,
 		Duration breakerWait) {
 
-	/** The usual settings with a fixed timeout. */
 	public static LinkSettings withTimeout(Duration timeout) {
 		return withTimeouts(timeout, timeout);
 	}

@@ -4,9 +4,6 @@ import java.util.List;
 
 /**
  * The nodes that vote, each behind its link.
- *
- * @param quorum how many nodes have to grant a lease
- * @param guard knows which nodes are quarantined
  */
 public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard) {
 

@@ -32,7 +32,6 @@ public class HandOverPolicy {
 	 */
 	private static final int LEAST_SHARE = 4;
 
-	/** How many tokens to reserve for a lease. */
 	public int tokens(boolean contended, boolean elsewhere) {
 		if (elsewhere) {
 			// The tokens of others that wait must lie above them

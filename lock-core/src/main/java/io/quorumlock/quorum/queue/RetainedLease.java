@@ -33,7 +33,6 @@ final class RetainedLease {
 		watch();
 	}
 
-	/** Whether a lease is retained here. */
 	boolean isOf(QuorumLease lease) {
 		return this.last != null && this.last.lease() == lease;
 	}
@@ -45,7 +44,6 @@ final class RetainedLease {
 		return ended;
 	}
 
-	/** Takes the lease, if its time is over. */
 	@Nullable CallerLease endIfOver() {
 		this.watched = false;
 		if (this.last != null && this.until - this.thread.nanos() > 0) {

@@ -100,7 +100,6 @@ final class WaitingCallers {
 		return this.callers.size();
 	}
 
-	/** Cancels the timer. */
 	void stop() {
 		if (this.timer != null) {
 			this.timer.cancel();

@@ -6,7 +6,6 @@ public interface SessionListener {
 	/** A session is about to be opened or renewed; operations sent now go first. */
 	void renewing(int node);
 
-	/** A new session was confirmed by its node. */
 	void opened(int node);
 
 	/** The deadline of a session has moved. */

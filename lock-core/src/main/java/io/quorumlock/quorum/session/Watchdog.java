@@ -98,7 +98,6 @@ public final class Watchdog {
 		/** How long until the next wake-up, unless another delay is asked for. */
 		long intervalNanos();
 
-		/** Renews the session. */
 		void wake();
 
 	}

@@ -71,7 +71,6 @@ public final class Fence {
 		}
 	}
 
-	/** Finds out whether the table is there. */
 	public void requireTable(Connection connection) throws SQLException {
 		token(new Entry(connection, Dialect.of(connection), State.RUNNING, 0),
 				"select token from lock_fence where name = ?", "");

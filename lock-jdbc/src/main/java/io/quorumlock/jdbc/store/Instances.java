@@ -147,7 +147,6 @@ public final class Instances {
 		}
 	}
 
-	/** Removes an instance that ends. */
 	public void remove(Member self) throws SQLException {
 		update("delete from lock_instance where namespace = ? and instance = ?", self.namespace(), key(self));
 	}

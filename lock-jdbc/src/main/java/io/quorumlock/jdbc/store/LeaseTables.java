@@ -103,7 +103,6 @@ public interface LeaseTables {
 	/** Returns {@code false} if the session has expired, ended or changed. */
 	boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException;
 
-	/** Ends a session. */
 	void remove(SessionId id) throws SQLException;
 
 	/**

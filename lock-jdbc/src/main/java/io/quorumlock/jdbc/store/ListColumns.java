@@ -28,7 +28,7 @@ final class ListColumns {
 
 	static List<NameRecord.Waiter> readQueue(@Nullable String text) {
 		return (text == null) ? List.of() : text.lines().map((line) -> {
-			String[] parts = line.split(BLANK);
+			String[] parts = line.split(BLANK, -1);
 			return new NameRecord.Waiter(new SessionId(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
 					Long.parseLong(parts[3]));
 		}).toList();
@@ -48,7 +48,7 @@ final class ListColumns {
 	static Map<String, NameRecord.Text> readTexts(@Nullable String text) {
 		Map<String, NameRecord.Text> texts = new HashMap<>();
 		if (text != null) {
-			for (String line : text.split("\n")) {
+			for (String line : text.split("\n", 0)) {
 				String[] parts = line.split(BLANK, 5);
 				texts.put(NameColumn.unescape(parts[0]), new NameRecord.Text(new SavedText(Long.parseLong(parts[1]),
 						Long.parseLong(parts[2]), NameColumn.unescape(parts[4])), Long.parseLong(parts[3])));

@@ -37,7 +37,6 @@ public final class Schema {
 	private Schema() {
 	}
 
-	/** The script for a database that has locks. */
 	public static String script(Dialect dialect, String prefix) {
 		return read("schema", dialect, prefix) + "\n" + fenceScript(dialect, prefix) + "\n"
 				+ upgradeScript(dialect, prefix);
@@ -98,7 +97,7 @@ public final class Schema {
 
 	public static void run(Connection connection, String script) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			for (String each : script.replaceAll("(?m)^--.*", "").split(";")) {
+			for (String each : script.replaceAll("(?m)^--.*", "").split(";", -1)) {
 				if (!each.isBlank()) {
 					create(statement, each);
 				}

@@ -62,7 +62,6 @@ public class SqlLeaseTables implements LeaseTables {
 		};
 	}
 
-	/** Begins to use the tables. */
 	public void join(boolean again) throws SQLException {
 		this.used = again;
 	}

@@ -5,7 +5,6 @@ import io.quorumlock.node.NameRecord;
 /**
  * The row of a name.
  *
- * @param record what is stored about the name
  * @param version changes with each change of the row, and never comes back; zero if there
  * is no row
  */

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nowMicros the clock of the database, in microseconds since the epoch
  * @param genuineMark the mark that would be written now
- * @param name the row of the name
  * @param sessions the session that asks, the one that owns the name and the next in the
  * queue, as far as they exist
  * @param waiterListens whether the instance of the next in the queue listens for

@@ -37,7 +37,6 @@ final class ConnectionFailure {
 		return problem(failure).reason();
 	}
 
-	/** Explains why there is no connection. */
 	static NodeProblem problem(@Nullable Throwable failure, boolean encrypted) {
 		NodeProblem problem = (failure != null) ? problem(failure) : NodeProblem.unreachable(LOST);
 		if (encrypted && problem.reason().equals(SILENT)) {

@@ -17,7 +17,6 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnSetting.class)
 public @interface ConditionalOnSetting {
 
-	/** The name of the property. */
 	String value();
 
 	/** The value that matches: {@code true}, or a constant of an enum. */

@@ -31,7 +31,6 @@ public enum MovedType {
 		this.inBoot4 = "org.springframework.boot." + inBoot4;
 	}
 
-	/** The type, if the application has it. */
 	public Optional<Class<?>> find(@Nullable ClassLoader loader) {
 		return Stream.of(this.inBoot4, this.inBoot3)
 			.filter((name) -> ClassUtils.isPresent(name, loader))

@@ -100,7 +100,6 @@ public final class LockHistory {
 		return this.jobs.getOrDefault(lock.name(), false);
 	}
 
-	/** Whether a scheduled method has a lock. */
 	boolean isOfJob(LockName lock) {
 		return this.jobs.containsKey(lock.name());
 	}

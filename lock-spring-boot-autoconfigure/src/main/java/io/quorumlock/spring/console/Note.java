@@ -58,7 +58,6 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 				Long.toString(this.duration.toMillis()), this.subject, this.detail);
 	}
 
-	/** Reads a note of another instance. */
 	static @Nullable Note read(String text) {
 		String[] parts = text.split(SEPARATOR, -1);
 		try {
@@ -76,7 +75,6 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 				: lock.keys().stream().map((key) -> shortened(LockName.of(lock.name(), key).toString())).toList();
 	}
 
-	/** Of a long key, its beginning is enough. */
 	static String shortened(String name) {
 		return (name.length() > MAX_NAME_LENGTH) ? name.substring(0, MAX_NAME_LENGTH) + "…" : name;
 	}
@@ -105,6 +103,7 @@ record Note(Kind kind, String instance, Instant at, Duration duration, String su
 		final int most;
 
 		/** Puts the least important first. */
+		@SuppressWarnings("ImmutableEnumChecker")
 		final Comparator<Note> order;
 
 		Kind(Duration memory, int most, Comparator<Note> order) {

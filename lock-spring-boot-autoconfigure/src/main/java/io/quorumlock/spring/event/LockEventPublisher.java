@@ -50,7 +50,6 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 
 	private volatile boolean closed;
 
-	/** A publisher, with its thread. */
 	public LockEventPublisher(ApplicationEventPublisher publisher, @Nullable LockAuditor auditor, Ticker ticker) {
 		this.publisher = publisher;
 		this.auditor = auditor;

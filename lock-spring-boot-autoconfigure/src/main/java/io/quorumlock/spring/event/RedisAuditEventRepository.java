@@ -77,6 +77,7 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 	}
 
 	// Redis trims by one of the two at a time
+	@SuppressWarnings("deprecation") // Not on Spring Boot 3.5
 	private XAddOptions trimming(Instant time) {
 		if (this.count++ % AGE_PERIOD == 0) {
 			return XAddOptions.none().minId(RecordId.of(Math.max(0, time.minus(this.maxAge).toEpochMilli()), 0));

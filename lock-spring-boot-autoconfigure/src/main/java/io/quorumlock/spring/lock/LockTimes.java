@@ -28,7 +28,6 @@ public record LockTimes(@Nullable Duration leaseTime, @Nullable Duration waitTim
 		return text.matches("\\s*[+-]?\\d*[1-9]\\d*\\s*");
 	}
 
-	/** These times, completed by others. */
 	LockTimes or(LockTimes others) {
 		return new LockTimes(or(this.leaseTime, others.leaseTime), or(this.waitTime, others.waitTime),
 				or(this.maxHold, others.maxHold), or(this.minHold, others.minHold), or(this.retain, others.retain));

@@ -15,7 +15,6 @@ final class ObservedLease extends ForwardingLease {
 		super(lease);
 	}
 
-	/** Observes a lease that was just acquired. */
 	static Lease of(Lease lease, BlockReports reports) {
 		lease.onLost(() -> reports.lost(lease.lock(), loss(lease)));
 		return new ObservedLease(lease);

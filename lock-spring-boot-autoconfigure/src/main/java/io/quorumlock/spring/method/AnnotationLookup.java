@@ -21,7 +21,6 @@ public final class AnnotationLookup {
 	private AnnotationLookup() {
 	}
 
-	/** The annotation that applies to a method. */
 	public static <A extends Annotation> @Nullable A find(Class<A> annotationType, Class<?> type, Method method) {
 		A own = AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
 		return (own == null && isCoveredByType(annotationType, method))

@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.docs.MeterDocumentation;
  * All meters, with their tags. Tags contain names of locks, but never keys, as these come
  * from data.
  */
+@SuppressWarnings({ "BadImport", "ImmutableEnumChecker" })
 public enum LockMeters implements MeterDocumentation {
 
 	ACQUIRE("lock.acquire", "How long callers waited for a lock, by outcome", Type.TIMER, Tag.NAME, Tag.OUTCOME),

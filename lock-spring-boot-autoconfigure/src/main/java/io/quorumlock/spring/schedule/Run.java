@@ -19,7 +19,6 @@ import org.springframework.core.NestedExceptionUtils;
  * A run of a scheduled method, as one instance saves it for all. The instants are those
  * of its own clock.
  *
- * @param dueAt when the method was due
  * @param succeededAt when a run last ended without an exception, {@code null} if never
  * @param instance the id of the instance that ran it
  */

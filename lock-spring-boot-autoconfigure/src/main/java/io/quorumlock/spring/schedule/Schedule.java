@@ -60,8 +60,6 @@ sealed interface Schedule {
 	/**
 	 * Due at certain times of the day, which all instances know by the same name: if
 	 * their clocks differ, the first one that gets there runs the method.
-	 *
-	 * @param zone the time zone of the expression
 	 */
 	record Cron(CronExpression expression, ZoneId zone) implements Schedule {
 

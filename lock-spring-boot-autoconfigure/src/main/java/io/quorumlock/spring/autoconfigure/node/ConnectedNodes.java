@@ -104,7 +104,6 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		return this.timers;
 	}
 
-	/** Finds out which nodes cannot be used. */
 	Map<String, NodeProblem> problems() {
 		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), this.timers, Ticker.system())
 			.problems(this.nodes);

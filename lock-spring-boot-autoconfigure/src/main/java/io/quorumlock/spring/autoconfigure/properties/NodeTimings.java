@@ -5,7 +5,6 @@ import java.time.Duration;
 /**
  * What suits a type of node, unless it is configured.
  *
- * @param timeout how long to wait for an answer
  * @param followerInterval the longest pause before a follower tries again
  */
 public record NodeTimings(Duration timeout, Duration followerInterval) {

@@ -59,6 +59,7 @@ public final class KeyExpression {
 	 * @throws IllegalArgumentException if it cannot work; the message is the second half
 	 * of a sentence
 	 */
+	@SuppressWarnings("deprecation") // Not on Spring Boot 3.5
 	public static KeyExpression parse(String text, Class<?> type, Method method, Method annotated) {
 		if (text.isBlank()) {
 			throw new IllegalArgumentException("it is not a SpEL expression: it is blank");

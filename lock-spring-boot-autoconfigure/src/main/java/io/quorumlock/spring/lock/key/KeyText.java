@@ -127,7 +127,7 @@ public final class KeyText {
 		if ((part instanceof Set || part instanceof Map) && isOfJava(part) && parts(List.of(part)).stream()
 			.allMatch((each) -> isOfJava(each) || isSimple(each) || each instanceof Record)) {
 			String sorted = children(part).stream()
-				.map((each) -> (each instanceof Date date) ? Objects.toString(common(date), date.toString())
+				.map((each) -> (each instanceof Date date) ? Objects.toString(common(date), String.valueOf(date))
 						: String.valueOf(each))
 				.sorted()
 				.collect(Collectors.joining(", "));
@@ -163,7 +163,7 @@ public final class KeyText {
 			List<@Nullable Object> values = new ArrayList<>();
 			ReflectionUtils.doWithFields(part.getClass(), (field) -> values.add(field.get(part)),
 					(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
-			return values;
+			return Collections.unmodifiableList(values);
 		}
 		if (part instanceof Map.Entry<?, ?> entry) {
 			return Arrays.asList(entry.getKey(), entry.getValue());

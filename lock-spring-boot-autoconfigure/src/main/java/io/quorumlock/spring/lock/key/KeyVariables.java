@@ -53,7 +53,6 @@ final class KeyVariables {
 		return this.positions.get(variable);
 	}
 
-	/** The declared type of a variable. */
 	ResolvableType type(String variable) {
 		Integer position = this.positions.get(variable);
 		if (position != null) {

@@ -15,8 +15,6 @@ import org.springframework.core.ReactiveAdapterRegistry;
 
 /**
  * An annotated method without parameters, to be called in the background.
- *
- * @param bean the name of the bean
  */
 public record BeanMethod(String bean, Method method) {
 

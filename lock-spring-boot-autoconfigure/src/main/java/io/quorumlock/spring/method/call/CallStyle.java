@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How to run a method under its lease, and what it returns without one.
- *
- * @param returnStyle when the work of the method ends
- * @param onLeaseLost what to do when the lease is lost
  */
 public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLost onLeaseLost,
 		@Nullable Fallback fallback) {

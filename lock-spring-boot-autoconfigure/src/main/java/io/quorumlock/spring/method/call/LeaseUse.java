@@ -51,7 +51,6 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 		}
 	}
 
-	/** Ends the use by a call that has failed. */
 	void endAfter(Throwable failure) {
 		try {
 			failed(failure);
@@ -66,7 +65,6 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 		}
 	}
 
-	/** Ends the use without blocking. */
 	CompletionStage<Void> endAsync() {
 		if (this.transaction != null) {
 			this.observation.stop();

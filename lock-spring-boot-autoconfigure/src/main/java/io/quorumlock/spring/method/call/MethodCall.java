@@ -9,8 +9,6 @@ import org.springframework.aop.support.AopUtils;
 
 /**
  * One call of an annotated method.
- *
- * @param invocation the invocation, which proceeds to the method
  */
 public record MethodCall(MethodInvocation invocation, @Nullable Object target, Class<?> targetClass) {
 
