@@ -7,10 +7,12 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,6 +48,31 @@ class CutConnectionTests {
 			assertThat(waiting).isNotDone();
 			held.close();
 			waiting.join().close();
+		}
+	}
+
+	@Test
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void breakerClosesWithTheNextConnection() throws Exception {
+		try (FaultProxy proxy = FaultProxy.start(server.port())) {
+			PGSimpleDataSource dataSource = new PGSimpleDataSource();
+			dataSource.setUrl(server.url());
+			dataSource.setPortNumbers(new int[] { proxy.port() });
+			try (QuorumLockManager manager = JdbcLocks.connect("breaker", dataSource)) {
+				LeaseRequest report = LeaseRequest.of("report").withWaitTime(Duration.ofSeconds(4));
+				manager.acquire(report).close();
+				proxy.stall();
+				Await.until("the breaker opens", () -> {
+					manager.acquireAsync(LeaseRequest.of("job-" + System.nanoTime()).withWaitTime(Duration.ZERO))
+						.thenAccept(Lease::close);
+					return manager.engine().monitor().nodes().get(0).breaker().equals("OPEN");
+				});
+				proxy.reset();
+				proxy.heal();
+				try (Lease lease = manager.acquire(report)) {
+					assertThat(lease.isHeld()).isTrue();
+				}
+			}
 		}
 	}
 
