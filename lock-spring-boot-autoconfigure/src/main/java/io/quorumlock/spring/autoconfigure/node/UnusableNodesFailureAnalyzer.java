@@ -11,8 +11,9 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, UnusableNodesException cause) {
 		StringBuilder description = new StringBuilder(cause.summary).append(":%n".formatted());
+		boolean needsScript = cause.problems.values().stream().anyMatch((problem) -> problem.script() != null);
 		StringBuilder action = new StringBuilder(
-				"Solve these problems, or set 'lock.startup-check' to 'warn':%n".formatted());
+				"Solve these problems%s:%n".formatted(needsScript ? "" : ", or set 'lock.startup-check' to 'warn'"));
 		cause.problems.forEach((node, problem) -> {
 			description.append("%n  %s: %s".formatted(node, problem.reason()));
 			action.append("%n  %s: %s".formatted(node, remedy(problem)));

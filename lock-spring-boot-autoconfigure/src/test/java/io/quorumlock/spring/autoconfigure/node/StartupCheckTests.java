@@ -265,6 +265,13 @@ class StartupCheckTests {
 		assertThat(analysis.getAction()).containsPattern("a:1: [A-Z].{20}");
 	}
 
+	@Test
+	void missingTablesAreNotAnsweredWithAWarning() {
+		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
+				Map.of("database", new NodeProblem(Kind.REFUSED, "tables are missing", "create table"))));
+		assertThat(analysis.getAction()).contains("create table").doesNotContain("lock.startup-check");
+	}
+
 	private void refuses(String reason, String remedy, String... uris) {
 		fails().withPropertyValues(nodes(uris)).run((context) -> {
 			FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(context.getStartupFailure());
