@@ -12,6 +12,7 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.LeaseStore;
+import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.UnknownFormatException;
@@ -49,6 +50,8 @@ final class JdbcConnection implements AutoCloseable {
 
 	private final LeaseStore store;
 
+	private final LockedRows lockedRows;
+
 	private final Fence fence;
 
 	private final Instances instances;
@@ -67,6 +70,7 @@ final class JdbcConnection implements AutoCloseable {
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules);
 		this.store = new LeaseStore(this.tables, rules);
+		this.lockedRows = new LockedRows(this.tables);
 		this.fence = new Fence(settings.tablePrefix());
 		this.instances = new Instances(connection, this.dialect, settings.tablePrefix());
 		this.ticker = ticker;
@@ -86,6 +90,7 @@ final class JdbcConnection implements AutoCloseable {
 			JdbcConnection result = new JdbcConnection(opened, number, settings, ticker);
 			result.requireTables(settings);
 			result.findInstances(settings);
+			result.tables.limitWaits(true);
 			result.usedAt = ticker.nanos();
 			return result;
 		}
@@ -220,28 +225,42 @@ final class JdbcConnection implements AutoCloseable {
 
 	private List<Answer> run(List<Operation> operations, int tries) throws SQLException {
 		try {
-			return this.store.run(operations, this.number);
+			if (!this.lockedRows.block(operations)) {
+				return this.store.run(operations, this.number);
+			}
 		}
 		catch (SQLException ex) {
-			String state = String.valueOf(ex.getSQLState());
-			if (tries < MAX_TRIES && state.startsWith(ROLLED_BACK)) {
-				return run(operations, tries + 1);
-			}
-			if (DatabaseFailure.isReadOnly(ex) || Schema.isMissing(ex) || !this.connection.isValid(1)) {
-				// The next connection may reach another server, and creates missing
-				// tables
-				throw ex;
-			}
-			if (operations.size() == 1) {
-				return List.of(new Answer.Failed("refused: SQL state " + state));
-			}
-			// One that the database refuses must not keep the others from running
-			List<Answer> answers = new ArrayList<>(operations.size());
-			for (Operation operation : operations) {
-				answers.addAll(run(List.of(operation), 1));
-			}
-			return answers;
+			return failed(operations, tries, ex);
 		}
+		return runEach(operations, LockedRows.REFUSAL);
+	}
+
+	private List<Answer> failed(List<Operation> operations, int tries, SQLException failure) throws SQLException {
+		String state = String.valueOf(failure.getSQLState());
+		if (LockedRows.isTimeout(failure) && this.connection.isValid(1)) {
+			this.lockedRows.suspect(operations);
+			return runEach(operations, LockedRows.REFUSAL);
+		}
+		if (tries < MAX_TRIES && state.startsWith(ROLLED_BACK)) {
+			return run(operations, tries + 1);
+		}
+		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || !this.connection.isValid(1)) {
+			// The next connection may reach another server, and creates missing tables
+			throw failure;
+		}
+		return runEach(operations, new Answer.Failed("refused: SQL state " + state));
+	}
+
+	/** One that the database refuses must not keep the others from running. */
+	private List<Answer> runEach(List<Operation> operations, Answer ifAlone) throws SQLException {
+		if (operations.size() == 1) {
+			return List.of(ifAlone);
+		}
+		List<Answer> answers = new ArrayList<>(operations.size());
+		for (Operation operation : operations) {
+			answers.addAll(run(List.of(operation), 1));
+		}
+		return answers;
 	}
 
 	/** Notes that somebody waits for a name. From any thread. */
@@ -262,8 +281,9 @@ final class JdbcConnection implements AutoCloseable {
 
 	@Override
 	public void close() {
-		try {
-			this.connection.close();
+		try (this.connection) {
+			// It may go back to a pool
+			this.tables.limitWaits(false);
 		}
 		catch (SQLException ex) {
 			// It was lost before

@@ -3,6 +3,7 @@ package io.quorumlock.jdbc.store;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -137,6 +138,13 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		super.mark(incarnation);
 		prepare("update lock_name set lease = " + this.started + ", token = " + DURABLE + " where name = ''")
 			.executeUpdate();
+	}
+
+	@Override
+	public void limitWaits(boolean limited) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			statement.execute("set innodb_lock_wait_timeout = " + (limited ? LockedRows.WAIT_SECONDS : "default"));
+		}
 	}
 
 	@Override

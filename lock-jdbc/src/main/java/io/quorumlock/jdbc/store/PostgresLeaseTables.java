@@ -146,6 +146,19 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return !this.pooled;
 	}
 
+	/** Behind a pooler, a setting would stay on a connection that others use next. */
+	@Override
+	public void limitWaits(boolean limited) throws SQLException {
+		if (this.pooled) {
+			this.timeoutSeconds = LockedRows.WAIT_SECONDS;
+		}
+		else {
+			try (Statement statement = this.connection.createStatement()) {
+				statement.execute("set lock_timeout = " + (limited ? "'" + LockedRows.WAIT_SECONDS + "s'" : "default"));
+			}
+		}
+	}
+
 	@Override
 	void showUse() throws SQLException {
 		if (!this.pooled) {

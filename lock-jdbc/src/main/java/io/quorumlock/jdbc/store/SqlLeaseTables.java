@@ -46,6 +46,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private boolean shown;
 
+	int timeoutSeconds;
+
 	public SqlLeaseTables(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
 		this.dialect = dialect;
@@ -64,6 +66,11 @@ public class SqlLeaseTables implements LeaseTables {
 
 	public void join(boolean again) throws SQLException {
 		this.used = again;
+	}
+
+	/** Sets the wait for {@link LockedRows}, or sets it back. */
+	public void limitWaits(boolean limited) throws SQLException {
+		// H2 has a short one
 	}
 
 	/** Whether messages reach a connection like this one. */
@@ -204,7 +211,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public void keepLongestLease(long millis) throws SQLException {
-		if (!change(this.sql.addLongestLease, millis)) {
+		// MariaDB's driver would log each duplicate
+		if (longestLeaseMillis() != null || !change(this.sql.addLongestLease, millis)) {
 			change(this.sql.raiseLongestLease, millis, millis);
 		}
 	}
@@ -235,10 +243,10 @@ public class SqlLeaseTables implements LeaseTables {
 		try {
 			if (beginning.succeeds()) {
 				change(this.sql.forgetMarks, -incarnation.startedAt());
-				marked = change(this.sql.noteMarks, incarnation.startedAt());
-			}
-			if (marked) {
-				mark(incarnation);
+				if (change(this.sql.noteMarks, incarnation.startedAt())) {
+					mark(incarnation);
+					marked = true;
+				}
 			}
 		}
 		finally {
@@ -431,6 +439,9 @@ public class SqlLeaseTables implements LeaseTables {
 		PreparedStatement known = this.prepared.get(statement);
 		if (known == null) {
 			known = this.connection.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(statement)));
+			if (this.timeoutSeconds > 0) {
+				known.setQueryTimeout(this.timeoutSeconds);
+			}
 			this.prepared.put(statement, known);
 		}
 		for (int i = 0; i < values.length; i++) {
