@@ -268,7 +268,7 @@ class StartupCheckTests {
 	@Test
 	void missingTablesAreNotAnsweredWithAWarning() {
 		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
-				Map.of("database", new NodeProblem(Kind.REFUSED, "tables are missing", "create table"))));
+				Map.of("database", new NodeProblem(Kind.TABLES, "tables are missing", "create table"))));
 		assertThat(analysis.getAction()).contains("create table").doesNotContain("lock.startup-check");
 	}
 
