@@ -7,21 +7,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A real Sentinel on a free port of the loopback interface, which alone decides on a
- * failover. It ends soon after this JVM at the latest.
+ * A real Sentinel on a free port of the loopback interface, which fails over once it is
+ * allowed to. It ends soon after this JVM at the latest.
  */
 public final class RedisSentinel implements AutoCloseable {
 
 	private final int port = FreePorts.next();
+
+	private final String name;
 
 	private final Path configuration;
 
 	private final Process process;
 
 	private RedisSentinel(String name, RedisServer master) throws IOException {
+		this.name = name;
 		this.configuration = Files.createTempFile("sentinel", ".conf");
 		Files.write(this.configuration, List.of("port " + this.port, "bind 127.0.0.1",
-				"sentinel monitor " + name + " 127.0.0.1 " + master.port() + " 1",
+				"sentinel monitor " + name + " 127.0.0.1 " + master.port() + " 2",
 				"sentinel down-after-milliseconds " + name + " 500", "sentinel failover-timeout " + name + " 1000"));
 		this.process = new ProcessBuilder(
 				Lifeline.tie(List.of(RedisBinary.preferred().path(), this.configuration.toString(), "--sentinel")))
@@ -45,6 +48,15 @@ public final class RedisSentinel implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	/**
+	 * Lets it replace a master that is down. Until then it waits for a second Sentinel to
+	 * agree, so that a test decides what happens before the failover.
+	 */
+	public void allowFailover() {
+		Await.until("the Sentinel decides alone",
+				() -> answer("SENTINEL SET " + this.name + " quorum 1").equals("+OK"));
 	}
 
 	private String answer(String line) {

@@ -49,7 +49,10 @@ class SentinelTests {
 				Lease lease = locks.acquire(ORDER);
 				assertThat(lease.isHeld()).isTrue();
 				master.kill();
+				// In this order: a holder that reaches the new master in time keeps its
+				// lease
 				Await.until("the lease is lost", () -> !lease.isHeld());
+				sentinel.allowFailover();
 				Await.until("the new master grants", Duration.ofSeconds(30), () -> tokenOf(locks) > 0);
 				assertThat(tokenOf(locks)).isGreaterThan(lease.fencingToken().value());
 				assertThat(this.events).contains(new NodeEvent.Restarted("shop", Duration.ofSeconds(1)));
