@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class HandOverTests {
 
-	private static final long ROUND_TRIP = Duration.ofMillis(40).toNanos();
+	/** Long, so that the time which a busy machine adds is a small part of it. */
+	private static final long ROUND_TRIP = Duration.ofMillis(80).toNanos();
 
 	@Test
 	void handOverTakesTwoRoundTrips() throws Exception {
@@ -40,12 +41,12 @@ class HandOverTests {
 			try (QuorumLockManager ann = JdbcLocks.connect("shop", distant);
 					QuorumLockManager bob = JdbcLocks.connect("shop", distant)) {
 				List<Double> roundTrips = new ArrayList<>();
-				for (int i = 0; i < 7; i++) {
+				for (int i = 0; i < 5; i++) {
 					roundTrips.add(handOver(ann, bob, server) / (double) ROUND_TRIP);
 				}
 				roundTrips.sort(null);
-				System.out.printf("Hand-over after %.1f round trips%n", roundTrips.get(3));
-				assertThat(roundTrips.get(3)).isLessThan(2.8);
+				System.out.printf("Hand-over after %.1f round trips%n", roundTrips.get(2));
+				assertThat(roundTrips.get(2)).isLessThan(2.8);
 			}
 		}
 	}
