@@ -92,11 +92,6 @@
 			<artifactId>mysql-connector-j</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>org.testcontainers</groupId>
-			<artifactId>testcontainers</artifactId>
-			<scope>test</scope>
-		</dependency>
 	</dependencies>
 
 	<build>

@@ -61,6 +61,15 @@ class LockedRowTests {
 
 	@Test
 	@Tag("slow")
+	@EnabledIf("io.quorumlock.jdbc.MySqlContractTests#isInstalled")
+	void mySql() throws SQLException {
+		try (InstalledServer server = InstalledServer.mySql()) {
+			onlyThatNameFails(MySqlContractTests.dataSource(server.url()));
+		}
+	}
+
+	@Test
+	@Tag("slow")
 	void h2() throws SQLException {
 		JdbcDataSource dataSource = new JdbcDataSource();
 		dataSource.setURL("jdbc:h2:mem:locked-row");

@@ -35,7 +35,7 @@ class MariaDbReplicaTests extends MarkContract {
 	private static List<MariaDbPair> servers;
 
 	static boolean isInstalled() {
-		return MariaDbMarkTests.isInstalled();
+		return MariaDbContractTests.isInstalled();
 	}
 
 	@BeforeAll

@@ -10,39 +10,35 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.NodeRules;
+import io.quorumlock.testkit.InstalledServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
- * The contract on MySQL, which only comes in a container.
+ * The contract on MySQL.
  */
-@EnabledIf(value = "dockerIsThere", disabledReason = "No Docker engine was found on this machine")
+@EnabledIf("isInstalled")
 @Tag("once")
+@Tag("slow")
 class MySqlContractTests extends DatabaseNodeContract {
 
-	private static final int PORT = 3306;
+	private final InstalledServer server = InstalledServer.mySql("--skip-log-bin",
+			"--innodb-flush-log-at-trx-commit=2");
 
-	private final GenericContainer<?> server = new GenericContainer<>("mysql:8.4").withExposedPorts(PORT)
-		.withEnv("MYSQL_ALLOW_EMPTY_PASSWORD", "yes")
-		// While it sets itself up, it names another port
-		.waitingFor(Wait.forLogMessage(".*ready for connections.*port: " + PORT + " .*", 1));
+	static boolean isInstalled() {
+		return InstalledServer.find("mysqld").isPresent();
+	}
 
-	static boolean dockerIsThere() {
-		return DockerClientFactory.instance().isDockerAvailable();
+	static DataSource dataSource(String url) {
+		MysqlDataSource dataSource = new MysqlDataSource();
+		dataSource.setUrl(url);
+		return dataSource;
 	}
 
 	@Override
 	DataSource dataSource() {
-		this.server.start();
-		MysqlDataSource dataSource = new MysqlDataSource();
-		dataSource.setUrl("jdbc:mysql://" + this.server.getHost() + ":" + this.server.getMappedPort(PORT)
-				+ "/locks?createDatabaseIfNotExist=true");
-		dataSource.setUser("root");
-		return dataSource;
+		return dataSource(this.server.url());
 	}
 
 	@Override
@@ -59,7 +55,7 @@ class MySqlContractTests extends DatabaseNodeContract {
 
 	@AfterAll
 	void stop() {
-		this.server.stop();
+		this.server.close();
 	}
 
 }

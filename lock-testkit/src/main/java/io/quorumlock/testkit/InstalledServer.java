@@ -46,6 +46,8 @@ public final class InstalledServer implements AutoCloseable {
 		return Arrays.stream((System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator))
 			.map((directory) -> Path.of(directory, name))
 			.filter(Files::isExecutable)
+			// MariaDB installs itself under the name of MySQL, too
+			.filter((program) -> !name.equals("mysqld") || !Files.exists(program.resolveSibling("mariadbd")))
 			.findFirst();
 	}
 
@@ -98,20 +100,42 @@ public final class InstalledServer implements AutoCloseable {
 	}
 
 	private static InstalledServer mariaDb(UnaryOperator<List<String>> wrapper, String... options) {
-		int port = FreePorts.next();
 		Path directory = directory("mariadb");
-		Path data = directory.resolve("data");
-		run(directory, List.of(find("mariadb-install-db").orElseThrow().toString(), "--no-defaults",
-				"--datadir=" + data, "--auth-root-authentication-method=normal", "--skip-test-db"));
-		List<String> command = new ArrayList<>(List.of(find("mariadbd").orElseThrow().toString(), "--no-defaults",
-				"--datadir=" + data, "--port=" + port, "--bind-address=127.0.0.1", "--tmpdir=" + directory,
-				"--socket=" + directory.resolve("socket"), "--pid-file=" + directory.resolve("pid")));
+		run(directory,
+				command("mariadb-install-db", directory, "--auth-root-authentication-method=normal", "--skip-test-db"));
+		return serve("mariadb", wrapper.apply(command("mariadbd", directory, options)), directory);
+	}
+
+	/**
+	 * Starts MySQL with an empty database.
+	 * @param options further options of the server
+	 * @return the server
+	 */
+	public static InstalledServer mySql(String... options) {
+		Path directory = directory("mysql");
+		run(directory, command("mysqld", directory, "--initialize-insecure"));
+		List<String> command = command("mysqld", directory, options);
+		command.add("--loose-mysqlx=off");
+		return serve("mysql", command, directory);
+	}
+
+	private static List<String> command(String program, Path directory, String... options) {
+		List<String> command = new ArrayList<>(List.of(find(program).orElseThrow().toString(), "--no-defaults",
+				"--datadir=" + directory.resolve("data")));
 		command.addAll(List.of(options));
+		return command;
+	}
+
+	private static InstalledServer serve(String driver, List<String> program, Path directory) {
+		int port = FreePorts.next();
+		List<String> command = new ArrayList<>(program);
+		command.addAll(List.of("--port=" + port, "--bind-address=127.0.0.1", "--tmpdir=" + directory,
+				"--socket=" + directory.resolve("socket"), "--pid-file=" + directory.resolve("pid")));
 		if (isRoot()) {
 			command.add("--user=root");
 		}
-		return new InstalledServer(wrapper.apply(command), directory,
-				"jdbc:mariadb://127.0.0.1:" + port + "/locks?user=root&createDatabaseIfNotExist=true");
+		return new InstalledServer(command, directory,
+				"jdbc:" + driver + "://127.0.0.1:" + port + "/locks?user=root&createDatabaseIfNotExist=true");
 	}
 
 	private static boolean isRoot() {

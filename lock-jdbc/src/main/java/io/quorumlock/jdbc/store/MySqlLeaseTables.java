@@ -211,9 +211,9 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		}
 	}
 
-	/** Locks are those of the server. */
+	/** Locks are those of the server, and their names have at most 64 characters. */
 	private String member(int number) {
-		return "concat('lock " + number + " ', md5(concat(database(), '" + this.prefix + "')))";
+		return "concat('lock " + number + " ', left(sha2(concat(database(), '" + this.prefix + "'), 256), 32))";
 	}
 
 	@Override

@@ -62,6 +62,7 @@ class MergedStatementTests {
 			.map((found) -> open(InstalledServer.mariaDb()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url,
 					url + "&useAffectedRows=true&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT"));
+		InstalledServer.find("mysqld").ifPresent((found) -> urls.add(open(InstalledServer.mySql()).url()));
 		Optional.ofNullable(System.getProperty("url")).ifPresent(urls::add);
 	}
 

@@ -2,7 +2,9 @@ package io.quorumlock.spring.transaction;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -27,7 +29,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
 import org.h2.jdbcx.JdbcDataSource;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,11 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mariadb.jdbc.MariaDbDataSource;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionTimedOutException;
@@ -58,7 +59,7 @@ class TransactionFenceTests {
 
 	private static PostgresServer postgres;
 
-	private static @Nullable InstalledServer mariaDb;
+	private static final Map<String, InstalledServer> installed = new HashMap<>();
 
 	private final Executor threads = (task) -> new Thread(task).start();
 
@@ -79,24 +80,23 @@ class TransactionFenceTests {
 	@BeforeAll
 	static void start() {
 		postgres = PostgresServer.start();
-		mariaDb = InstalledServer.find("mariadbd").map((path) -> InstalledServer.mariaDb()).orElse(null);
+		InstalledServer.find("mariadbd").ifPresent((found) -> installed.put("mariadb", InstalledServer.mariaDb()));
+		InstalledServer.find("mysqld").ifPresent((found) -> installed.put("mysql", InstalledServer.mySql()));
 	}
 
 	@AfterAll
 	static void stop() {
 		postgres.close();
-		if (mariaDb != null) {
-			mariaDb.close();
-		}
+		installed.values().forEach(InstalledServer::close);
 	}
 
 	private static DataSource dataSource(String database) throws SQLException {
 		if (database.equals("postgresql")) {
 			return postgres.dataSource();
 		}
-		if (database.equals("mariadb")) {
-			Assumptions.assumeTrue(mariaDb != null, "MariaDB is not installed");
-			return new MariaDbDataSource(mariaDb.url());
+		if (!database.equals("h2")) {
+			Assumptions.assumeTrue(installed.containsKey(database), database + " is not installed");
+			return new DriverManagerDataSource(installed.get(database).url());
 		}
 		JdbcDataSource h2 = new JdbcDataSource();
 		h2.setURL("jdbc:h2:mem:fence;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
@@ -109,6 +109,7 @@ class TransactionFenceTests {
 			case "postgresql" -> "select count(*) from pg_stat_activity where wait_event_type = 'Lock'";
 			case "mariadb" -> "select variable_value from information_schema.global_status "
 					+ "where variable_name = 'innodb_row_lock_current_waits'";
+			case "mysql" -> "select count(*) from performance_schema.data_lock_waits";
 			default -> "select count(*) from information_schema.sessions where session_id <> session_id() "
 					+ "and executing_statement like '%lock_fence%'";
 		};
@@ -130,8 +131,8 @@ class TransactionFenceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "postgresql, READ_COMMITTED", "postgresql, REPEATABLE_READ", "postgresql, SERIALIZABLE",
-			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "h2, READ_COMMITTED",
-			"h2, REPEATABLE_READ" })
+			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "mysql, READ_COMMITTED",
+			"mysql, REPEATABLE_READ", "h2, READ_COMMITTED", "h2, REPEATABLE_READ" })
 	void holderThatWasPausedBeforeItsTransactionCannotCommit(String database, String isolation) throws Exception {
 		use(database, isolation, true);
 		deposit(1, () -> {
@@ -147,8 +148,8 @@ class TransactionFenceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "postgresql, READ_COMMITTED", "postgresql, REPEATABLE_READ", "postgresql, SERIALIZABLE",
-			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "h2, READ_COMMITTED",
-			"h2, REPEATABLE_READ" })
+			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "mysql, READ_COMMITTED",
+			"mysql, REPEATABLE_READ", "h2, READ_COMMITTED", "h2, REPEATABLE_READ" })
 	void nextHolderWaitsForAnOpenTransactionAndSeesWhatItCommits(String database, String isolation) throws Exception {
 		use(database, isolation, true);
 		paused(this::isWaiting);
@@ -156,7 +157,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "h2" })
+	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
 	void transactionsOfALeaderDoNotWaitForEachOther(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		LockName role = LockName.ofRole("accountant");
@@ -170,7 +171,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb" })
+	@ValueSource(strings = { "postgresql", "mariadb", "mysql" })
 	void nextLeaderWaitsForAllTransactionsOfTheFormerOne(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		LockName role = LockName.ofRole("accountant");
@@ -186,7 +187,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "h2" })
+	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
 	void transactionWithinASuspendedOneDoesNotWaitForIt(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		TransactionTemplate own = within(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -200,7 +201,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "h2" })
+	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
 	void formerHolderIsRefusedAfterALaterOneHasRolledBack(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		TransactionTemplate own = within(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -214,7 +215,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "h2" })
+	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
 	void newLocksDoNotWaitForEachOther(String database) throws Exception {
 		use(database, "REPEATABLE_READ", true);
 		CyclicBarrier begun = new CyclicBarrier(4);

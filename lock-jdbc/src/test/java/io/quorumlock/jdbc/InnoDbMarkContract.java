@@ -1,0 +1,147 @@
+package io.quorumlock.jdbc;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.SqlLeaseTables;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.InstalledServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What MariaDB and MySQL notice of what administrators do.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("once")
+@Tag("slow")
+abstract class InnoDbMarkContract extends MarkContract {
+
+	private InstalledServer server;
+
+	/** One that allows no other engine, as some services do. */
+	abstract InstalledServer startServer();
+
+	abstract DataSource dataSource(String url) throws SQLException;
+
+	@BeforeAll
+	void start() {
+		this.server = startServer();
+	}
+
+	@AfterAll
+	void stop() {
+		this.server.close();
+	}
+
+	@Override
+	protected QuorumLockManager start(int store, QuorumSettings settings) {
+		try {
+			return JdbcLocks.connect(settings, dataSource(url(store)), JdbcNodeSettings.defaults());
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** A migration may drop them during a rolling update. */
+	@Test
+	void newInstanceThatCreatesTheTablesNoticesOthers() throws InterruptedException {
+		requireGuardOfNewInstance(100,
+				() -> execute(100, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance"));
+	}
+
+	/** Its next start could not be told from this one. */
+	@Test
+	void serverWhoseCommitsAreNotDurableGrantsNothingInTheSecondOfItsStart() throws SQLException {
+		connect(101, "first").close();
+		awaitNextSecond();
+		this.server.restart();
+		execute(101, "set global innodb_flush_log_at_trx_commit = 2");
+		try (Connection connection = DriverManager.getConnection(url(101));
+				Statement statement = connection.createStatement()) {
+			SqlLeaseTables.on(connection, Dialect.of(connection), "lock_", new NodeRules()).join(true);
+			ResultSet uptime = statement.executeQuery("show status like 'Uptime'");
+			assertThat(uptime.next()).isTrue();
+			assertThat(uptime.getLong("Value")).isPositive();
+		}
+		finally {
+			execute(101, "set global innodb_flush_log_at_trx_commit = 1");
+		}
+	}
+
+	private String url(int store) {
+		return this.server.url().replace("/locks", "/locks" + store);
+	}
+
+	@Override
+	protected List<Situation> situations() {
+		return List.of(sql(true, "truncate lock_name"), sql(true, "delete from lock_name"),
+				sql(true, "truncate lock_session"),
+				sql(true, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance"),
+				new Situation("all tables are emptied", true, false,
+						(store) -> execute(store, "delete from lock_usage", "delete from lock_node",
+								"delete from lock_name", "delete from lock_session", "delete from lock_instance")),
+				new Situation("a dump is restored", true, false, this::restore), sql(false, "analyze table lock_name"),
+				new Situation("the server is restarted", false, true, (store) -> this.server.restart()),
+				new Situation("the server is restarted, and its commits are not durable", true, true, (store) -> {
+					execute(store, "set global innodb_flush_log_at_trx_commit = 2");
+					try (QuorumLockManager another = connect(store, "another")) {
+						another.health().toCompletableFuture().join();
+					}
+					this.server.restart();
+				}));
+	}
+
+	private Situation sql(boolean forgets, String sql) {
+		return new Situation(sql, forgets, false, (store) -> execute(store, sql));
+	}
+
+	private void execute(int store, String... statements) {
+		try (Connection connection = DriverManager.getConnection(url(store));
+				Statement statement = connection.createStatement()) {
+			for (String each : statements) {
+				statement.execute(each);
+			}
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * As from a dump that was made before the lock was taken. The server notes in which
+	 * second a table was created.
+	 */
+	private void restore(int store) {
+		awaitNextSecond();
+		for (String table : List.of("lock_name", "lock_session", "lock_node")) {
+			execute(store, "create table old like " + table,
+					"insert into old select * from " + table
+							+ (table.equals("lock_name") ? " where session_id is null" : ""),
+					"drop table " + table, "rename table old to " + table);
+		}
+	}
+
+	private static void awaitNextSecond() {
+		long second = System.currentTimeMillis() / 1000;
+		Await.until("the next second has begun", () -> System.currentTimeMillis() / 1000 > second);
+	}
+
+}
