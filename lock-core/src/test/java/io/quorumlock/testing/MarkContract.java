@@ -65,7 +65,7 @@ public abstract class MarkContract {
 		}
 	}
 
-	private static QuorumSettings settings(String instance) {
+	protected static QuorumSettings settings(String instance) {
 		ClockDrift drift = new ClockDrift(0.01, Duration.ofMillis(2));
 		return new QuorumSettings("shop", instance, 1, LEASE, Duration.ZERO, null, Duration.ofMillis(900), drift,
 				RetrySettings.DEFAULTS);

@@ -52,8 +52,12 @@ abstract class InnoDbMarkContract extends MarkContract {
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
+		return start(url(store), settings);
+	}
+
+	private QuorumLockManager start(String url, QuorumSettings settings) {
 		try {
-			return JdbcLocks.connect(settings, dataSource(url(store)), JdbcNodeSettings.defaults());
+			return JdbcLocks.connect(settings, dataSource(url), JdbcNodeSettings.defaults());
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);
@@ -86,6 +90,10 @@ abstract class InnoDbMarkContract extends MarkContract {
 		}
 	}
 
+	private void joinFromAnotherZone(int store) {
+		start(url(store) + "&sessionVariables=time_zone='-09:30'", settings("abroad")).close();
+	}
+
 	private String url(int store) {
 		return this.server.url().replace("/locks", "/locks" + store);
 	}
@@ -99,6 +107,7 @@ abstract class InnoDbMarkContract extends MarkContract {
 						(store) -> execute(store, "delete from lock_usage", "delete from lock_node",
 								"delete from lock_name", "delete from lock_session", "delete from lock_instance")),
 				new Situation("a dump is restored", true, false, this::restore), sql(false, "analyze table lock_name"),
+				new Situation("an instance in another time zone joins", false, false, this::joinFromAnotherZone),
 				new Situation("the server is restarted", false, true, (store) -> this.server.restart()),
 				new Situation("the server is restarted, and its commits are not durable", true, true, (store) -> {
 					execute(store, "set global innodb_flush_log_at_trx_commit = 2");

@@ -116,8 +116,9 @@ public enum Dialect {
 		String schema = (dot < 0) ? "database()" : "'" + prefix.substring(0, dot) + "'";
 		// Two literals are one; in this way, the prefix is not put in once more
 		String name = (prefix.substring(dot + 1) + table).replace("lock_", "lock' '_");
-		return "concat(@@server_id, ' ', (select t.create_time from information_schema.tables t where t.table_schema = "
-				+ schema + " and t.table_name = '" + name + "'))";
+		// As text, the time would be in the zone of each connection
+		return "concat(@@server_id, ' ', (select unix_timestamp(t.create_time) from information_schema.tables t "
+				+ "where t.table_schema = " + schema + " and t.table_name = '" + name + "'))";
 	}
 
 	/**
