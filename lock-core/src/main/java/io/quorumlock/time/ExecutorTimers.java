@@ -3,12 +3,8 @@ package io.quorumlock.time;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@link Timers} on a scheduled executor of exactly one thread, such as an event loop
@@ -46,28 +42,6 @@ public final class ExecutorTimers implements Timers {
 	@Override
 	public boolean inThread() {
 		return this.inThread.getAsBoolean();
-	}
-
-	/**
-	 * Timers on a thread of their own, {@code lock-watchdog}, which starts with its first
-	 * task.
-	 */
-	public static ExecutorTimers onOwnThread() {
-		AtomicReference<@Nullable Thread> own = new AtomicReference<>();
-		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "lock-watchdog");
-			thread.setDaemon(true);
-			own.set(thread);
-			return thread;
-		});
-		executor.setRemoveOnCancelPolicy(true);
-		executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-		return new ExecutorTimers(executor, () -> Thread.currentThread() == own.get());
-	}
-
-	/** Ends the thread after the tasks that are due. */
-	public void close() {
-		this.executor.shutdown();
 	}
 
 }

@@ -3,6 +3,7 @@ package io.quorumlock.time;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 
 /**
  * The engine's thread, and its timers. All state of the engine is confined to it, so
@@ -40,6 +41,15 @@ public interface Timers {
 		catch (RejectedExecutionException ex) {
 			return false;
 		}
+	}
+
+	/**
+	 * Runs a task later, for a thread that has nothing else to do. The call may last
+	 * until that thread is needed and unparked: meanwhile it runs the engine's tasks
+	 * itself, which saves waking another thread for each.
+	 */
+	default void standIn(Runnable task, BooleanSupplier isNeeded) {
+		later(task);
 	}
 
 	/** The same stage, completed on this thread. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -38,6 +39,8 @@ final class BatchQueue {
 
 	private final AtomicInteger waitingAcquires = new AtomicInteger();
 
+	private final AtomicBoolean takeIsDue = new AtomicBoolean();
+
 	private final Ticker ticker;
 
 	private long takenAt;
@@ -54,24 +57,24 @@ final class BatchQueue {
 		this.ticker = ticker;
 	}
 
-	void add(Batch batch) {
+	/** Returns whether a call of {@link #take} has to follow, as none is due. */
+	boolean add(Batch batch) {
 		this.waitingAcquires.addAndGet(batch.acquires());
 		this.waiting.add(batch);
+		return this.takeIsDue.compareAndSet(false, true);
 	}
 
 	/** All that wait, in their order. */
 	List<Batch> take() {
-		List<Batch> batches = new ArrayList<>();
-		Batch first = this.waiting.poll();
-		if (first == null) {
-			return batches;
-		}
-		if (first.isLoneRelease()) {
-			awaitAny();
+		Batch first = this.waiting.peek();
+		if (first != null && first.isLoneRelease()) {
+			awaitSecond();
 		}
 		awaitCrowd();
+		this.takeIsDue.set(false);
+		List<Batch> batches = new ArrayList<>();
 		this.takenAcquires = 0;
-		for (Batch next = first; next != null; next = this.waiting.poll()) {
+		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
 			batches.add(next);
 			this.takenAcquires += next.acquires();
 		}
@@ -92,9 +95,9 @@ final class BatchQueue {
 
 	/** To park takes longer than this waits. */
 	@SuppressWarnings("ThreadPriorityCheck")
-	private void awaitAny() {
+	private void awaitSecond() {
 		long begun = this.ticker.nanos();
-		while (this.waiting.isEmpty() && this.ticker.nanos() - begun < AFTER_RELEASE_NANOS) {
+		while (this.waiting.size() < 2 && this.ticker.nanos() - begun < AFTER_RELEASE_NANOS) {
 			Thread.yield();
 		}
 	}

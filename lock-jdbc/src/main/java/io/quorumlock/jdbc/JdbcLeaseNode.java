@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -78,8 +75,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Notifications notifications;
 
-	/** Waits for the database, which the engine's thread must not. */
-	private final ExecutorService worker;
+	private final Worker worker = new Worker();
 
 	private final BatchQueue waiting;
 
@@ -111,8 +107,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.waiting = new BatchQueue(ticker);
 		this.thread = timers;
 		this.status = new NodeStatus(name, logger);
-		this.worker = Executors.newSingleThreadExecutor((task) -> daemon(task, "lock-database"));
-		this.reconnect = new Reconnect(timers, PAUSES, () -> work(this::connect));
+		this.reconnect = new Reconnect(timers, PAUSES, () -> this.worker.execute(this::connect));
 		this.notifications = new Notifications(dataSource, settings.silence(), this.thread);
 	}
 
@@ -148,7 +143,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private void scheduleUpkeep() {
 		this.upkeep = this.thread.schedule(UPKEEP_NANOS, () -> {
-			work(() -> purge(PAGES));
+			this.worker.execute(() -> purge(PAGES));
 			scheduleUpkeep();
 		});
 	}
@@ -190,9 +185,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 		if (connected()) {
-			this.waiting.add(new Batch(List.copyOf(operations), result));
 			this.notifications.nodeUsed();
-			work(this::runWaiting);
+			if (this.waiting.add(new Batch(List.copyOf(operations), result))) {
+				this.worker.execute(this::runWaiting);
+			}
 		}
 		else {
 			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
@@ -217,19 +213,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		});
 	}
 
-	private void work(Runnable task) {
-		try {
-			this.worker.execute(task);
-		}
-		catch (RejectedExecutionException ex) {
-			// The node was closed
-		}
-	}
-
 	/** Runs statements on the worker's thread, and completes on that of the engine. */
 	<T> CompletionStage<T> ask(JdbcConnection.Question<T> question) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		work(() -> {
+		this.worker.execute(() -> {
 			JdbcConnection current = this.connection;
 			if (current == null) {
 				result.completeExceptionally(new SQLException("Not connected"));
@@ -248,7 +235,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	/** Removes the entry of this instance. */
 	void withdraw() {
-		work(() -> {
+		this.worker.execute(() -> {
 			JdbcConnection current = this.connection;
 			Instances instances = (current != null) ? current.instances() : null;
 			try {
@@ -265,7 +252,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	/** Stops using the database, and tries again later. On the engine's thread. */
 	void refuse(NodeProblem problem) {
 		this.status.disconnected(problem);
-		work(() -> lost(problem));
+		this.worker.execute(() -> lost(problem));
 	}
 
 	/**
@@ -281,7 +268,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 				refuse(unfit.problem());
 			}
 			// After the last look of the guard, which may still refuse
-			work(() -> this.thread.runOrQueue(() -> this.attempted.complete(null)));
+			this.worker.execute(() -> this.thread.runOrQueue(() -> this.attempted.complete(null)));
 		});
 	}
 
@@ -333,21 +320,25 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			if (result instanceof BatchResult.Answered) {
 				this.waiting.answered();
 			}
-			this.thread.later(() -> {
-				int from = 0;
-				for (Batch batch : batches) {
-					int to = from + batch.operations().size();
-					batch.result().accept(result.part(from, to));
-					from = to;
-				}
-			});
+			// Until there is more to do, this thread also runs the tasks of the engine
+			this.thread.standIn(() -> answer(batches, result), this.worker::isNeeded);
+		}
+	}
+
+	private static void answer(List<Batch> batches, BatchResult result) {
+		int from = 0;
+		for (Batch batch : batches) {
+			int to = from + batch.operations().size();
+			batch.result().accept(result.part(from, to));
+			from = to;
 		}
 	}
 
 	private BatchResult run(List<Operation> operations) {
 		JdbcConnection current = this.connection;
 		if (current == null) {
-			return new Answer.NotSent("not connected (" + this.status.text() + ")");
+			// The status may not know it yet
+			return new Answer.NotSent("not connected (the connection was just lost)");
 		}
 		try {
 			return new BatchResult.Answered(alive(current).run(operations));
@@ -365,7 +356,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 				SqlLeaseTables.Purged page = current.purge(this.purgedUntil);
 				this.purgedUntil = page.next();
 				if (!page.next().isEmpty() && (pages > 1 || page.hadMany())) {
-					work(() -> purge(pages - 1));
+					this.worker.execute(() -> purge(pages - 1));
 				}
 			}
 		}
@@ -406,19 +397,13 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.notifications.close();
 		// The worker may be gone when the guard asks for that
 		withdraw();
-		work(() -> {
+		this.worker.execute(() -> {
 			if (this.connection != null) {
 				this.connection.close();
 				this.connection = null;
 			}
 		});
-		this.worker.shutdown();
-		try {
-			this.worker.awaitTermination(1, TimeUnit.SECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
+		this.worker.close();
 		JdbcConnection current = this.connection;
 		if (current != null) {
 			current.abort();

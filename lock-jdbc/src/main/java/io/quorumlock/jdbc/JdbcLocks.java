@@ -13,8 +13,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
-import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -55,7 +55,7 @@ public final class JdbcLocks {
 	 */
 	public static QuorumLockManager connect(QuorumSettings settings, DataSource dataSource,
 			JdbcNodeSettings nodeSettings) {
-		ExecutorTimers thread = ExecutorTimers.onOwnThread();
+		EngineLoop thread = new EngineLoop();
 		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
 		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
 		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread);

@@ -15,7 +15,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.time.ExecutorTimers;
+import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -23,7 +23,7 @@ import io.quorumlock.time.Ticker;
  */
 final class DatabaseClient implements AutoCloseable {
 
-	final ExecutorTimers thread = ExecutorTimers.onOwnThread();
+	final EngineLoop thread = new EngineLoop();
 
 	final JdbcLeaseNode node;
 

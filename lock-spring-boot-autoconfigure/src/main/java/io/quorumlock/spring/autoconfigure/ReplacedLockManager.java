@@ -15,8 +15,8 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
-import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
@@ -56,7 +56,7 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 	}
 
 	private static QuorumLockManager withoutStore(LockSettings settings) {
-		ExecutorTimers thread = ExecutorTimers.onOwnThread();
+		EngineLoop thread = new EngineLoop();
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);

@@ -1,0 +1,184 @@
+package io.quorumlock.time;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@link Timers} for an engine without an event loop. Its tasks run one at a time and in
+ * order, on the thread {@code lock-watchdog} or on one that stands in for it.
+ */
+public final class EngineLoop implements Timers, AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(EngineLoop.class);
+
+	/** After so many, the watchdog looks at its timers. */
+	private static final int TASKS_IN_A_ROW = 256;
+
+	private static final long SHORT_REST_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+
+	private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1, (task) -> {
+		Thread thread = new Thread(task, "lock-watchdog");
+		thread.setDaemon(true);
+		return thread;
+	});
+
+	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+	/** Who holds it is the engine's thread. */
+	private final ReentrantLock turn = new ReentrantLock();
+
+	private final AtomicBoolean watchdogCalled = new AtomicBoolean();
+
+	private volatile @Nullable Thread standIn;
+
+	private boolean lastRestWasShort;
+
+	public EngineLoop() {
+		this.watchdog.setRemoveOnCancelPolicy(true);
+		this.watchdog.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+	}
+
+	@Override
+	public void execute(Runnable task) {
+		if (this.watchdog.isShutdown()) {
+			throw new RejectedExecutionException("The engine was closed");
+		}
+		this.tasks.add(task);
+		if (!inThread()) {
+			wake();
+		}
+	}
+
+	@Override
+	public Timer schedule(long delayNanos, Runnable task) {
+		// It may be cancelled between its time and its turn
+		AtomicBoolean cancelled = new AtomicBoolean();
+		try {
+			Future<?> due = this.watchdog.schedule(() -> {
+				this.tasks.add(() -> {
+					if (!cancelled.get()) {
+						task.run();
+					}
+				});
+				takeTurn();
+			}, delayNanos, TimeUnit.NANOSECONDS);
+			return () -> {
+				cancelled.set(true);
+				due.cancel(false);
+			};
+		}
+		catch (RejectedExecutionException ex) {
+			// One of the last tasks of an engine that ends: no timer fires any more
+			return () -> {
+			};
+		}
+	}
+
+	@Override
+	public boolean inThread() {
+		return this.turn.isHeldByCurrentThread();
+	}
+
+	@Override
+	public void standIn(Runnable task, BooleanSupplier isNeeded) {
+		this.standIn = Thread.currentThread();
+		this.tasks.add(task);
+		while (!isNeeded.getAsBoolean() && !Thread.interrupted()) {
+			if (this.tasks.isEmpty()) {
+				rest();
+			}
+			else {
+				takeTurn(isNeeded);
+			}
+		}
+		this.standIn = null;
+		wakeIfTasksAreLeft();
+	}
+
+	/** Stays awake for callers that work in a loop, as to wake a thread takes as long. */
+	@SuppressWarnings("ThreadPriorityCheck")
+	private void rest() {
+		long begun = System.nanoTime();
+		while (this.lastRestWasShort && this.tasks.isEmpty() && System.nanoTime() - begun < SHORT_REST_NANOS) {
+			Thread.yield();
+		}
+		if (this.tasks.isEmpty()) {
+			LockSupport.park(this);
+		}
+		this.lastRestWasShort = System.nanoTime() - begun < SHORT_REST_NANOS;
+	}
+
+	private void takeTurn() {
+		takeTurn(() -> false);
+	}
+
+	/** A stand-in leaves at once, or a slow task would keep its statement waiting. */
+	private void takeTurn(BooleanSupplier mustLeave) {
+		this.watchdogCalled.set(false);
+		this.turn.lock();
+		try {
+			Runnable task;
+			for (int i = 0; i < TASKS_IN_A_ROW && !mustLeave.getAsBoolean()
+					&& (task = this.tasks.poll()) != null; i++) {
+				run(task);
+			}
+		}
+		finally {
+			this.turn.unlock();
+		}
+		wakeIfTasksAreLeft();
+	}
+
+	private void run(Runnable task) {
+		try {
+			task.run();
+		}
+		catch (Throwable ex) {
+			boolean cameTooLate = ex instanceof RejectedExecutionException && this.watchdog.isShutdown();
+			if (!cameTooLate) {
+				logger.error("A task of the lock engine failed", ex);
+			}
+		}
+	}
+
+	private void wakeIfTasksAreLeft() {
+		if (!this.tasks.isEmpty()) {
+			wake();
+		}
+	}
+
+	private void wake() {
+		Thread idle = this.standIn;
+		if (idle != null) {
+			LockSupport.unpark(idle);
+		}
+		else if (this.watchdogCalled.compareAndSet(false, true)) {
+			try {
+				this.watchdog.execute(this::takeTurn);
+			}
+			catch (RejectedExecutionException ex) {
+				// These tasks were accepted before the end
+				takeTurn();
+			}
+		}
+	}
+
+	/** Ends the thread after the tasks that are due. */
+	@Override
+	public void close() {
+		this.watchdog.shutdown();
+	}
+
+}

@@ -1,0 +1,172 @@
+package io.quorumlock.time;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Two threads take turns as the engine's thread. A task that is lost shows as a timeout.
+ */
+@Timeout(60)
+class EngineLoopTests {
+
+	private final EngineLoop loop = new EngineLoop();
+
+	private final AtomicBoolean needed = new AtomicBoolean();
+
+	private final List<Thread> standIns = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.needed.set(true);
+		this.standIns.forEach(LockSupport::unpark);
+		this.loop.close();
+	}
+
+	@Test
+	void standInRunsTheTasksUntilItIsNeeded() throws Exception {
+		Thread standIn = standIn();
+		assertThat(threadOfATask()).isEqualTo("stand-in");
+		this.needed.set(true);
+		LockSupport.unpark(standIn);
+		standIn.join();
+		assertThat(threadOfATask()).isEqualTo("lock-watchdog");
+	}
+
+	@Test
+	void threadThatIsNeededAtOnceLeavesItsTaskToTheWatchdog() throws Exception {
+		CompletableFuture<String> thread = new CompletableFuture<>();
+		this.loop.standIn(() -> thread.complete(Thread.currentThread().getName()), () -> true);
+		assertThat(thread.get()).isEqualTo("lock-watchdog");
+	}
+
+	@Test
+	void standInThatIsNeededBeginsNoFurtherTask() throws Exception {
+		standIn();
+		CompletableFuture<String> next = new CompletableFuture<>();
+		this.loop.execute(() -> {
+			this.needed.set(true);
+			this.loop.execute(() -> next.complete(Thread.currentThread().getName()));
+		});
+		assertThat(next.get()).isEqualTo("lock-watchdog");
+	}
+
+	@Test
+	void tasksRunOneAtATimeAndInOrderWhileAStandInComesAndGoes() throws Exception {
+		AtomicBoolean over = new AtomicBoolean();
+		Thread standIn = new Thread(() -> {
+			while (!over.get()) {
+				this.loop.standIn(Thread::onSpinWait, () -> this.needed.get() || over.get());
+				this.needed.set(false);
+			}
+		});
+		standIn.start();
+		List<Integer> order = new ArrayList<>();
+		for (int i = 0; i < 20_000; i++) {
+			int number = i;
+			CountDownLatch done = new CountDownLatch(1);
+			this.loop.execute(() -> {
+				order.add(this.loop.inThread() ? number : -1);
+				done.countDown();
+			});
+			if (i % 7 == 0) {
+				this.needed.set(true);
+				LockSupport.unpark(standIn);
+			}
+			if (i % 10 == 9) {
+				done.await();
+			}
+		}
+		over.set(true);
+		LockSupport.unpark(standIn);
+		standIn.join();
+		assertThat(order).isEqualTo(IntStream.range(0, 20_000).boxed().toList());
+	}
+
+	@Test
+	void timerThatIsCancelledBetweenItsTimeAndItsTurnDoesNotFire() throws Exception {
+		Thread watchdog = restingWatchdog();
+		standIn();
+		AtomicBoolean fired = new AtomicBoolean();
+		CompletableFuture.runAsync(() -> {
+			Timers.Timer timer = this.loop.schedule(0, () -> fired.set(true));
+			awaitParkedIn("takeTurn", watchdog);
+			timer.cancel();
+		}, this.loop::execute).get();
+		threadOfATask();
+		assertThat(fired).isFalse();
+	}
+
+	@Test
+	void endlessTasksDoNotKeepATimerFromFiring() throws Exception {
+		CountDownLatch fired = new CountDownLatch(1);
+		this.loop.execute(() -> {
+			this.loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), fired::countDown);
+			repeatUntil(fired);
+		});
+		assertThat(fired.await(30, TimeUnit.SECONDS)).isTrue();
+	}
+
+	@Test
+	void taskThatFailsStopsNoOther() throws Exception {
+		this.loop.execute(() -> {
+			throw new IllegalStateException("on purpose");
+		});
+		assertThat(threadOfATask()).isEqualTo("lock-watchdog");
+	}
+
+	@Test
+	void whatWasAcceptedRunsAlsoAfterTheEnd() throws Exception {
+		CountDownLatch left = new CountDownLatch(1000);
+		this.loop.execute(() -> {
+			IntStream.range(0, 1000).forEach((i) -> this.loop.execute(left::countDown));
+			this.loop.close();
+		});
+		left.await();
+		assertThat(this.loop.later(left::countDown)).isFalse();
+	}
+
+	private void repeatUntil(CountDownLatch end) {
+		if (end.getCount() > 0) {
+			this.loop.later(() -> repeatUntil(end));
+		}
+	}
+
+	private Thread restingWatchdog() throws Exception {
+		Thread watchdog = CompletableFuture.supplyAsync(Thread::currentThread, this.loop::execute).get();
+		awaitParkedIn("getTask", watchdog);
+		return watchdog;
+	}
+
+	private static void awaitParkedIn(String method, Thread thread) {
+		while (!Arrays.toString(thread.getStackTrace()).matches(".*\\.park\\(.*\\." + method + "\\(.*")) {
+			Thread.onSpinWait();
+		}
+	}
+
+	private Thread standIn() throws InterruptedException {
+		CountDownLatch begun = new CountDownLatch(1);
+		Thread thread = new Thread(() -> this.loop.standIn(begun::countDown, this.needed::get), "stand-in");
+		this.standIns.add(thread);
+		thread.start();
+		begun.await();
+		return thread;
+	}
+
+	private String threadOfATask() throws Exception {
+		return CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), this.loop::execute).get();
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.quorumlock.jdbc;
+
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread {@code lock-database}, which waits for the database as the engine's thread
+ * must not.
+ */
+final class Worker {
+
+	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
+			new LinkedBlockingQueue<>(), this::newThread, new ThreadPoolExecutor.DiscardPolicy());
+
+	private volatile @Nullable Thread thread;
+
+	private Thread newThread(Runnable task) {
+		Thread created = JdbcLeaseNode.daemon(task, "lock-database");
+		this.thread = created;
+		return created;
+	}
+
+	/** Runs a task after the earlier ones, unless the worker was closed. */
+	void execute(Runnable task) {
+		this.executor.execute(task);
+		LockSupport.unpark(this.thread);
+	}
+
+	/** The thread is unparked when this becomes true. */
+	boolean isNeeded() {
+		return !this.executor.getQueue().isEmpty() || this.executor.isShutdown();
+	}
+
+	/** Waits a second for the tasks that are left. */
+	void close() {
+		this.executor.shutdown();
+		LockSupport.unpark(this.thread);
+		try {
+			this.executor.awaitTermination(1, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}
