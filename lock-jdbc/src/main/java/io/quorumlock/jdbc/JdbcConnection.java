@@ -199,11 +199,12 @@ final class JdbcConnection implements AutoCloseable {
 	}
 
 	/**
-	 * Runs operations in order.
+	 * Runs operations, those on one name in order.
 	 * @throws SQLException if the connection is of no more use; some of the operations
 	 * may have had an effect
 	 */
 	List<Answer> run(List<Operation> operations) throws SQLException {
+		this.lockedRows.lookAgain();
 		List<Answer> answers = run(operations, 1);
 		this.usedAt = this.ticker.nanos();
 		return answers;

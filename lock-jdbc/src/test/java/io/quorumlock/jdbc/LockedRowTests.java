@@ -1,9 +1,14 @@
 package io.quorumlock.jdbc;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -77,13 +82,16 @@ class LockedRowTests {
 	}
 
 	private static void onlyThatNameFails(DataSource dataSource) throws SQLException {
-		try (DatabaseClient client = new DatabaseClient(dataSource).connected();
+		AtomicInteger queries = new AtomicInteger();
+		try (DatabaseClient client = new DatabaseClient(counting(DataSource.class, dataSource, queries)).connected();
 				Connection colleague = dataSource.getConnection();
 				Statement statement = colleague.createStatement()) {
 			assertThat(client.answers(new Operation.QueryStatus(0),
 					new Operation.Open(SESSION, 60_000, "holder", "replies"), acquire(1, "locked"),
 					new Operation.Release(SESSION, 1, "locked")))
 				.endsWith(new Answer.Granted(), new Answer.Ok());
+			statement.execute(
+					"insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, version) values ('unused', 0, 0, 0, 0, 0)");
 			colleague.setAutoCommit(false);
 			statement.execute("select * from lock_name where name = 'locked' for update");
 
@@ -96,9 +104,34 @@ class LockedRowTests {
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("not each of them waits")
 				.isLessThan(Duration.ofSeconds(20));
 
+			queries.set(0);
+			Operation[] owed = IntStream.range(0, 500)
+				.mapToObj((i) -> new Operation.Release(SESSION, i, "locked"))
+				.toArray(Operation[]::new);
+			assertThat(client.answers(owed)).containsOnly(LockedRows.REFUSAL);
+			assertThat(queries).as("one look serves all").hasValueLessThan(10);
+
+			client.node.ask((connection) -> connection.purge("")).toCompletableFuture().join();
 			colleague.rollback();
+			assertThat(statement.executeQuery("select 1 from lock_name where name = 'unused'").next()).isFalse();
 			assertThat(client.answers(acquire(40, "locked"))).containsExactly(new Answer.Granted());
 		}
+	}
+
+	private static <T> T counting(Class<T> type, Object target, AtomicInteger queries) {
+		return type
+			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, arguments) -> {
+				queries.addAndGet(method.getName().equals("executeQuery") ? 1 : 0);
+				try {
+					Object result = method.invoke(target, arguments);
+					Class<?> returned = method.getReturnType();
+					return (returned == Connection.class || returned == PreparedStatement.class)
+							? counting(returned, result, queries) : result;
+				}
+				catch (InvocationTargetException ex) {
+					throw ex.getCause();
+				}
+			}));
 	}
 
 	private static Operation acquire(long lease, String name) {

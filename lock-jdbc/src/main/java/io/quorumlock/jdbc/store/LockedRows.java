@@ -37,6 +37,9 @@ public final class LockedRows {
 
 	private final Set<String> suspects = new HashSet<>();
 
+	/** Releases that were refused are repeated together, and may be thousands. */
+	private final Set<String> seenLocked = new HashSet<>();
+
 	public LockedRows(SqlLeaseTables tables) {
 		this.tables = tables;
 	}
@@ -52,12 +55,19 @@ public final class LockedRows {
 		timedOut.stream().map(Operation::name).filter(Objects::nonNull).forEach(this.suspects::add);
 	}
 
+	/** What was seen of the rows may have changed since the last batch. */
+	public void lookAgain() {
+		this.seenLocked.clear();
+	}
+
 	/** Whether one of them would wait. */
 	public boolean block(List<Operation> operations) throws SQLException {
 		for (Operation operation : operations) {
 			String name = operation.name();
 			if (name != null && this.suspects.contains(name) && !(operation instanceof Operation.QueryOwner)) {
-				if (!isFound(name, " for update skip locked") && isFound(name, "")) {
+				if (this.seenLocked.contains(name)
+						|| (!isFound(name, " for update skip locked") && isFound(name, ""))) {
+					this.seenLocked.add(name);
 					return true;
 				}
 				this.suspects.remove(name);

@@ -161,10 +161,15 @@ final class Statements {
 		this.raiseFloor = "update lock_node set votes_from = ?, written_by = " + dialect.transaction()
 				+ " where votes_from < ? and " + isPresent.replace("n.", "");
 		String page = "from lock_name where name > ? and name <= ? and fence <= ? and " + unused;
-		// PostgreSQL would lock the rows in an order of its own, and find the deadlock
-		// after a second
-		this.removeUnusedNames = (dialect != Dialect.POSTGRESQL) ? "delete " + page
-				: "delete from lock_name where name = any(array(select name " + page + " for update skip locked))";
+		// Neither in a circle with other instances, nor for an open transaction may it
+		// wait
+		String unlocked = "select name " + page + " limit " + PAGE + " for update skip locked";
+		this.removeUnusedNames = switch (dialect) {
+			case POSTGRESQL -> "delete from lock_name where name = any(array(" + unlocked + "))";
+			case MYSQL, MARIADB ->
+				"delete l from (" + unlocked + ") p straight_join lock_name l force index (primary) on l.name = p.name";
+			case H2 -> "delete " + page;
+		};
 	}
 
 	private static String session(String table, String role) {
