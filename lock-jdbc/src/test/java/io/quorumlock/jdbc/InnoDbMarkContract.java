@@ -94,8 +94,9 @@ abstract class InnoDbMarkContract extends MarkContract {
 		start(url(store) + "&sessionVariables=time_zone='-09:30'", settings("abroad")).close();
 	}
 
+	/** Each second store has statements that the server prepares. */
 	private String url(int store) {
-		return this.server.url().replace("/locks", "/locks" + store);
+		return this.server.url().replace("/locks", "/locks" + store) + "&useServerPrepStmts=" + (store % 2 == 0);
 	}
 
 	@Override
@@ -106,7 +107,9 @@ abstract class InnoDbMarkContract extends MarkContract {
 				new Situation("all tables are emptied", true, false,
 						(store) -> execute(store, "delete from lock_usage", "delete from lock_node",
 								"delete from lock_name", "delete from lock_session", "delete from lock_instance")),
-				new Situation("a dump is restored", true, false, this::restore), sql(false, "analyze table lock_name"),
+				new Situation("a dump is restored", true, false, this::restore),
+				new Situation("the same, with statements that the server has prepared", true, false, this::restore),
+				sql(false, "analyze table lock_name"),
 				new Situation("an instance in another time zone joins", false, false, this::joinFromAnotherZone),
 				new Situation("the server is restarted", false, true, (store) -> this.server.restart()),
 				new Situation("the server is restarted, and its commits are not durable", true, true, (store) -> {

@@ -265,7 +265,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		requireWritable();
 		Set<String> done = new HashSet<>();
 		for (Operation request : requests) {

@@ -139,8 +139,8 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
-		return step(() -> this.database.acquireAndRelease(requests, connection));
+	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+		return step(() -> this.database.acquireOrRelease(requests, connection));
 	}
 
 	@Override

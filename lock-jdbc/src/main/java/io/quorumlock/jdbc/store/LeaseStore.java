@@ -104,7 +104,7 @@ public class LeaseStore {
 		}
 		Set<String> done = new HashSet<>();
 		for (List<Operation> requests : bySession.values()) {
-			done.addAll(this.tables.acquireAndRelease(requests, connection));
+			done.addAll(this.tables.acquireOrRelease(requests, connection));
 		}
 		for (int position : new TreeSet<>(merged.values())) {
 			Operation operation = operations.get(position);

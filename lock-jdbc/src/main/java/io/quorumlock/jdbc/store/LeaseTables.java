@@ -132,7 +132,7 @@ public interface LeaseTables {
 	 * each name once
 	 * @return the names for which that was done; the rules decide about all others
 	 */
-	default Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+	default Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		return Set.of();
 	}
 

@@ -40,7 +40,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 * is true before and after any of them but the last, and a release leaves the number
 	 * of its lease.
 	 */
-	private static final String ACQUIRE_AND_RELEASE = """
+	private static final String ACQUIRE_OR_RELEASE = """
 			insert into lock_name (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
 			select q.name, if(q.token > 0, s.holder, null), nullif(q.token, 0), current_timestamp,
@@ -73,7 +73,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final String started;
 
-	private final String acquireAndRelease;
+	private final String acquireOrRelease;
 
 	private final Map<Integer, String> bySize = new HashMap<>();
 
@@ -83,7 +83,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		this.cachesCreateTime = dialect == Dialect.MYSQL;
 		this.started = STARTED.formatted((dialect == Dialect.MARIADB) ? "information_schema" : "performance_schema");
 		String now = dialect.clockMicros();
-		this.acquireAndRelease = ACQUIRE_AND_RELEASE.formatted(now, now + " div 1000 + " + MergedRows.retention(rules),
+		this.acquireOrRelease = ACQUIRE_OR_RELEASE.formatted(now, now + " div 1000 + " + MergedRows.retention(rules),
 				dialect.origin("m", "name", prefix), rules.maxSkewMicros(), dialect.shared(),
 				CHANGES.stream()
 					.map((change) -> change.replaceFirst("(\\w+)=(.*)",
@@ -92,7 +92,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this);
 		List<Object> values = new ArrayList<>();
 		for (int i = 0; i < requests.size(); i++) {
@@ -101,7 +101,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		Collections.addAll(values, rows.session, connection);
 		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
 		int count = prepare(this.bySize.computeIfAbsent(requests.size(),
-				(size) -> this.acquireAndRelease.replace("ROWS",
+				(size) -> this.acquireOrRelease.replace("ROWS",
 						"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
 								+ " union all select ?, ?, ?, ?, ?".repeat(size - 1))),
 				values.toArray())

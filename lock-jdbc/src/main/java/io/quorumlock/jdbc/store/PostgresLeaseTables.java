@@ -5,6 +5,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,26 +25,27 @@ import org.postgresql.PGConnection;
 public class PostgresLeaseTables extends SqlLeaseTables {
 
 	/**
-	 * Rows are locked in the order of the arrays, as they are joined with a single row.
-	 * The arrays are subqueries, or the server would plan the statement anew for each
-	 * length.
+	 * {@code q} are the requests, of which a release has the token 0. {@code c} is the
+	 * session that asks: one row if it lives and the node votes, none otherwise. A mark
+	 * counts only if it names the transaction that has really written it ({@code xmin}),
+	 * which no copy does. Rows are locked in the order of {@code q}.
 	 */
-	private static final String ACQUIRE_AND_RELEASE = """
+	private static final String ACQUIRE_OR_RELEASE = """
 			insert into lock_name as l (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
 			select q.name, case when q.token > 0 then c.holder end, nullif(q.token, 0), current_timestamp,
-				case when q.token > 0 then c.id end, q.lease, q.fence, %4$s, 0, %4$s, c.micros
+				case when q.token > 0 then c.id end, q.lease, q.fence, KEPT_UNTIL, 0, KEPT_UNTIL, c.micros
 			from (select s.id, s.holder, n.votes_from, t.micros
-					from (select %1$s as micros) t, lock_session s, lock_node n
+					from (select CLOCK as micros) t, lock_session s, lock_node n
 					where s.id = ? and s.connection_number = ? and s.expires_at > t.micros / 1000
-						and s.incarnation = n.started_at and n.server = %2$s and n.written_by = %3$s
+						and s.incarnation = n.started_at and n.server = pg_postmaster_start_time()
+						and n.written_by = n.xmin
 						and n.started_at >= (select m.fence from lock_name m
 							where m.name = '' and m.next_session_id = m.xmin::text limit 1)
 						and greatest(n.started_at, n.votes_from) <= t.micros
 					for share of s) c,
-				(select unnest((select ?::text[])) as name, unnest((select ?::int8[])) as lease,
-					unnest((select ?::int8[])) as token, unnest((select ?::int8[])) as fence) q
-			where q.token = 0 or q.token > c.votes_from and q.token <= c.micros + %5$s
+				(ROWS) q(name, lease, token, fence)
+			where q.token = 0 or q.token > c.votes_from and q.token <= c.micros + MAX_SKEW
 			on conflict (name) do update set holder = excluded.holder, token = excluded.token, since = excluded.since,
 				session_id = excluded.session_id, lease = case when excluded.token > 0 then excluded.lease end,
 				successor = null, fence = greatest(l.fence, excluded.fence),
@@ -53,6 +56,16 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				else l.session_id = ? and l.lease = excluded.lease end
 			returning l.name
 			""";
+
+	private static final String ROW = "(?::text, ?::int8, ?::int8, ?::int8)";
+
+	private static final String ARRAYS = "select unnest((select ?::text[]))" + ", unnest((select ?::int8[]))".repeat(3);
+
+	/**
+	 * For one name, for two, and for more. Arrays take a tenth longer; they are
+	 * subqueries, or the server would plan the statement anew for each length.
+	 */
+	private static final List<String> ROWS = List.of("values " + ROW, "values " + ROW + ", " + ROW, ARRAYS);
 
 	/**
 	 * How long the server was down is known until its first checkpoint after the start.
@@ -72,7 +85,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				and backend_type = 'client backend')
 			""";
 
-	private final String acquireAndRelease;
+	private final List<String> acquireOrRelease;
 
 	private final boolean pooled;
 
@@ -81,9 +94,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	public PostgresLeaseTables(Connection connection, String prefix, NodeRules rules) throws SQLException {
 		super(connection, Dialect.POSTGRESQL, prefix);
-		Dialect dialect = Dialect.POSTGRESQL;
-		this.acquireAndRelease = ACQUIRE_AND_RELEASE.formatted(dialect.clockMicros(), dialect.server(),
-				dialect.writtenBy(), "c.micros / 1000 + " + MergedRows.retention(rules), rules.maxSkewMicros());
+		String statement = ACQUIRE_OR_RELEASE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
+			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
+			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
+		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
 		this.members = prefix + "members";
 		PGConnection server = connection.unwrap(PGConnection.class);
 		this.pooled = isPooled(connection, server);
@@ -215,12 +229,21 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireAndRelease(List<Operation> requests, long connection) throws SQLException {
+	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this);
+		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
+		if (requests.size() < ROWS.size()) {
+			for (int i = 0; i < requests.size(); i++) {
+				Collections.addAll(values, rows.names[i], rows.leases[i], rows.tokens[i], rows.fences[i]);
+			}
+		}
+		else {
+			Collections.addAll(values, rows.names, rows.leases, rows.tokens, rows.fences);
+		}
+		values.add(rows.session);
+		String statement = this.acquireOrRelease.get(Math.min(requests.size(), ROWS.size()) - 1);
 		Set<String> done = new HashSet<>();
-		try (ResultSet changed = prepare(this.acquireAndRelease, rows.session, connection, rows.names, rows.leases,
-				rows.tokens, rows.fences, rows.session)
-			.executeQuery()) {
+		try (ResultSet changed = prepare(statement, values.toArray()).executeQuery()) {
 			while (changed.next()) {
 				int position = rows.positionOf(changed.getString(1));
 				if (position >= 0) {

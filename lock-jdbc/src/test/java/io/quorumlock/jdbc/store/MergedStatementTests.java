@@ -46,6 +46,8 @@ class MergedStatementTests {
 
 	private static final NodeRules RULES = new NodeRules();
 
+	private static final String UNUSUAL = "&useAffectedRows=true&useServerPrepStmts=true";
+
 	private static final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
 	private static final List<String> urls = new ArrayList<>();
@@ -61,8 +63,10 @@ class MergedStatementTests {
 		InstalledServer.find("mariadbd")
 			.map((found) -> open(InstalledServer.mariaDb()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url,
-					url + "&useAffectedRows=true&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT"));
-		InstalledServer.find("mysqld").ifPresent((found) -> urls.add(open(InstalledServer.mySql()).url()));
+					url + UNUSUAL + "&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT"));
+		InstalledServer.find("mysqld")
+			.map((found) -> open(InstalledServer.mySql()).url())
+			.ifPresent((url) -> Collections.addAll(urls, url, url + UNUSUAL));
 		Optional.ofNullable(System.getProperty("url")).ifPresent(urls::add);
 	}
 
@@ -135,11 +139,11 @@ class MergedStatementTests {
 		SessionId ann = new SessionId("ann");
 		begin(store, ann);
 		long token = Ticker.system().wallMicros();
-		assertThat(tables.acquireAndRelease(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true),
+		assertThat(tables.acquireOrRelease(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true),
 				new Operation.Acquire(ann, 1, "b", token, 1, true)), 1))
 			.containsOnly("a", "b");
 		store.run(List.of(new Operation.Acquire(ann, 2, "a", token + 1, 1, true)), 1);
-		assertThat(tables.acquireAndRelease(List.of(new Operation.Release(ann, 1, "a"),
+		assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"),
 				new Operation.Release(ann, 1, "b"), new Operation.Acquire(ann, 1, "c", token, 1, true)), 1))
 			.containsOnly("b", "c");
 	}
@@ -175,7 +179,9 @@ class MergedStatementTests {
 		long grants = 0;
 		do {
 			List<Operation> batch = new ArrayList<>();
-			for (String name : dice.shuffled(names).subList(0, 40)) {
+			// Two names have a statement of their own
+			for (String name : (grants % 2 == 0) ? dice.shuffled(names).subList(0, 40)
+					: dice.shuffled(names.subList(0, 2))) {
 				batch.add((own.remove(name) && held.remove(name)) ? new Operation.Release(session, 1, name)
 						: new Operation.Acquire(session, 1, name, Ticker.system().wallMicros(), 1, false));
 			}
