@@ -69,9 +69,9 @@ final class ItemQueue {
 	/**
 	 * Adds items to a round. Those that earlier rounds have not reached stay in front.
 	 */
-	synchronized void offer(ItemRound present, Map<LockName, Runnable> items, int mostThreads) {
-		if (present.follows(this.round)) {
-			this.round = present;
+	synchronized void offer(ItemRound current, Map<LockName, Runnable> items, int mostThreads) {
+		if (current.follows(this.round)) {
+			this.round = current;
 			this.done.clear();
 		}
 		this.limit = mostThreads;
@@ -115,31 +115,31 @@ final class ItemQueue {
 	}
 
 	private synchronized @Nullable Runnable next() {
-		ItemRound present = this.round;
-		Instant before = this.openSince.isEmpty() ? present.dueAt().plusMillis(1) : this.openSince.firstKey();
+		ItemRound current = this.round;
+		Instant before = this.openSince.isEmpty() ? current.dueAt().plusMillis(1) : this.openSince.firstKey();
 		boolean hasAdvanced = before.isAfter(this.endedBefore) && (this.openSince.isEmpty() || this.hasFinished);
 		this.endedBefore = before;
 		this.hasFinished = false;
 		if (hasAdvanced) {
-			return () -> present.endThoseBefore(before);
+			return () -> current.endThoseBefore(before);
 		}
-		if (!this.ready.isEmpty() && !this.runs.isEnding() && !this.runs.postpones(present.job(), Trigger.RETRY)) {
+		if (!this.ready.isEmpty() && !this.runs.isEnding() && !this.runs.postpones(current.job(), Trigger.RETRY)) {
 			LockName item = this.ready.remove();
 			Runnable action = Objects.requireNonNull(this.open.get(item)).action();
-			return () -> finish(item, present, reach(present, item, action));
+			return () -> finish(item, current, runOnce(current, item, action));
 		}
 		this.threads--;
 		return null;
 	}
 
-	private boolean reach(ItemRound present, LockName item, Runnable action) {
+	private boolean runOnce(ItemRound current, LockName item, Runnable action) {
 		try {
-			return present.reach(item, action);
+			return current.runOnce(item, action);
 		}
 		catch (InterruptedException | RuntimeException ex) {
-			if (!this.runs.isEnding() && present.job().fails(true)) {
+			if (!this.runs.isEnding() && current.job().fails(true)) {
 				logger.atWarn()
-					.addKeyValue("job", present.job().job().name())
+					.addKeyValue("job", current.job().job().name())
 					.log("Item {} waits until an instance can run it: {}", item, ex.getMessage());
 			}
 			return false;

@@ -69,7 +69,7 @@ record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns 
 	 * Runs an item unless an instance has done so. Answers {@code false} if it has to be
 	 * looked at again.
 	 */
-	boolean reach(LockName item, Runnable action) throws InterruptedException {
+	boolean runOnce(LockName item, Runnable action) throws InterruptedException {
 		String key = this.job.job().name();
 		// Most items are run by others, and to look costs less than to lock
 		if (isCovered(JobStore.await(this.runs.store().query(item, key)))) {

@@ -204,7 +204,7 @@ class ScheduledJobsTests {
 		ConfigurableApplicationContext instance = start(Tenants.class, "--first=1h");
 		Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 		for (Instant each : List.of(due, due.minusSeconds(1))) {
-			round(instance, each).reach(LockName.of("sync", "a"), () -> this.shared.add("a", ScheduledRun.current()));
+			round(instance, each).runOnce(LockName.of("sync", "a"), () -> this.shared.add("a", ScheduledRun.current()));
 		}
 		assertThat(this.shared.of("a")).extracting((seen) -> seen.run().dueAt()).containsExactly(due);
 	}
