@@ -35,19 +35,14 @@ final class AnnotationsPage {
 
 	private static void table(StringBuilder text, Class<?> annotation) {
 		Map<String, String> meanings = Javadoc.attributes(annotation);
-		text.append("\n[cols=\"2,2,2,5\",options=\"header\"]\n|===\n| Attribute | Type | Default | Meaning\n");
+		text.append("\n[cols=\"2,2,3,5\",options=\"header\"]\n|===\n| Attribute | Type | Default | Meaning\n");
 		Arrays.stream(annotation.getDeclaredMethods())
 			.filter((attribute) -> !attribute.isAnnotationPresent(Deprecated.class))
 			.sorted(Comparator.comparing(Method::getName))
-			.forEach((attribute) -> text.append("\n| `%s`\n| `%s`\n|%s\n| %s\n".formatted(attribute.getName(),
-					attribute.getReturnType().getSimpleName(), defaultOf(attribute),
-					meaning(attribute, meanings.get(attribute.getName())))));
+			.map((attribute) -> new Row(attribute.getName(), attribute.getReturnType().getSimpleName(),
+					attribute.getDefaultValue(), meaning(attribute, meanings.get(attribute.getName()))))
+			.forEach((row) -> text.append(row.text()));
 		text.append("|===\n");
-	}
-
-	private static String defaultOf(Method attribute) {
-		Object value = attribute.getDefaultValue();
-		return (value == null || value.equals("")) ? "" : " `" + value + "`";
 	}
 
 	private static String meaning(Method attribute, String text) {

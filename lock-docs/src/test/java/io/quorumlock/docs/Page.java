@@ -44,7 +44,10 @@ record Page(Path path, String text) {
 	static List<Page> all() {
 		List<Page> all = new ArrayList<>(reference());
 		all.add(summary());
-		Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md").map(ROOT::resolve).map(Page::read).forEach(all::add);
+		Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "sample-app/README.md")
+			.map(ROOT::resolve)
+			.map(Page::read)
+			.forEach(all::add);
 		return all;
 	}
 

@@ -60,21 +60,28 @@ final class PropertiesPage {
 			String anchor = prefix.replaceAll("\\W", "-").replaceAll("-$", "");
 			text.append("\n[#%s]\n== %s\n\n".formatted(anchor, TITLES.get(prefix)));
 			Collection<Row> rows = sections.get(prefix).values();
-			text.append(prefix.equals("lock.leader.roles.") ? overrides(rows) : table(rows));
+			text.append(switch (prefix) {
+				case "lock.leader.roles." ->
+					list("For one role, these override the property of the same name under `lock.leader`", rows);
+				case "management." -> list(
+						"As for Spring Boot's own; by default, endpoints are `read_only` and not cached, and health checks enabled",
+						rows);
+				default -> table(rows);
+			});
 		}
 		return text.toString();
 	}
 
 	private static String table(Collection<Row> rows) {
-		StringBuilder text = new StringBuilder("[cols=\"4,2,2,5\",options=\"header\"]\n|===\n");
+		StringBuilder text = new StringBuilder("[cols=\"4,2,3,5\",options=\"header\"]\n|===\n");
 		text.append("| Property | Type | Default | Meaning\n");
-		rows.forEach((row) -> row.appendTo(text));
+		rows.forEach((row) -> text.append(row.text()));
 		return text.append("|===\n").toString();
 	}
 
-	private static String overrides(Collection<Row> rows) {
+	private static String list(String introduction, Collection<Row> rows) {
 		String names = rows.stream().map(Row::name).collect(Collectors.joining("`\n* `", "* `", "`\n"));
-		return "For one role, these override the property of the same name under `lock.leader`:\n\n" + names;
+		return introduction + ":\n\n" + names;
 	}
 
 	private static List<Row> rows() {
@@ -138,18 +145,6 @@ final class PropertiesPage {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-	}
-
-	/**
-	 * A property.
-	 */
-	private record Row(String name, String type, Object value, String meaning) {
-
-		void appendTo(StringBuilder text) {
-			text.append("\n| `%s`\n| `%s`\n|%s\n| %s\n".formatted(this.name, this.type,
-					(this.value != null) ? " `" + this.value + "`" : "", this.meaning));
-		}
-
 	}
 
 }

@@ -118,15 +118,13 @@ public @interface DistributedLock {
 	String minHold() default "";
 
 	/**
-	 * What to do if another holder keeps the lock until the wait ends. The method never
-	 * runs without the lock.
+	 * What to do if another holder keeps the lock until the wait ends.
 	 * @return throw or skip
 	 */
 	OnContention onContention() default OnContention.THROW;
 
 	/**
-	 * What to do if too few nodes answer until the wait ends. The method never runs
-	 * without the lock.
+	 * What to do if too few nodes answer until the wait ends.
 	 * @return throw or skip
 	 */
 	OnUnavailable onUnavailable() default OnUnavailable.THROW;

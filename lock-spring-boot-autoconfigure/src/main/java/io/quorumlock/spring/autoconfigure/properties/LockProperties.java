@@ -63,8 +63,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param transaction When to release a lock that is acquired within the caller's
  * transaction, or whether to refuse it.
  * @param fenceTransactions Whether to roll a transaction back if one of a later holder of
- * the same lock has begun. Needs a table in each database. If not set, this is done in
- * the database that has the locks.
+ * the same lock has begun. Needs a table in each database. If not set, only in the
+ * database that has the locks.
  * @param confirmRelease Whether a locked method returns only when the nodes have
  * confirmed the release. If not, an instance that does not wait for the lock may still
  * find it taken for a moment.
