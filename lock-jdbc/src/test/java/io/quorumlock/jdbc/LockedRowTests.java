@@ -90,8 +90,8 @@ class LockedRowTests {
 					new Operation.Open(SESSION, 60_000, "holder", "replies"), acquire(1, "locked"),
 					new Operation.Release(SESSION, 1, "locked")))
 				.endsWith(new Answer.Granted(), new Answer.Ok());
-			statement.execute(
-					"insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, version) values ('unused', 0, 0, 0, 0, 0)");
+			statement.execute("insert into lock_name (name, fence, fence_kept_until, queue_kept_until, "
+					+ "kept_until, version) values ('unused', 0, 0, 0, 0, 0)");
 			colleague.setAutoCommit(false);
 			statement.execute("select * from lock_name where name = 'locked' for update");
 
