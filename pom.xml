@@ -63,8 +63,10 @@
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 		<!-- They run in .ci/run, and when they are named by -Dtest -->
 		<excludedGroups>slow</excludedGroups>
-		<!-- Likewise the advice of Error Prone on tests; its errors always count -->
-		<lint.of.tests>-XepDisableAllWarnings</lint.of.tests>
+		<!-- Likewise Error Prone on tests -->
+		<lint.of.tests>-XepDisableAllChecks</lint.of.tests>
+		<!-- For tests that mostly wait for servers. Fewer in .ci/run, which simulates beside them -->
+		<forks.that.wait>4</forks.that.wait>
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
 		<!-- The sample skips both, and does not download them: "none" -->

@@ -101,7 +101,7 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<!-- Most tests wait for real processes -->
-					<forkCount>2</forkCount>
+					<forkCount>${forks.that.wait}</forkCount>
 				</configuration>
 			</plugin>
 		</plugins>

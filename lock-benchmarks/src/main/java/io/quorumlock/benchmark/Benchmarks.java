@@ -65,7 +65,8 @@ final class Benchmarks {
 		Path target = Path.of(property("target", "target")).resolve(page);
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
 		Report report = new Report(
-				publish ? List.of(target, Path.of(property("docs", "src/docs")).resolve(page)) : List.of(target), head);
+				publish ? List.of(target, Path.of(property("docs", "src/docs")).resolve(page)) : List.of(target), head,
+				publish && !hasOwnPage && !workloads.isEmpty());
 		report.fact("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
 		report.fact("java", Runtime.version().toString());
 		report.fact("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +29,10 @@ public final class Report {
 
 	private final StringBuilder tables = new StringBuilder();
 
-	Report(List<Path> files, String head) {
+	private final boolean isPartial;
+
+	Report(List<Path> files, String head, boolean isPartial) {
+		this.isPartial = isPartial;
 		this.head = head;
 		this.files = files;
 	}
@@ -70,12 +74,26 @@ public final class Report {
 		try {
 			for (Path file : this.files) {
 				Files.createDirectories(file.toAbsolutePath().getParent());
-				Files.writeString(file, this.head + this.facts + this.tables);
+				Files.writeString(file, this.head + this.facts + withOtherSections(file));
 			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	/** A run of some workloads leaves the tables of the others on the page. */
+	private String withOtherSections(Path file) throws IOException {
+		if (!this.isPartial || !Files.exists(file)) {
+			return this.tables.toString();
+		}
+		Map<String, String> sections = new LinkedHashMap<>();
+		for (String section : (Files.readString(file) + this.tables).split("(?=\n## )", -1)) {
+			if (section.startsWith("\n## ")) {
+				sections.put(section.strip().lines().findFirst().orElseThrow(), section);
+			}
+		}
+		return String.join("", sections.values());
 	}
 
 	private static String show(List<Double> rounds) {

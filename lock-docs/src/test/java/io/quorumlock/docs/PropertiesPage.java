@@ -63,9 +63,8 @@ final class PropertiesPage {
 			text.append(switch (prefix) {
 				case "lock.leader.roles." ->
 					list("For one role, these override the property of the same name under `lock.leader`", rows);
-				case "management." -> list(
-						"As for Spring Boot's own; by default, endpoints are `read_only` and not cached, and health checks enabled",
-						rows);
+				case "management." -> list("As for Spring Boot's own; by default, endpoints are `read_only` "
+						+ "and not cached, and health checks enabled", rows);
 				default -> table(rows);
 			});
 		}
