@@ -23,7 +23,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(EngineLoop.class);
 
-	/** After so many, the watchdog looks at its timers. */
+	/** After so many, the watchdog looks at its timers, and a stand-in at its work. */
 	private static final int TASKS_IN_A_ROW = 256;
 
 	private static final long SHORT_REST_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -100,7 +100,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 				rest();
 			}
 			else {
-				takeTurn(isNeeded);
+				takeTurn();
 			}
 		}
 		this.standIn = null;
@@ -121,17 +121,11 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	}
 
 	private void takeTurn() {
-		takeTurn(() -> false);
-	}
-
-	/** A stand-in leaves at once, or a slow task would keep its statement waiting. */
-	private void takeTurn(BooleanSupplier mustLeave) {
 		this.watchdogCalled.set(false);
 		this.turn.lock();
 		try {
 			Runnable task;
-			for (int i = 0; i < TASKS_IN_A_ROW && !mustLeave.getAsBoolean()
-					&& (task = this.tasks.poll()) != null; i++) {
+			for (int i = 0; i < TASKS_IN_A_ROW && (task = this.tasks.poll()) != null; i++) {
 				run(task);
 			}
 		}

@@ -53,17 +53,6 @@ class EngineLoopTests {
 	}
 
 	@Test
-	void standInThatIsNeededBeginsNoFurtherTask() throws Exception {
-		standIn();
-		CompletableFuture<String> next = new CompletableFuture<>();
-		this.loop.execute(() -> {
-			this.needed.set(true);
-			this.loop.execute(() -> next.complete(Thread.currentThread().getName()));
-		});
-		assertThat(next.get()).isEqualTo("lock-watchdog");
-	}
-
-	@Test
 	void tasksRunOneAtATimeAndInOrderWhileAStandInComesAndGoes() throws Exception {
 		AtomicBoolean over = new AtomicBoolean();
 		Thread standIn = new Thread(() -> {

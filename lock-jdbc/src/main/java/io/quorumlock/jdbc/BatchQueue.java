@@ -24,6 +24,9 @@ final class BatchQueue {
 	/** The next acquire often follows a release at once. */
 	private static final long AFTER_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
+	/** To miss it costs more if the database is distant. */
+	private static final long AFTER_DISTANT_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(400);
+
 	/**
 	 * So many callers of one statement are likely to work in loops. They would form two
 	 * groups, each of which waits for the round trip of the other.
@@ -89,16 +92,23 @@ final class BatchQueue {
 		if (this.takenAcquires > 0) {
 			this.shortestTrip = Math.min(this.shortestTrip, this.answeredAt - this.takenAt);
 		}
-		boolean pays = this.takenAcquires >= CROWD && this.shortestTrip > AFTER_CROWD_NANOS;
+		boolean pays = this.takenAcquires >= CROWD && isDistant();
 		this.expectedAcquires = pays ? this.waitingAcquires.get() + this.takenAcquires : 0;
 	}
 
-	/** To park takes longer than this waits. */
+	private boolean isDistant() {
+		return this.shortestTrip != Long.MAX_VALUE && this.shortestTrip > AFTER_CROWD_NANOS;
+	}
+
+	/** To park takes longer than the short wait. */
 	@SuppressWarnings("ThreadPriorityCheck")
 	private void awaitSecond() {
 		long begun = this.ticker.nanos();
 		while (this.waiting.size() < 2 && this.ticker.nanos() - begun < AFTER_RELEASE_NANOS) {
 			Thread.yield();
+		}
+		while (this.waiting.size() < 2 && isDistant() && this.ticker.nanos() - begun < AFTER_DISTANT_RELEASE_NANOS) {
+			LockSupport.parkNanos(LOOK_NANOS);
 		}
 	}
 

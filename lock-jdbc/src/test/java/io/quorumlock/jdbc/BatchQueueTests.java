@@ -49,11 +49,15 @@ class BatchQueueTests implements Ticker {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "50, 2", "200, 1" })
-	void loneReleaseTakesAlongWhatFollowsAtOnce(long after, int batches) {
+	@CsvSource({ "300, 50, 2", "300, 200, 1", "1500, 300, 2", "1500, 500, 1" })
+	void loneReleaseTakesAlongWhatFollowsAtOnce(long trip, long after, int batches) {
+		this.queue.add(batch(1, ACQUIRE));
+		this.queue.take();
+		this.micros += trip;
+		this.queue.answered();
 		Batch release = batch(1, new Operation.Release(SESSION, 1, "orders"));
 		this.queue.add(release);
-		this.arrivals.put(after, batch(1, ACQUIRE));
+		this.arrivals.put(this.micros + after, batch(1, ACQUIRE));
 		assertThat(this.queue.take()).hasSize(batches).startsWith(release);
 	}
 
