@@ -74,7 +74,8 @@ public final class Report {
 		try {
 			for (Path file : this.files) {
 				Files.createDirectories(file.toAbsolutePath().getParent());
-				Files.writeString(file, this.head + this.facts + withOtherSections(file));
+				Files.writeString(file, (this.isPartial && Files.exists(file)) ? update(Files.readString(file))
+						: this.head + this.facts + this.tables);
 			}
 		}
 		catch (IOException ex) {
@@ -82,18 +83,29 @@ public final class Report {
 		}
 	}
 
-	/** A run of some workloads leaves the tables of the others on the page. */
-	private String withOtherSections(Path file) throws IOException {
-		if (!this.isPartial || !Files.exists(file)) {
-			return this.tables.toString();
-		}
+	/**
+	 * Replaces the tables that were measured, each with the facts that differ from the
+	 * rest.
+	 */
+	private String update(String page) {
+		Map<String, String> sections = sections(page);
+		String top = page.substring(0, page.indexOf("\n## "));
+		String differences = this.facts.toString()
+			.lines()
+			.filter((fact) -> !top.contains(fact + "\n"))
+			.collect(Collectors.joining("\n", "\nFrom a run of its own.\n\n", "\n"));
+		sections(this.tables.toString()).forEach((title, table) -> sections.put(title, table + differences));
+		return top + String.join("", sections.values());
+	}
+
+	private static Map<String, String> sections(String text) {
 		Map<String, String> sections = new LinkedHashMap<>();
-		for (String section : (Files.readString(file) + this.tables).split("(?=\n## )", -1)) {
+		for (String section : text.split("(?=\n## )", -1)) {
 			if (section.startsWith("\n## ")) {
-				sections.put(section.strip().lines().findFirst().orElseThrow(), section);
+				sections.put(section.substring(0, section.indexOf('\n', 1)), section);
 			}
 		}
-		return String.join("", sections.values());
+		return sections;
 	}
 
 	private static String show(List<Double> rounds) {
