@@ -32,20 +32,20 @@ class UnusedNamesTests {
 			long old = System.currentTimeMillis() * 1000 - 61_000_000;
 			store.run(List.of(new Operation.QueryStatus(0), new Operation.Open(ANN, 30_000, "ann", "replies")), 1);
 			for (int i = 0; i < 700; i++) {
-				assertThat(acquireOrRelease(store, "old" + i, old + i)).isEqualTo(new Answer.Granted());
+				assertThat(acquireAndRelease(store, "old" + i, old + i)).isEqualTo(new Answer.Granted());
 			}
-			acquireOrRelease(store, "recent", old + 10_000_000);
+			acquireAndRelease(store, "recent", old + 10_000_000);
 			store.run(List.of(new Operation.Acquire(ANN, 2, "held", old, 1, false)), 1);
 			SqlLeaseTables.Purged page = tables.purgeNames("");
 			assertThat(page.hadMany()).isTrue();
 			assertThat(tables.purgeNames(page.next()).next()).isEmpty();
 			assertThat(names(connection)).containsExactly("", "held", "recent");
-			assertThat(acquireOrRelease(store, "old5", old + 699)).isEqualTo(new Answer.Stale(old + 699));
-			assertThat(acquireOrRelease(store, "old5", old + 700)).isEqualTo(new Answer.Granted());
+			assertThat(acquireAndRelease(store, "old5", old + 699)).isEqualTo(new Answer.Stale(old + 699));
+			assertThat(acquireAndRelease(store, "old5", old + 700)).isEqualTo(new Answer.Granted());
 		}
 	}
 
-	private static Answer acquireOrRelease(LeaseStore store, String name, long token) throws SQLException {
+	private static Answer acquireAndRelease(LeaseStore store, String name, long token) throws SQLException {
 		return store
 			.run(List.of(new Operation.Acquire(ANN, 1, name, token, 1, false), new Operation.Release(ANN, 1, name)), 1)
 			.get(0);
