@@ -177,10 +177,11 @@ class MergedStatementTests {
 		List<String> names = IntStream.range(0, 60).mapToObj((i) -> "name" + i).toList();
 		Set<String> own = new HashSet<>();
 		long grants = 0;
+		int batches = 0;
 		do {
 			List<Operation> batch = new ArrayList<>();
 			// Two names have a statement of their own
-			for (String name : (grants % 2 == 0) ? dice.shuffled(names).subList(0, 40)
+			for (String name : (batches++ % 2 == 0) ? dice.shuffled(names).subList(0, 40)
 					: dice.shuffled(names.subList(0, 2))) {
 				batch.add((own.remove(name) && held.remove(name)) ? new Operation.Release(session, 1, name)
 						: new Operation.Acquire(session, 1, name, Ticker.system().wallMicros(), 1, false));
