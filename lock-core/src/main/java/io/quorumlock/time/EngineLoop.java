@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,12 +92,13 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	}
 
 	@Override
-	public void standIn(Runnable task, BooleanSupplier isNeeded) {
+	public void standIn(Runnable task, LongSupplier spareNanos) {
 		this.standIn = Thread.currentThread();
 		this.tasks.add(task);
-		while (!isNeeded.getAsBoolean() && !Thread.interrupted()) {
+		long spare;
+		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {
 			if (this.tasks.isEmpty()) {
-				rest();
+				rest(spare);
 			}
 			else {
 				takeTurn();
@@ -109,13 +110,14 @@ public final class EngineLoop implements Timers, AutoCloseable {
 
 	/** Stays awake for callers that work in a loop, as to wake a thread takes as long. */
 	@SuppressWarnings("ThreadPriorityCheck")
-	private void rest() {
+	private void rest(long longest) {
 		long begun = System.nanoTime();
-		while (this.lastRestWasShort && this.tasks.isEmpty() && System.nanoTime() - begun < SHORT_REST_NANOS) {
+		long awake = this.lastRestWasShort ? Math.min(longest, SHORT_REST_NANOS) : 0;
+		while (this.tasks.isEmpty() && System.nanoTime() - begun < awake) {
 			Thread.yield();
 		}
 		if (this.tasks.isEmpty()) {
-			LockSupport.park(this);
+			LockSupport.parkNanos(this, longest - awake);
 		}
 		this.lastRestWasShort = System.nanoTime() - begun < SHORT_REST_NANOS;
 	}

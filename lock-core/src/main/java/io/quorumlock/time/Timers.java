@@ -3,7 +3,8 @@ package io.quorumlock.time;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * The engine's thread, and its timers. All state of the engine is confined to it, so
@@ -44,12 +45,16 @@ public interface Timers {
 	}
 
 	/**
-	 * Runs a task later, for a thread that has nothing else to do. The call may last
-	 * until that thread is needed and unparked: meanwhile it runs the engine's tasks
-	 * itself, which saves waking another thread for each.
+	 * Runs a task later, and lets the calling thread wait while it has time to spare. It
+	 * may run the engine's tasks meanwhile, which saves waking another thread for each.
+	 * @param spareNanos asked again and again; whoever shortens it unparks the thread
 	 */
-	default void standIn(Runnable task, BooleanSupplier isNeeded) {
+	default void standIn(Runnable task, LongSupplier spareNanos) {
 		later(task);
+		long spare;
+		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {
+			LockSupport.parkNanos(this, spare);
+		}
 	}
 
 	/** The same stage, completed on this thread. */

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
+import io.quorumlock.testing.ManualTimers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,8 +49,17 @@ class EngineLoopTests {
 	@Test
 	void threadThatIsNeededAtOnceLeavesItsTaskToTheWatchdog() throws Exception {
 		CompletableFuture<String> thread = new CompletableFuture<>();
-		this.loop.standIn(() -> thread.complete(Thread.currentThread().getName()), () -> true);
+		this.loop.standIn(() -> thread.complete(Thread.currentThread().getName()), () -> 0);
 		assertThat(thread.get()).isEqualTo("lock-watchdog");
+	}
+
+	@Test
+	void standInLeavesByItselfWhenItsSpareTimeIsOver() {
+		for (Timers timers : List.of(this.loop, new ManualTimers())) {
+			long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(20);
+			timers.standIn(Thread::onSpinWait, () -> end - System.nanoTime());
+			assertThat(end - System.nanoTime()).isNotPositive();
+		}
 	}
 
 	@Test
@@ -57,7 +67,7 @@ class EngineLoopTests {
 		AtomicBoolean over = new AtomicBoolean();
 		Thread standIn = new Thread(() -> {
 			while (!over.get()) {
-				this.loop.standIn(Thread::onSpinWait, () -> this.needed.get() || over.get());
+				this.loop.standIn(Thread::onSpinWait, () -> over.get() ? 0 : spareNanos());
 				this.needed.set(false);
 			}
 		});
@@ -147,11 +157,15 @@ class EngineLoopTests {
 
 	private Thread standIn() throws InterruptedException {
 		CountDownLatch begun = new CountDownLatch(1);
-		Thread thread = new Thread(() -> this.loop.standIn(begun::countDown, this.needed::get), "stand-in");
+		Thread thread = new Thread(() -> this.loop.standIn(begun::countDown, this::spareNanos), "stand-in");
 		this.standIns.add(thread);
 		thread.start();
 		begun.await();
 		return thread;
+	}
+
+	private long spareNanos() {
+		return this.needed.get() ? 0 : Long.MAX_VALUE;
 	}
 
 	private String threadOfATask() throws Exception {

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.BatchResult;
@@ -36,8 +35,6 @@ final class BatchQueue {
 	/** The longest wait for them, which pays only if a round trip takes longer. */
 	private static final long AFTER_CROWD_NANOS = TimeUnit.MICROSECONDS.toNanos(900);
 
-	private static final long LOOK_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
-
 	private final Queue<Batch> waiting = new ConcurrentLinkedQueue<>();
 
 	private final AtomicInteger waitingAcquires = new AtomicInteger();
@@ -45,6 +42,8 @@ final class BatchQueue {
 	private final AtomicBoolean takeIsDue = new AtomicBoolean();
 
 	private final Ticker ticker;
+
+	private volatile long firstAddedAt;
 
 	private long takenAt;
 
@@ -63,17 +62,29 @@ final class BatchQueue {
 	/** Returns whether a call of {@link #take} has to follow, as none is due. */
 	boolean add(Batch batch) {
 		this.waitingAcquires.addAndGet(batch.acquires());
+		if (this.waiting.isEmpty()) {
+			this.firstAddedAt = this.ticker.nanos();
+		}
 		this.waiting.add(batch);
 		return this.takeIsDue.compareAndSet(false, true);
 	}
 
+	/** How much longer the next statement should wait for company, if at all. */
+	long nanosToWait() {
+		Batch first = this.waiting.peek();
+		int acquires = this.waitingAcquires.get();
+		if (first != null && acquires < this.expectedAcquires) {
+			return this.answeredAt + AFTER_CROWD_NANOS - this.ticker.nanos();
+		}
+		if (first != null && acquires == 0 && first.isLoneRelease()) {
+			long wait = isDistant() ? AFTER_DISTANT_RELEASE_NANOS : AFTER_RELEASE_NANOS;
+			return this.firstAddedAt + wait - this.ticker.nanos();
+		}
+		return 0;
+	}
+
 	/** All that wait, in their order. */
 	List<Batch> take() {
-		Batch first = this.waiting.peek();
-		if (first != null && first.isLoneRelease()) {
-			awaitSecond();
-		}
-		awaitCrowd();
 		this.takeIsDue.set(false);
 		List<Batch> batches = new ArrayList<>();
 		this.takenAcquires = 0;
@@ -98,25 +109,6 @@ final class BatchQueue {
 
 	private boolean isDistant() {
 		return this.shortestTrip != Long.MAX_VALUE && this.shortestTrip > AFTER_CROWD_NANOS;
-	}
-
-	/** To park takes longer than the short wait. */
-	@SuppressWarnings("ThreadPriorityCheck")
-	private void awaitSecond() {
-		long begun = this.ticker.nanos();
-		while (this.waiting.size() < 2 && this.ticker.nanos() - begun < AFTER_RELEASE_NANOS) {
-			Thread.yield();
-		}
-		while (this.waiting.size() < 2 && isDistant() && this.ticker.nanos() - begun < AFTER_DISTANT_RELEASE_NANOS) {
-			LockSupport.parkNanos(LOOK_NANOS);
-		}
-	}
-
-	private void awaitCrowd() {
-		while (this.waitingAcquires.get() < this.expectedAcquires
-				&& this.ticker.nanos() - this.answeredAt < AFTER_CROWD_NANOS) {
-			LockSupport.parkNanos(LOOK_NANOS);
-		}
 	}
 
 	record Batch(List<Operation> operations, Consumer<BatchResult> result) {

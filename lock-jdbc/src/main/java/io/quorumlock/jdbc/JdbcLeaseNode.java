@@ -2,6 +2,7 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -189,6 +190,9 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			if (this.waiting.add(new Batch(List.copyOf(operations), result))) {
 				this.worker.execute(this::runWaiting);
 			}
+			else {
+				this.worker.wake();
+			}
 		}
 		else {
 			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
@@ -316,13 +320,19 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	private void runWaiting() {
 		List<Batch> batches = this.waiting.take();
 		if (!batches.isEmpty()) {
-			BatchResult result = run(batches.stream().flatMap((batch) -> batch.operations().stream()).toList());
+			List<Operation> operations = new ArrayList<>();
+			batches.forEach((batch) -> operations.addAll(batch.operations()));
+			BatchResult result = run(operations);
 			if (result instanceof BatchResult.Answered) {
 				this.waiting.answered();
 			}
 			// Until there is more to do, this thread also runs the tasks of the engine
-			this.thread.standIn(() -> answer(batches, result), this.worker::isNeeded);
+			this.thread.standIn(() -> answer(batches, result), this::spareNanos);
 		}
+	}
+
+	private long spareNanos() {
+		return this.worker.isNeeded() ? this.waiting.nanosToWait() : Long.MAX_VALUE;
 	}
 
 	private static void answer(List<Batch> batches, BatchResult result) {

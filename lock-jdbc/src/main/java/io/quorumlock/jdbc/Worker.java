@@ -27,10 +27,18 @@ final class Worker {
 	/** Runs a task after the earlier ones, unless the worker was closed. */
 	void execute(Runnable task) {
 		this.executor.execute(task);
-		LockSupport.unpark(this.thread);
+		wake();
 	}
 
-	/** The thread is unparked when this becomes true. */
+	/** Ends a rest within a task. */
+	void wake() {
+		Thread resting = this.thread;
+		if (resting != Thread.currentThread()) {
+			LockSupport.unpark(resting);
+		}
+	}
+
+	/** The thread is woken when this becomes true. */
 	boolean isNeeded() {
 		return !this.executor.getQueue().isEmpty() || this.executor.isShutdown();
 	}
@@ -38,7 +46,7 @@ final class Worker {
 	/** Waits a second for the tasks that are left. */
 	void close() {
 		this.executor.shutdown();
-		LockSupport.unpark(this.thread);
+		wake();
 		try {
 			this.executor.awaitTermination(1, TimeUnit.SECONDS);
 		}

@@ -1,8 +1,6 @@
 package io.quorumlock.jdbc;
 
 import java.util.Collections;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.BatchQueue.Batch;
@@ -14,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** How long a statement waits for company, by a clock that moves whenever it is read. */
+/** How long a statement waits for company. All times are microseconds. */
 class BatchQueueTests implements Ticker {
 
 	private static final SessionId SESSION = new SessionId("session-of-the-only-instance");
@@ -23,55 +21,46 @@ class BatchQueueTests implements Ticker {
 
 	private final BatchQueue queue = new BatchQueue(this);
 
-	private final NavigableMap<Long, Batch> arrivals = new TreeMap<>();
-
 	private long micros;
 
-	@ParameterizedTest(name = "{5}")
+	@ParameterizedTest(name = "{6}")
 	@CsvSource(textBlock = """
-			# callers, round trip, back after, then: batches, wait
-			16,  1500,  300, 2, 300, a crowd is waited for until it is back
-			16,  1500, 5000, 1, 900, but not for long
-			16, 90000, 5000, 1, 900, however slow the database is
-			16,   300,  300, 1,   0, nor if the database is near
-			 7,  1500,  300, 1,   0, a few callers are not waited for
+			# last statement: callers, round trip; since then: releases, acquires, time; the wait that is left
+			16,  1500, 1,  1, 300, 600, a crowd is waited for
+			16,  1500, 1, 16, 300,   0, until it is back
+			16,  1500, 1,  1, 900,   0, but not for long
+			16, 90000, 1,  1, 900,   0, however slow the database is
+			16,   300, 1,  1,  10,   0, nor if the database is near
+			 7,  1500, 1,  1,  10,   0, a few callers are not waited for
+			 1,   300, 1,  0,  40,  60, a release waits for an acquire
+			 1,  1500, 1,  0,  40, 360, longer if the database is distant
+			 1,  1500, 1,  1,  40,   0, until there is one
+			 1,  1500, 9,  0, 400,   0, and the first of several decides for how long
+			16,  1500, 0,  0,  10,   0, other work does not wait
 			""")
-	void statementAfterOneWithSeveralCallers(int callers, long trip, long back, int batches, long wait, String rule) {
-		this.queue.add(batch(callers, ACQUIRE));
-		this.queue.take();
-		this.micros += trip;
-		this.queue.add(batch(1, ACQUIRE));
-		this.queue.answered();
-		long answeredAt = this.micros;
-		this.arrivals.put(answeredAt + back, batch(callers, ACQUIRE));
-		assertThat(this.queue.take()).as(rule).hasSize(batches);
-		assertThat(this.micros - answeredAt).as(rule).isBetween(wait, wait + 20);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "300, 50, 2", "300, 200, 1", "1500, 300, 2", "1500, 500, 1" })
-	void loneReleaseTakesAlongWhatFollowsAtOnce(long trip, long after, int batches) {
-		this.queue.add(batch(1, ACQUIRE));
+	void nextStatement(int callers, long trip, int releases, int acquires, long since, long left, String rule) {
+		add(callers, ACQUIRE);
 		this.queue.take();
 		this.micros += trip;
 		this.queue.answered();
-		Batch release = batch(1, new Operation.Release(SESSION, 1, "orders"));
-		this.queue.add(release);
-		this.arrivals.put(this.micros + after, batch(1, ACQUIRE));
-		assertThat(this.queue.take()).hasSize(batches).startsWith(release);
+		long end = this.micros + since;
+		for (int i = 0; i < releases; i++, this.micros++) {
+			add(1, new Operation.Release(SESSION, i, "orders"));
+		}
+		if (acquires > 0) {
+			add(acquires, ACQUIRE);
+		}
+		this.micros = end;
+		assertThat(this.queue.nanosToWait()).as(rule).isEqualTo(TimeUnit.MICROSECONDS.toNanos(left));
 	}
 
-	private static Batch batch(int size, Operation operation) {
-		return new Batch(Collections.nCopies(size, operation), (result) -> {
-		});
+	private void add(int size, Operation operation) {
+		this.queue.add(new Batch(Collections.nCopies(size, operation), (result) -> {
+		}));
 	}
 
 	@Override
 	public long nanos() {
-		this.micros += 10;
-		if (this.arrivals.floorKey(this.micros) != null) {
-			this.queue.add(this.arrivals.pollFirstEntry().getValue());
-		}
 		return TimeUnit.MICROSECONDS.toNanos(this.micros);
 	}
 
