@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
-import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
@@ -82,7 +81,7 @@ public final class AcquisitionRegistry {
 		if (!acquisition.isOver()) {
 			this.messages.listen(this.nodes);
 			this.underWay.add(acquisition);
-			acquisition.start(this.nodes.links().stream().allMatch(NodeLink::mayBeStale));
+			acquisition.start(this.nodes.mayBeStale());
 		}
 	}
 

@@ -19,4 +19,14 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard) 
 		return this.links.get(node).name();
 	}
 
+	/** Whether the connections of all may have been dropped. */
+	public boolean mayBeStale() {
+		for (NodeLink link : this.links) {
+			if (!link.mayBeStale()) {
+				return false;
+			}
+		}
+		return true;
+	}
+
 }

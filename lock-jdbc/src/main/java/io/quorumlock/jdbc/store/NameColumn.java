@@ -63,10 +63,20 @@ public final class NameColumn {
 
 	private static String replaceForeign(String text, Connection connection, IntFunction<String> replacement)
 			throws SQLException {
-		CharsetEncoder encoder = text.chars().allMatch((mark) -> mark < 128) ? null : encoder(connection);
+		CharsetEncoder encoder = isAscii(text) ? null : encoder(connection);
 		return (encoder == null) ? text : text.chars()
 			.mapToObj((mark) -> encoder.canEncode((char) mark) ? Character.toString(mark) : replacement.apply(mark))
 			.collect(Collectors.joining());
+	}
+
+	// Not a stream, as each name of each statement comes here
+	private static boolean isAscii(String text) {
+		for (int i = 0; i < text.length(); i++) {
+			if (text.charAt(i) > 127) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/**
