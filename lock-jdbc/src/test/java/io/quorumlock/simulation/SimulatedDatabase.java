@@ -265,9 +265,9 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		requireWritable();
-		Set<String> done = new HashSet<>();
+		List<Operation> left = new ArrayList<>(requests);
 		for (Operation request : requests) {
 			NameRecord record = name(request.name());
 			SessionRecord session = this.rules.living(request.session(), this);
@@ -278,11 +278,12 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 				if (decision.name() != null) {
 					this.versions.put(request.name(), ++this.lastVersion);
 					store(request.name(), decision.name());
-					done.add(request.name());
+					left.remove(request);
 				}
 			}
 		}
-		return done;
+		// Only a count comes back, and rows may change before they are looked at
+		return left.isEmpty() ? left : requests;
 	}
 
 	@Override

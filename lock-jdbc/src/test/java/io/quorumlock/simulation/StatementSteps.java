@@ -4,7 +4,6 @@ import java.io.Serial;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.StoredName;
@@ -139,7 +138,7 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		return step(() -> this.database.acquireOrRelease(requests, connection));
 	}
 

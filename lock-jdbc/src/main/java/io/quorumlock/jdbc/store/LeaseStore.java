@@ -2,12 +2,12 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,15 +101,14 @@ public class LeaseStore {
 		for (int position : merged.values()) {
 			Operation operation = operations.get(position);
 			bySession.computeIfAbsent(operation.session(), (session) -> new ArrayList<>()).add(operation);
+			answers[position] = (operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok();
 		}
-		Set<String> done = new HashSet<>();
+		SortedSet<Integer> left = new TreeSet<>();
 		for (List<Operation> requests : bySession.values()) {
-			done.addAll(this.tables.acquireOrRelease(requests, connection));
+			this.tables.acquireOrRelease(requests, connection).forEach((each) -> left.add(merged.get(each.name())));
 		}
-		for (int position : new TreeSet<>(merged.values())) {
-			Operation operation = operations.get(position);
-			answers[position] = !done.contains(operation.name()) ? run(operation, connection)
-					: (operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok();
+		for (int position : left) {
+			answers[position] = run(operations.get(position), connection);
 		}
 		merged.clear();
 	}
@@ -230,9 +229,24 @@ public class LeaseStore {
 			this.tables.add(name);
 			return false;
 		}
+		if (isMerelyAskedAgain(node.row().record(), next, node.nowMillis())) {
+			this.tables.publish(messages);
+			return true;
+		}
 		NameRecord.Grant grant = next.grant();
 		SessionRecord owner = (grant != null) ? node.session(grant.session()) : null;
 		return this.tables.change(name, node.row(), next, (owner != null) ? owner.holder() : null, asker, messages);
+	}
+
+	/**
+	 * Whether the queue is only kept longer, by less than a hundredth. To write that for
+	 * each waiter that asks again would make the release of the holder begin anew.
+	 */
+	private static boolean isMerelyAskedAgain(NameRecord former, NameRecord next, long nowMillis) {
+		long longer = next.queueKeptUntil() - former.queueKeptUntil();
+		return longer > 0 && longer < (former.queueKeptUntil() - nowMillis) / 100
+				&& former.equals(new NameRecord(next.fence(), next.grant(), next.keptUntil(), next.queue(),
+						former.queueKeptUntil(), next.texts()));
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
@@ -130,10 +129,10 @@ public interface LeaseTables {
 	 * pass if the database can do that.
 	 * @param requests acquires and releases of one session, in the order of their names,
 	 * each name once
-	 * @return the names for which that was done; the rules decide about all others
+	 * @return the other requests, about which the rules decide
 	 */
-	default Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
-		return Set.of();
+	default List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+		return requests;
 	}
 
 	/** In order. They are hints, so nothing is wrong if they are lost. */

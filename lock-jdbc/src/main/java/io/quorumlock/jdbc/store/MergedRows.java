@@ -1,10 +1,13 @@
 package io.quorumlock.jdbc.store;
 
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
@@ -14,6 +17,9 @@ import io.quorumlock.node.Operation;
  * token 0.
  */
 final class MergedRows {
+
+	/** To be completed by a condition on the name. */
+	static final String READ = "select name, session_id, lease, token from lock_name where queue is null and name ";
 
 	final String session;
 
@@ -27,8 +33,6 @@ final class MergedRows {
 
 	private final List<Operation> requests;
 
-	private final Map<String, Integer> positions = new HashMap<>();
-
 	MergedRows(List<Operation> requests, SqlLeaseTables tables) throws SQLException {
 		this.requests = requests;
 		this.session = Objects.requireNonNull(requests.get(0).session()).reveal();
@@ -37,8 +41,7 @@ final class MergedRows {
 		this.tokens = new long[requests.size()];
 		this.fences = new long[requests.size()];
 		for (int i = 0; i < requests.size(); i++) {
-			this.names[i] = tables.column(name(i));
-			this.positions.put(this.names[i], i);
+			this.names[i] = tables.column(Objects.requireNonNull(requests.get(i).name()));
 			if (requests.get(i) instanceof Operation.Acquire acquire) {
 				this.leases[i] = acquire.lease();
 				this.tokens[i] = (acquire.token() > 0) ? acquire.token() : -1;
@@ -50,14 +53,28 @@ final class MergedRows {
 		}
 	}
 
-	/** The position of a name as it is stored, -1 if the database has changed it. */
-	int positionOf(String stored) {
-		return this.positions.getOrDefault(stored, -1);
+	/**
+	 * The requests whose rows are not as they should be after the statement.
+	 * @param read a {@link #READ} of all names
+	 */
+	List<Operation> left(PreparedStatement read) throws SQLException {
+		BitSet done = new BitSet();
+		try (ResultSet row = read.executeQuery()) {
+			while (row.next()) {
+				// Not found if the database has changed the name
+				int i = Arrays.asList(this.names).indexOf(row.getString("name"));
+				if (i >= 0) {
+					done.set(i, isDone(i, row));
+				}
+			}
+		}
+		return IntStream.range(0, this.names.length).filter((i) -> !done.get(i)).mapToObj(this.requests::get).toList();
 	}
 
-	/** The name as the engine knows it. */
-	String name(int position) {
-		return Objects.requireNonNull(this.requests.get(position).name());
+	private boolean isDone(int i, ResultSet row) throws SQLException {
+		String owner = row.getString("session_id");
+		return (this.tokens[i] == 0) ? owner == null : this.session.equals(owner)
+				&& row.getLong("lease") == this.leases[i] && row.getLong("token") == this.tokens[i];
 	}
 
 	/** For how long the row of a request {@code q} is kept. */

@@ -7,10 +7,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +63,9 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 			"lease=values(lease)", "token=values(token)", "fence=greatest(lock_name.fence, values(fence))",
 			"session_id=values(session_id)");
 
+	/** The names of a lone caller. A server keeps only so many statements for all. */
+	private static final int MAX_NAMED = 2;
+
 	private static final int MEMBERS = 16;
 
 	private final String prefix;
@@ -77,9 +78,13 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final Map<Integer, String> bySize = new HashMap<>();
 
+	private final NamedStatements named;
+
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) {
 		super(connection, dialect, prefix);
 		this.prefix = prefix;
+		// MySQL takes their values only from variables, which costs a round trip
+		this.named = new NamedStatements(this, dialect == Dialect.MARIADB);
 		this.cachesCreateTime = dialect == Dialect.MYSQL;
 		this.started = STARTED.formatted((dialect == Dialect.MARIADB) ? "information_schema" : "performance_schema");
 		String now = dialect.clockMicros();
@@ -92,7 +97,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this);
 		List<Object> values = new ArrayList<>();
 		for (int i = 0; i < requests.size(); i++) {
@@ -100,37 +105,20 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		}
 		Collections.addAll(values, rows.session, connection);
 		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
-		int count = prepare(this.bySize.computeIfAbsent(requests.size(),
+		String statement = this.bySize.computeIfAbsent(requests.size(),
 				(size) -> this.acquireOrRelease.replace("ROWS",
 						"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
-								+ " union all select ?, ?, ?, ?, ?".repeat(size - 1))),
-				values.toArray())
-			.executeUpdate();
+								+ " union all select ?, ?, ?, ?, ?".repeat(size - 1)));
+		int count = (requests.size() <= MAX_NAMED) ? this.named.update(statement, values.toArray())
+				: prepare(statement, values.toArray()).executeUpdate();
 		// A row that was changed counts twice; one that was added or refused, once at
 		// most
 		if (count == 2 * requests.size()) {
-			return IntStream.range(0, requests.size()).mapToObj(rows::name).collect(Collectors.toSet());
+			return List.of();
 		}
-		return (count > 0) ? findDone(rows) : Set.of();
-	}
-
-	private Set<String> findDone(MergedRows rows) throws SQLException {
-		Set<String> done = new HashSet<>();
-		try (ResultSet row = prepare(
-				"select name, session_id, lease, token from lock_name where queue is null and name in (?"
-						+ ", ?".repeat(rows.names.length - 1) + ")",
-				(Object[]) rows.names)
-			.executeQuery()) {
-			while (row.next()) {
-				int i = rows.positionOf(row.getString("name"));
-				String owner = row.getString("session_id");
-				if (i >= 0 && ((rows.tokens[i] == 0) ? owner == null : rows.session.equals(owner)
-						&& row.getLong("lease") == rows.leases[i] && row.getLong("token") == rows.tokens[i])) {
-					done.add(rows.name(i));
-				}
-			}
-		}
-		return done;
+		return (count > 0) ? rows
+			.left(prepare(MergedRows.READ + "in (?" + ", ?".repeat(requests.size() - 1) + ")", (Object[]) rows.names))
+				: requests;
 	}
 
 	@Override

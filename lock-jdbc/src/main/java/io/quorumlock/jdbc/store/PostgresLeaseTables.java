@@ -7,9 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
@@ -54,7 +52,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			where l.queue is null and case when excluded.token > 0
 				then l.session_id is null and l.fence < excluded.token
 				else l.session_id = ? and l.lease = excluded.lease end
-			returning l.name
 			""";
 
 	private static final String ROW = "(?::text, ?::int8, ?::int8, ?::int8)";
@@ -229,7 +226,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
+	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this);
 		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
 		if (requests.size() < ROWS.size()) {
@@ -242,16 +239,12 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		}
 		values.add(rows.session);
 		String statement = this.acquireOrRelease.get(Math.min(requests.size(), ROWS.size()) - 1);
-		Set<String> done = new HashSet<>();
-		try (ResultSet changed = prepare(statement, values.toArray()).executeQuery()) {
-			while (changed.next()) {
-				int position = rows.positionOf(changed.getString(1));
-				if (position >= 0) {
-					done.add(rows.name(position));
-				}
-			}
+		// A count costs a tenth less than the names, and seldom is one row refused
+		int count = prepare(statement, values.toArray()).executeUpdate();
+		if (count == requests.size()) {
+			return List.of();
 		}
-		return done;
+		return (count > 0) ? rows.left(prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names)) : requests;
 	}
 
 }

@@ -434,11 +434,16 @@ public class SqlLeaseTables implements LeaseTables {
 	public record Purged(String next, boolean hadMany) {
 	}
 
+	/** A statement as it is sent to this database. */
+	final String sql(String statement) {
+		return Schema.withPrefix(this.prefix, this.dialect.adapt(statement));
+	}
+
 	/** Prepares a statement, or takes the one that was prepared before. */
 	final PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
 		PreparedStatement known = this.prepared.get(statement);
 		if (known == null) {
-			known = this.connection.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(statement)));
+			known = this.connection.prepareStatement(sql(statement));
 			if (this.timeoutSeconds > 0) {
 				known.setQueryTimeout(this.timeoutSeconds);
 			}

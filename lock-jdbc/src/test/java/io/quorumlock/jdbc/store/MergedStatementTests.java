@@ -2,7 +2,9 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,14 +26,17 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -141,11 +146,50 @@ class MergedStatementTests {
 		long token = Ticker.system().wallMicros();
 		assertThat(tables.acquireOrRelease(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true),
 				new Operation.Acquire(ann, 1, "b", token, 1, true)), 1))
-			.containsOnly("a", "b");
+			.isEmpty();
 		store.run(List.of(new Operation.Acquire(ann, 2, "a", token + 1, 1, true)), 1);
 		assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"),
 				new Operation.Release(ann, 1, "b"), new Operation.Acquire(ann, 1, "c", token, 1, true)), 1))
-			.containsOnly("b", "c");
+			.containsExactly(new Operation.Release(ann, 1, "a"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("urls")
+	void waiterThatAsksAgainDoesNotDisturbTheRelease(String url) throws SQLException {
+		SqlLeaseTables tables = tables(url, create(url));
+		LeaseStore store = new LeaseStore(tables, RULES);
+		SessionId ann = new SessionId("ann");
+		begin(store, ann);
+		long token = Ticker.system().wallMicros();
+		Operation waiter = new Operation.Acquire(ann, 2, "a", token + 1, 1, true);
+		store.run(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true), waiter), 1);
+		StoredState before = tables.read("a", ann);
+		Await.until("the clock has moved", () -> Ticker.system().wallMicros() > before.nowMicros() + 2000);
+		assertThat(store.run(List.of(waiter), 1)).singleElement().isInstanceOf(Answer.Taken.class);
+		assertThat(tables.read("a", ann).name()).isEqualTo(before.name());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "do 0, 4", "set global max_prepared_stmt_count = 0, 1", "deallocate prepare quorum0, 3" })
+	void mariaDbKeepsTheStatementsOfALoneCallerIfItCan(String event, int callsByName) throws SQLException {
+		String url = urls.stream().filter((each) -> each.contains("mariadb")).findFirst().orElseGet(Assumptions::abort);
+		SqlLeaseTables tables = tables(url, create(url));
+		SessionId ann = new SessionId("ann");
+		begin(new LeaseStore(tables, RULES), ann);
+		Operation a = new Operation.Acquire(ann, 1, "a", Ticker.system().wallMicros(), 1, true);
+		Operation b = new Operation.Acquire(ann, 1, "b", Ticker.system().wallMicros(), 1, true);
+		Operation c = new Operation.Acquire(ann, 1, "c", Ticker.system().wallMicros(), 1, true);
+		assertThat(tables.acquireOrRelease(List.of(a), 1)).isEmpty();
+		try (Statement statement = tables.connection.createStatement()) {
+			statement.execute(event);
+			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), b), 1)).isEmpty();
+			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "b")), 1)).isEmpty();
+			assertThat(tables.acquireOrRelease(List.of(c), 1)).isEmpty();
+			statement.execute("set global max_prepared_stmt_count = default");
+			ResultSet status = statement.executeQuery("show session status like 'Com_execute_sql'");
+			assertThat(status.next()).isTrue();
+			assertThat(status.getInt("Value")).isEqualTo(callsByName);
+		}
 	}
 
 	/** Nothing is repeated here, so a deadlock would end the test with its exception. */
