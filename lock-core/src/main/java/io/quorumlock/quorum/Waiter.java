@@ -1,8 +1,8 @@
 package io.quorumlock.quorum;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
@@ -20,12 +20,7 @@ public interface Waiter {
 	 * be the engine's.
 	 * @throws ExecutionException if the acquisition failed by a mistake
 	 */
-	AcquireResult await(LockName lock, Duration wait, Supplier<Future<AcquireResult>> start)
+	AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
 			throws InterruptedException, ExecutionException;
-
-	/** Waits as any thread does. */
-	static Waiter blocking() {
-		return (lock, wait, start) -> start.get().get();
-	}
 
 }

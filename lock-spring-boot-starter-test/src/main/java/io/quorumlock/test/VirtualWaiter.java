@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
@@ -34,7 +35,7 @@ final class VirtualWaiter implements Waiter {
 	}
 
 	@Override
-	public AcquireResult await(LockName lock, Duration wait, Supplier<Future<AcquireResult>> start)
+	public AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
 			throws InterruptedException, ExecutionException {
 		// A real wait is never over before it has begun, so it would notice
 		if (Thread.interrupted()) {
