@@ -87,7 +87,7 @@ final class Nodes implements AutoCloseable {
 	List<String> uris(Workload workload, int count) {
 		if (workload.isOnMariaDb()) {
 			this.mariaDb = Objects.requireNonNullElseGet(this.mariaDb, InstalledServer::mariaDb);
-			return List.of(this.mariaDb.url() + "&useServerPrepStmts=" + (workload == Workload.MARIADB_PREPARED));
+			return List.of(this.mariaDb.url());
 		}
 		if (workload.isOnDatabase()) {
 			int port = workload.isFar() ? this.databaseProxy.port() : this.database.port();

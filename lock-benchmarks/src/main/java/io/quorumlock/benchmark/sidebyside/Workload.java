@@ -37,8 +37,6 @@ enum Workload {
 
 	MARIADB("MariaDB, 1 thread, distinct keys, loopback", 1),
 
-	MARIADB_PREPARED("MariaDB, 1 thread, distinct keys, loopback, `useServerPrepStmts=true`", 1),
-
 	MARIADB_32("MariaDB, 32 threads, distinct keys, loopback", 32);
 
 	private final String title;
