@@ -28,9 +28,15 @@ final class RelayWaiter implements Waiter {
 
 	private final int atOnce;
 
+	/** Like the next one, for the engine's thread only. */
 	private boolean starting;
 
 	private boolean watching;
+
+	/** Wakes enough at once to keep all processors busy. */
+	RelayWaiter(Timers timers) {
+		this(timers, 2 * Runtime.getRuntime().availableProcessors());
+	}
 
 	RelayWaiter(Timers timers, int atOnce) {
 		this.timers = timers;
@@ -49,8 +55,10 @@ final class RelayWaiter implements Waiter {
 				woken.get();
 			}
 			finally {
-				// Also if it was interrupted, as its turn may have come just then
-				woken.thenRun(() -> wake(1));
+				// If it was interrupted before its turn, it is skipped
+				if (!woken.complete(null)) {
+					wake(1);
+				}
 			}
 		}
 		return result.get();
@@ -85,8 +93,9 @@ final class RelayWaiter implements Waiter {
 
 	private void wake(int most) {
 		CompletableFuture<Void> next;
-		for (int i = 0; i < most && (next = this.served.poll()) != null; i++) {
-			next.complete(null);
+		int woken = 0;
+		while (woken < most && (next = this.served.poll()) != null) {
+			woken += next.complete(null) ? 1 : 0;
 		}
 	}
 

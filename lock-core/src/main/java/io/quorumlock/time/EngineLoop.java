@@ -26,8 +26,6 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	/** After so many, the watchdog looks at its timers, and a stand-in at its work. */
 	private static final int TASKS_IN_A_ROW = 256;
 
-	private static final long SHORT_REST_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
-
 	private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1, (task) -> {
 		Thread thread = new Thread(task, "lock-watchdog");
 		thread.setDaemon(true);
@@ -112,7 +110,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	@SuppressWarnings("ThreadPriorityCheck")
 	private void rest(long longest) {
 		long begun = System.nanoTime();
-		long awake = this.lastRestWasShort ? Math.min(longest, SHORT_REST_NANOS) : 0;
+		long awake = (this.lastRestWasShort || longest <= SHORT_REST_NANOS) ? Math.min(longest, SHORT_REST_NANOS) : 0;
 		while (this.tasks.isEmpty() && System.nanoTime() - begun < awake) {
 			Thread.yield();
 		}

@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
  */
 public interface Timers {
 
+	/** A thread stays awake for a wait up to this, as to park may take longer. */
+	long SHORT_REST_NANOS = 200_000;
+
 	/** Runs a task that does not block, after those queued before it. */
 	void execute(Runnable task);
 
@@ -49,11 +52,17 @@ public interface Timers {
 	 * may run the engine's tasks meanwhile, which saves waking another thread for each.
 	 * @param spareNanos asked again and again; whoever shortens it unparks the thread
 	 */
+	@SuppressWarnings("ThreadPriorityCheck")
 	default void standIn(Runnable task, LongSupplier spareNanos) {
 		later(task);
 		long spare;
 		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {
-			LockSupport.parkNanos(this, spare);
+			if (spare <= SHORT_REST_NANOS) {
+				Thread.yield();
+			}
+			else {
+				LockSupport.parkNanos(this, spare);
+			}
 		}
 	}
 

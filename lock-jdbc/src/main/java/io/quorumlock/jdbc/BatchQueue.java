@@ -73,14 +73,14 @@ final class BatchQueue {
 	long nanosToWait() {
 		Batch first = this.waiting.peek();
 		int acquires = this.waitingAcquires.get();
-		if (first != null && acquires < this.expectedAcquires) {
-			return this.answeredAt + AFTER_CROWD_NANOS - this.ticker.nanos();
+		if (first == null) {
+			return 0;
 		}
-		if (first != null && acquires == 0 && first.isLoneRelease()) {
-			long wait = isDistant() ? AFTER_DISTANT_RELEASE_NANOS : AFTER_RELEASE_NANOS;
-			return this.firstAddedAt + wait - this.ticker.nanos();
-		}
-		return 0;
+		long now = this.ticker.nanos();
+		long forCrowd = (acquires < this.expectedAcquires) ? this.answeredAt + AFTER_CROWD_NANOS - now : 0;
+		long afterRelease = isDistant() ? AFTER_DISTANT_RELEASE_NANOS : AFTER_RELEASE_NANOS;
+		boolean isAlone = acquires == 0 && first.isLoneRelease() && this.waiting.size() == 1;
+		return Math.max(forCrowd, isAlone ? this.firstAddedAt + afterRelease - now : 0);
 	}
 
 	/** All that wait, in their order. */

@@ -331,6 +331,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		}
 	}
 
+	/** Until there is work, and then for as long as its statement waits for company. */
 	private long spareNanos() {
 		return this.worker.isNeeded() ? this.waiting.nanosToWait() : Long.MAX_VALUE;
 	}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thread {@code lock-database}, which waits for the database as the engine's thread
- * must not.
+ * must not. In between it stands in for that thread.
  */
 final class Worker {
 

@@ -35,8 +35,8 @@ class BatchQueueTests implements Ticker {
 			 1,   300, 1,  0,  40,  60, a release waits for an acquire
 			 1,  1500, 1,  0,  40, 360, longer if the database is distant
 			 1,  1500, 1,  1,  40,   0, until there is one
-			 1,  1500, 9,  0, 400,   0, and the first of several decides for how long
-			16,  1500, 0,  0,  10,   0, other work does not wait
+			 1,  1500, 2,  0,  40,   0, or any other company
+			16,  1500, 0,  0,  10,   0, without a batch there is nothing to wait for
 			""")
 	void nextStatement(int callers, long trip, int releases, int acquires, long since, long left, String rule) {
 		add(callers, ACQUIRE);

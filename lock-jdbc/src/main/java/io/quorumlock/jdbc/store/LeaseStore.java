@@ -101,6 +101,7 @@ public class LeaseStore {
 		for (int position : merged.values()) {
 			Operation operation = operations.get(position);
 			bySession.computeIfAbsent(operation.session(), (session) -> new ArrayList<>()).add(operation);
+			// Unless it is left to the rules below
 			answers[position] = (operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok();
 		}
 		SortedSet<Integer> left = new TreeSet<>();

@@ -129,7 +129,8 @@ public interface LeaseTables {
 	 * pass if the database can do that.
 	 * @param requests acquires and releases of one session, in the order of their names,
 	 * each name once
-	 * @return the other requests, about which the rules decide
+	 * @return the other requests, about which the rules decide; also one that was done,
+	 * if its row has changed since
 	 */
 	default List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		return requests;

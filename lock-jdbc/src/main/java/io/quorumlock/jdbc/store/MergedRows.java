@@ -57,7 +57,7 @@ final class MergedRows {
 	 * The requests whose rows are not as they should be after the statement.
 	 * @param read a {@link #READ} of all names
 	 */
-	List<Operation> left(PreparedStatement read) throws SQLException {
+	List<Operation> notDone(PreparedStatement read) throws SQLException {
 		BitSet done = new BitSet();
 		try (ResultSet row = read.executeQuery()) {
 			while (row.next()) {

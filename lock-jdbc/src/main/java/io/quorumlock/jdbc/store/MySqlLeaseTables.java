@@ -116,8 +116,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (count == 2 * requests.size()) {
 			return List.of();
 		}
-		return (count > 0) ? rows
-			.left(prepare(MergedRows.READ + "in (?" + ", ?".repeat(requests.size() - 1) + ")", (Object[]) rows.names))
+		return (count > 0) ? rows.notDone(
+				prepare(MergedRows.READ + "in (?" + ", ?".repeat(requests.size() - 1) + ")", (Object[]) rows.names))
 				: requests;
 	}
 

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Statements that MariaDB keeps for a connection. Its driver sends the whole text each
@@ -12,11 +12,8 @@ import java.util.Set;
  */
 final class NamedStatements {
 
-	/**
-	 * A proxy has lost the statement, the driver tries to prepare it once more, or the
-	 * server keeps no more. Nothing has been run then.
-	 */
-	private static final Set<Integer> UNAVAILABLE = Set.of(1243, 1295, 1461);
+	/** The classes of SQL states for a lost connection, and for a deadlock. */
+	private static final Pattern UNRELATED = Pattern.compile("(08|40).*");
 
 	private final SqlLeaseTables tables;
 
@@ -29,28 +26,34 @@ final class NamedStatements {
 		this.available = available;
 	}
 
-	/** Runs a statement, by its name if that works, and returns its count of rows. */
+	/**
+	 * Runs a statement, and returns its count of rows. Servers and proxies have many ways
+	 * to refuse a name: once the text works where the name did not, it is used for good.
+	 */
 	int update(String statement, Object[] values) throws SQLException {
 		if (this.available) {
 			try {
 				return this.tables.prepare(call(statement, values.length), values).executeUpdate();
 			}
 			catch (SQLException ex) {
-				if (!UNAVAILABLE.contains(ex.getErrorCode())) {
+				if (LockedRows.isTimeout(ex) || UNRELATED.matcher(String.valueOf(ex.getSQLState())).matches()) {
 					throw ex;
 				}
-				this.available = false;
 			}
 		}
-		return this.tables.prepare(statement, values).executeUpdate();
+		int count = this.tables.prepare(statement, values).executeUpdate();
+		this.available = false;
+		return count;
 	}
 
 	private String call(String statement, int values) throws SQLException {
 		String call = this.calls.get(statement);
 		if (call == null) {
-			String name = "quorum" + this.calls.size();
+			String sql = this.tables.sql(statement);
+			// Behind a proxy, the same name must not stand for another text
+			String name = "quorum_" + Integer.toHexString(sql.hashCode());
 			try (Statement naming = this.tables.connection.createStatement()) {
-				naming.execute("prepare " + name + " from '" + this.tables.sql(statement).replace("'", "''") + "'");
+				naming.execute("prepare " + name + " from '" + sql.replace("'", "''") + "'");
 			}
 			// The comment is for a driver that was told to let the server prepare all
 			call = "/*client prepare*/execute " + name + " using ?" + ", ?".repeat(values - 1);

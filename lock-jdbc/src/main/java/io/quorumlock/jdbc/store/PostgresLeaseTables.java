@@ -244,7 +244,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		if (count == requests.size()) {
 			return List.of();
 		}
-		return (count > 0) ? rows.left(prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names)) : requests;
+		return (count > 0) ? rows.notDone(prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names))
+				: requests;
 	}
 
 }

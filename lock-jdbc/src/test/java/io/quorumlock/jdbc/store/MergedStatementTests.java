@@ -68,7 +68,8 @@ class MergedStatementTests {
 		InstalledServer.find("mariadbd")
 			.map((found) -> open(InstalledServer.mariaDb()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url,
-					url + UNUSUAL + "&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT"));
+					url + UNUSUAL + "&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT",
+					url.replace("jdbc:mariadb", "jdbc:mysql")));
 		InstalledServer.find("mysqld")
 			.map((found) -> open(InstalledServer.mySql()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url, url + UNUSUAL));
@@ -170,9 +171,10 @@ class MergedStatementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "do 0, 4", "set global max_prepared_stmt_count = 0, 1", "deallocate prepare quorum0, 3" })
+	@CsvSource({ "nothing happens, 4", "it keeps no more, 1", "it loses them, 2" })
 	void mariaDbKeepsTheStatementsOfALoneCallerIfItCan(String event, int callsByName) throws SQLException {
-		String url = urls.stream().filter((each) -> each.contains("mariadb")).findFirst().orElseGet(Assumptions::abort);
+		String url = urls.stream().filter((each) -> each.contains("mariadb")).findFirst().orElseGet(Assumptions::abort)
+				+ "&useResetConnection=true";
 		SqlLeaseTables tables = tables(url, create(url));
 		SessionId ann = new SessionId("ann");
 		begin(new LeaseStore(tables, RULES), ann);
@@ -181,7 +183,11 @@ class MergedStatementTests {
 		Operation c = new Operation.Acquire(ann, 1, "c", Ticker.system().wallMicros(), 1, true);
 		assertThat(tables.acquireOrRelease(List.of(a), 1)).isEmpty();
 		try (Statement statement = tables.connection.createStatement()) {
-			statement.execute(event);
+			switch (event) {
+				case "it keeps no more" -> statement.execute("set global max_prepared_stmt_count = 0");
+				case "it loses them" -> tables.connection.unwrap(org.mariadb.jdbc.Connection.class).reset();
+				default -> statement.execute("do 0");
+			}
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), b), 1)).isEmpty();
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "b")), 1)).isEmpty();
 			assertThat(tables.acquireOrRelease(List.of(c), 1)).isEmpty();
