@@ -2,6 +2,7 @@ package io.quorumlock.jdbc;
 
 import java.util.List;
 
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
@@ -11,6 +12,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * What PostgreSQL notices of what administrators do.
@@ -41,6 +45,21 @@ class PostgresMarkTests extends MarkContract {
 	@Test
 	void newInstanceThatCreatesTheTablesNoticesOthers() throws InterruptedException {
 		requireGuardOfNewInstance(100, () -> server.execute("drop schema s100 cascade; create schema s100"));
+	}
+
+	/** Its tables have the same names as those that the neighbor is using. */
+	@ParameterizedTest
+	@CsvSource({ "create database next, /next?", "create schema next, /postgres?currentSchema=next&" })
+	void newApplicationOnTheSameServerDoesNotWait(String sql, String path) throws InterruptedException {
+		server.execute(sql);
+		PGSimpleDataSource own = new PGSimpleDataSource();
+		own.setUrl(server.url().replace("/postgres?", path));
+		try (QuorumLockManager neighbor = JdbcLocks.connect("shop", server.dataSource())) {
+			neighbor.acquire(LeaseRequest.of("job")).close();
+			try (QuorumLockManager next = JdbcLocks.connect("shop", own)) {
+				next.tryAcquire(LeaseRequest.of("job")).orElseThrow().close();
+			}
+		}
 	}
 
 	@Override

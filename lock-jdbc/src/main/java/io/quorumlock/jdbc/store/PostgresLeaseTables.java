@@ -77,6 +77,15 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			select cast(extract(epoch from pg_postmaster_start_time()) * 1000000 as bigint)
 			""";
 
+	/**
+	 * The name of the advisory lock that all instances share. Other applications on the
+	 * server have tables with the same names, in their databases or schemas.
+	 */
+	private static final String MEMBERS = """
+			(select concat_ws('.', current_database(), c.relnamespace::regnamespace, c.relname)
+				from pg_class c where c.oid = to_regclass('lock_name'))
+			""";
+
 	private static final String CONNECTIONS = """
 			select exists (select 1 from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()
 				and backend_type = 'client backend')
@@ -86,16 +95,12 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final boolean pooled;
 
-	/** The name of the advisory lock that all instances share. */
-	private final String members;
-
 	public PostgresLeaseTables(Connection connection, String prefix, NodeRules rules) throws SQLException {
 		super(connection, Dialect.POSTGRESQL, prefix);
 		String statement = ACQUIRE_OR_RELEASE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
 			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
-		this.members = prefix + "members";
 		PGConnection server = connection.unwrap(PGConnection.class);
 		this.pooled = isPooled(connection, server);
 		if (this.pooled) {
@@ -173,17 +178,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	void showUse() throws SQLException {
 		if (!this.pooled) {
-			prepare(lock("?"), this.members).execute();
+			prepare(lock(MEMBERS)).execute();
 		}
 	}
 
 	/** A pooler keeps no lock for an instance, so any other connection may be one. */
 	@Override
 	boolean hasOthers() throws SQLException {
-		if (!this.pooled) {
-			return listens(this.members);
-		}
-		try (ResultSet row = prepare(CONNECTIONS).executeQuery()) {
+		try (ResultSet row = prepare(this.pooled ? CONNECTIONS : "select " + isMarked(MEMBERS)).executeQuery()) {
 			return row.next() && row.getBoolean(1);
 		}
 	}
