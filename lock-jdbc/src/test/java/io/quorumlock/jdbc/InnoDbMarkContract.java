@@ -9,6 +9,9 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.NodeRules;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * What MariaDB and MySQL notice of what administrators do.
@@ -69,6 +73,18 @@ abstract class InnoDbMarkContract extends MarkContract {
 	void newInstanceThatCreatesTheTablesNoticesOthers() throws InterruptedException {
 		requireGuardOfNewInstance(100,
 				() -> execute(100, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance"));
+	}
+
+	@Test
+	void newInstanceNoticesOthersAlsoFromAnotherDefaultDatabase() throws Exception {
+		JdbcNodeSettings shared = JdbcNodeSettings.defaults().withTables("locks102.lock_", true);
+		try (QuorumLockManager holder = connect(102, "holder"); Lease held = holder.acquire(LeaseRequest.of("job"))) {
+			execute(102, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance");
+			try (QuorumLockManager next = JdbcLocks.connect(settings("next"), dataSource(url(103)), shared)) {
+				assertThatExceptionOfType(QuorumUnavailableException.class)
+					.isThrownBy(() -> next.tryAcquire(LeaseRequest.of(held.lock())).ifPresent(Lease::close));
+			}
+		}
 	}
 
 	/** Its next start could not be told from this one. */

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.mariadb.jdbc.MariaDbDataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,9 +48,7 @@ class LockedRowTests {
 	void pgBouncer() throws SQLException {
 		try (PostgresServer server = PostgresServer.start();
 				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			PGSimpleDataSource dataSource = new PGSimpleDataSource();
-			dataSource.setUrl(pooler.url());
-			onlyThatNameFails(dataSource);
+			onlyThatNameFails(PgBouncerTests.withTables(server, pooler));
 		}
 	}
 

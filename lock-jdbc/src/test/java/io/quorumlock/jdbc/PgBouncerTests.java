@@ -3,8 +3,11 @@ package io.quorumlock.jdbc;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import javax.sql.DataSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Behind PgBouncer, where each transaction may run on another connection.
@@ -33,8 +37,7 @@ class PgBouncerTests {
 	void statementsAreNotPreparedOnAConnectionOfOthers() {
 		try (PostgresServer server = PostgresServer.start();
 				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			PGSimpleDataSource dataSource = new PGSimpleDataSource();
-			dataSource.setUrl(pooler.url());
+			DataSource dataSource = withTables(server, pooler);
 			try (DatabaseClient ann = new DatabaseClient(dataSource).connected();
 					DatabaseClient bob = new DatabaseClient(dataSource).connected()) {
 				// The first statement of each has the same name, and not the same text
@@ -45,6 +48,31 @@ class PgBouncerTests {
 				first.join();
 			}
 		}
+	}
+
+	/** A quiet pooler serves all instances from one connection. */
+	@Test
+	void newInstanceThatCreatesTheTablesWaits() throws InterruptedException {
+		try (PostgresServer server = PostgresServer.start();
+				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
+			DataSource dataSource = withTables(server, pooler);
+			try (QuorumLockManager ann = JdbcLocks.connect("shop", dataSource);
+					Lease held = ann.acquire(LeaseRequest.of("report"))) {
+				server.execute("drop table lock_name, lock_session, lock_node, lock_usage, lock_instance");
+				try (QuorumLockManager bob = JdbcLocks.connect("shop", dataSource)) {
+					assertThatExceptionOfType(QuorumUnavailableException.class)
+						.isThrownBy(() -> bob.tryAcquire(LeaseRequest.of(held.lock())).ifPresent(Lease::close));
+				}
+			}
+		}
+	}
+
+	/** Behind a pooler, new tables would wait for a lease time. */
+	static DataSource withTables(PostgresServer server, InstalledServer pooler) {
+		JdbcLocks.connect("shop", server.dataSource()).close();
+		PGSimpleDataSource dataSource = new PGSimpleDataSource();
+		dataSource.setUrl(pooler.url());
+		return dataSource;
 	}
 
 	private static void run(DatabaseClient client, Operation... operations) {
@@ -59,8 +87,7 @@ class PgBouncerTests {
 	void locksAreWaitedForByPolling() throws Exception {
 		try (PostgresServer server = PostgresServer.start();
 				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			PGSimpleDataSource dataSource = new PGSimpleDataSource();
-			dataSource.setUrl(pooler.url());
+			DataSource dataSource = withTables(server, pooler);
 			try (QuorumLockManager ann = JdbcLocks.connect("shop", dataSource);
 					QuorumLockManager bob = JdbcLocks.connect("shop", dataSource)) {
 				for (int i = 0; i < 20; i++) {

@@ -201,7 +201,9 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	/** Locks are those of the server, and their names have at most 64 characters. */
 	private String member(int number) {
-		return "concat('lock " + number + " ', left(sha2(concat(database(), '" + this.prefix + "'), 256), 32))";
+		String tables = this.prefix.contains(".") ? "'" + this.prefix.replace(".", "") + "'"
+				: "concat(database(), '" + this.prefix + "')";
+		return "concat('lock " + number + " ', left(sha2(" + tables + ", 256), 32))";
 	}
 
 	@Override

@@ -86,11 +86,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				from pg_class c where c.oid = to_regclass('lock_name'))
 			""";
 
-	private static final String CONNECTIONS = """
-			select exists (select 1 from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()
-				and backend_type = 'client backend')
-			""";
-
 	private final List<String> acquireOrRelease;
 
 	private final boolean pooled;
@@ -182,10 +177,13 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		}
 	}
 
-	/** A pooler keeps no lock for an instance, so any other connection may be one. */
+	/** A pooler keeps no lock for an instance, and may serve all on this connection. */
 	@Override
 	boolean hasOthers() throws SQLException {
-		try (ResultSet row = prepare(this.pooled ? CONNECTIONS : "select " + isMarked(MEMBERS)).executeQuery()) {
+		if (this.pooled) {
+			return true;
+		}
+		try (ResultSet row = prepare("select " + isMarked(MEMBERS)).executeQuery()) {
 			return row.next() && row.getBoolean(1);
 		}
 	}

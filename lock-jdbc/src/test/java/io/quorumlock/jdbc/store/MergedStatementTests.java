@@ -254,7 +254,7 @@ class MergedStatementTests {
 		Connection connection = open(
 				DriverManager.getConnection(url.contains("postgresql") ? url + "&prepareThreshold=0" : url));
 		Schema.create(connection, Dialect.of(connection), prefix);
-		// Behind a pooler, new tables are only taken for new if nobody else is connected
+		// Behind a pooler, new tables would wait for a lease time
 		new LeaseStore(new SqlLeaseTables(connection, Dialect.of(connection), prefix), RULES)
 			.run(List.of(new Operation.QueryStatus(1000)), 1);
 		return prefix;
