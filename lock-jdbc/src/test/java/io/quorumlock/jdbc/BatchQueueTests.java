@@ -7,6 +7,7 @@ import io.quorumlock.jdbc.BatchQueue.Batch;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,9 +55,25 @@ class BatchQueueTests implements Ticker {
 		assertThat(this.queue.nanosToWait()).as(rule).isEqualTo(TimeUnit.MICROSECONDS.toNanos(left));
 	}
 
-	private void add(int size, Operation operation) {
-		this.queue.add(new Batch(Collections.nCopies(size, operation), (result) -> {
-		}));
+	@Test
+	void callerThatWaitedAlreadyDoesNotCountAsBackAndGoesFirst() {
+		add(16, ACQUIRE);
+		this.queue.take();
+		this.micros += 1500;
+		Batch early = add(1, ACQUIRE);
+		this.queue.answered();
+		Batch most = add(15, ACQUIRE);
+		assertThat(this.queue.nanosToWait()).isEqualTo(TimeUnit.MICROSECONDS.toNanos(900));
+		Batch last = add(1, ACQUIRE);
+		assertThat(this.queue.nanosToWait()).isZero();
+		assertThat(this.queue.take()).containsExactly(early, most, last);
+	}
+
+	private Batch add(int size, Operation operation) {
+		Batch batch = new Batch(Collections.nCopies(size, operation), (result) -> {
+		});
+		this.queue.add(batch);
+		return batch;
 	}
 
 	@Override
