@@ -13,10 +13,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Messages through PostgreSQL.
  */
 class PostgresPushTests extends PushContract {
+
+	/** A row for each channel of each connection, by the lock that marks it. */
+	static final String SUBSCRIPTIONS = "from pg_locks join pg_stat_activity using (pid) where locktype = 'advisory' "
+			+ "and state = 'idle' and query like '%hashtextextended(''%'";
 
 	private static PostgresServer server;
 
@@ -55,7 +61,11 @@ class PostgresPushTests extends PushContract {
 
 	@Override
 	protected void disconnect() {
-		server.execute("select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen%'");
+		List<String> pids = server.query("select distinct pid " + SUBSCRIPTIONS);
+		assertThat(pids).isNotEmpty();
+		String terminate = "select pg_terminate_backend(pid) from pg_stat_activity where pid in ("
+				+ String.join(", ", pids) + ")";
+		Await.until("they have ended", () -> server.query(terminate).isEmpty());
 	}
 
 }
