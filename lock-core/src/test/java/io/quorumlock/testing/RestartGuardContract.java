@@ -38,8 +38,10 @@ public abstract class RestartGuardContract extends NodeContract {
 	@Test
 	void votesOnceTheLongestLeaseHasEnded() {
 		empty();
-		queryStatus(GUARD / 2);
-		Answer.VotingStatus status = queryStatus(GUARD);
+		// In one batch, as the first guard may be over before a second one arrives
+		Answer.VotingStatus status = (Answer.VotingStatus) run(new Operation.QueryStatus(GUARD / 2),
+				new Operation.QueryStatus(GUARD))
+			.get(1);
 		assertThat(status.voting()).isFalse();
 		advance(Duration.ofMillis(GUARD));
 		assertThat(queryStatus(GUARD).voting()).isTrue();

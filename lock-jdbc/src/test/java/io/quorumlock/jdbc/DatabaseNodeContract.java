@@ -1,16 +1,20 @@
 package io.quorumlock.jdbc;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.LeaseStore;
+import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.BatchResult;
@@ -18,19 +22,21 @@ import io.quorumlock.node.Decision;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testing.LeaseNodeContract;
-import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * The contract on a database. What is published is recorded instead, as not every
- * database can do that.
+ * The contract on a database, whose clock stands still until the test moves it. What is
+ * published is recorded, as not every database can do that.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DatabaseNodeContract extends LeaseNodeContract {
 
 	private final List<String> published = new ArrayList<>();
+
+	/** In the middle of a millisecond, as MySQL's clock is set to a rounded number. */
+	private Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusNanos(500_000);
 
 	private Connection connection;
 
@@ -38,14 +44,8 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 
 	abstract DataSource dataSource() throws SQLException;
 
-	/** The tables, which tell {@link #publish} instead of publishing. */
-	abstract SqlLeaseTables tables(Connection connection, NodeRules rules) throws SQLException;
-
-	final void publish(List<Decision.Message> messages) {
-		messages.stream()
-			.filter((message) -> REPLY_CHANNELS.contains(message.channel()))
-			.forEach((message) -> this.published.add(message.channel() + " " + message.text()));
-	}
+	/** Sets the clock that the statements of the node read. */
+	abstract void setClock(Instant now);
 
 	@BeforeAll
 	void connect() throws SQLException {
@@ -53,7 +53,24 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 		Dialect dialect = Dialect.of(this.connection);
 		Schema.create(this.connection, dialect, "lock_");
 		NodeRules rules = new NodeRules(maxClockSkew(), fenceRetention());
-		this.store = new LeaseStore(tables(this.connection, rules), rules);
+		this.store = new LeaseStore(recording(SqlLeaseTables.on(this.connection, dialect, "lock_", rules)), rules);
+		setClock(this.now);
+	}
+
+	private LeaseTables recording(LeaseTables tables) {
+		InvocationHandler recorder = (proxy, method, arguments) -> {
+			Object result = method.invoke(tables, arguments);
+			if (arguments != null && arguments[arguments.length - 1] instanceof List<?> messages
+					&& !Boolean.FALSE.equals(result)) {
+				messages.stream()
+					.map(Decision.Message.class::cast)
+					.filter((message) -> REPLY_CHANNELS.contains(message.channel()))
+					.forEach((message) -> this.published.add(message.channel() + " " + message.text()));
+			}
+			return result;
+		};
+		return (LeaseTables) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { LeaseTables.class },
+				recorder);
 	}
 
 	@AfterAll
@@ -61,7 +78,7 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 		this.connection.close();
 	}
 
-	private void execute(String... statements) {
+	final void execute(String... statements) {
 		try (var statement = this.connection.createStatement()) {
 			for (String each : statements) {
 				statement.execute(each);
@@ -100,8 +117,8 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 
 	@Override
 	protected void advance(Duration duration) {
-		long end = System.nanoTime() + duration.toNanos() + TimeUnit.MILLISECONDS.toNanos(1);
-		Await.until("time has passed", () -> System.nanoTime() - end > 0);
+		this.now = this.now.plus(duration).plusMillis(1);
+		setClock(this.now);
 	}
 
 	@Override

@@ -1,14 +1,9 @@
 package io.quorumlock.jdbc;
 
-import java.sql.Connection;
-import java.util.List;
+import java.time.Instant;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.node.Decision;
-import io.quorumlock.node.NodeRules;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 
@@ -16,25 +11,26 @@ import org.junit.jupiter.api.Tag;
  * The contract on H2 in memory.
  */
 @Tag("once")
-class H2ContractTests extends DatabaseNodeContract {
+public class H2ContractTests extends DatabaseNodeContract {
+
+	private static Instant clock = Instant.EPOCH;
+
+	/** Called by H2. */
+	public static Instant clock() {
+		return clock;
+	}
 
 	@Override
 	DataSource dataSource() {
 		JdbcDataSource dataSource = new JdbcDataSource();
-		dataSource.setURL("jdbc:h2:mem:contract");
+		dataSource.setURL("jdbc:h2:mem:contract;builtin_alias_override=true");
 		return dataSource;
 	}
 
 	@Override
-	SqlLeaseTables tables(Connection connection, NodeRules rules) {
-		return new SqlLeaseTables(connection, Dialect.H2, "lock_") {
-
-			@Override
-			public void publish(List<Decision.Message> messages) {
-				H2ContractTests.this.publish(messages);
-			}
-
-		};
+	void setClock(Instant now) {
+		clock = now;
+		execute("create alias if not exists current_timestamp for '" + H2ContractTests.class.getName() + ".clock'");
 	}
 
 }

@@ -1,15 +1,10 @@
 package io.quorumlock.jdbc;
 
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import java.time.Instant;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.node.Decision;
-import io.quorumlock.node.NodeRules;
 import io.quorumlock.testkit.InstalledServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -36,15 +31,8 @@ class MariaDbContractTests extends DatabaseNodeContract {
 	}
 
 	@Override
-	SqlLeaseTables tables(Connection connection, NodeRules rules) {
-		return new SqlLeaseTables(connection, Dialect.MARIADB, "lock_") {
-
-			@Override
-			public void publish(List<Decision.Message> messages) {
-				MariaDbContractTests.this.publish(messages);
-			}
-
-		};
+	void setClock(Instant now) {
+		execute("set timestamp = " + now.getEpochSecond() + " + " + now.getNano() + "e-9");
 	}
 
 	@AfterAll

@@ -1,15 +1,10 @@
 package io.quorumlock.jdbc;
 
-import java.sql.Connection;
-import java.util.List;
+import java.time.Instant;
 
 import javax.sql.DataSource;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
-import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.node.Decision;
-import io.quorumlock.node.NodeRules;
 import io.quorumlock.testkit.InstalledServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -42,15 +37,8 @@ class MySqlContractTests extends DatabaseNodeContract {
 	}
 
 	@Override
-	SqlLeaseTables tables(Connection connection, NodeRules rules) {
-		return new SqlLeaseTables(connection, Dialect.MYSQL, "lock_") {
-
-			@Override
-			public void publish(List<Decision.Message> messages) {
-				MySqlContractTests.this.publish(messages);
-			}
-
-		};
+	void setClock(Instant now) {
+		execute("set timestamp = " + now.getEpochSecond() + " + " + now.getNano() + "e-9");
 	}
 
 	@AfterAll

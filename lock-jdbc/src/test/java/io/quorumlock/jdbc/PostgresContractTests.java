@@ -3,6 +3,7 @@ package io.quorumlock.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,8 +13,6 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
-import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.node.NodeRules;
 import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,8 +59,9 @@ class PostgresContractTests extends DatabaseNodeContract {
 	}
 
 	@Override
-	SqlLeaseTables tables(Connection connection, NodeRules rules) throws SQLException {
-		return new PostgresLeaseTables(connection, "lock_", rules);
+	void setClock(Instant now) {
+		execute("set search_path = public, pg_catalog", "create or replace function clock_timestamp() "
+				+ "returns timestamptz language sql as $$ select timestamptz '" + now + "' $$");
 	}
 
 	@Override
