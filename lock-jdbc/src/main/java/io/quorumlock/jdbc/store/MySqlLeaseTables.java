@@ -181,22 +181,17 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	@Override
 	void showUse() throws SQLException {
 		for (int i = 1; i <= MEMBERS; i++) {
-			try (ResultSet row = prepare("select get_lock(" + member(i) + ", 0)").executeQuery()) {
-				if (row.next() && row.getInt(1) == 1) {
-					return;
-				}
+			if (isTrue("get_lock(" + member(i) + ", 0)")) {
+				return;
 			}
 		}
 	}
 
 	@Override
 	boolean hasOthers() throws SQLException {
-		String isUsed = IntStream.rangeClosed(1, MEMBERS)
+		return isTrue(IntStream.rangeClosed(1, MEMBERS)
 			.mapToObj((i) -> "is_used_lock(" + member(i) + ") is not null")
-			.collect(Collectors.joining(" or "));
-		try (ResultSet row = prepare("select " + isUsed).executeQuery()) {
-			return row.next() && row.getBoolean(1);
-		}
+			.collect(Collectors.joining(" or ")));
 	}
 
 	/** Locks are those of the server, and their names have at most 64 characters. */

@@ -180,19 +180,12 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	/** A pooler keeps no lock for an instance, and may serve all on this connection. */
 	@Override
 	boolean hasOthers() throws SQLException {
-		if (this.pooled) {
-			return true;
-		}
-		try (ResultSet row = prepare("select " + isMarked(MEMBERS)).executeQuery()) {
-			return row.next() && row.getBoolean(1);
-		}
+		return this.pooled || isTrue(isMarked(MEMBERS));
 	}
 
 	@Override
 	public boolean listens(String replyChannel) throws SQLException {
-		try (ResultSet row = prepare("select " + isMarked("cast(? as text)"), replyChannel).executeQuery()) {
-			return row.next() && row.getBoolean(1);
-		}
+		return isTrue(isMarked("cast(? as text)"), replyChannel);
 	}
 
 	@Override

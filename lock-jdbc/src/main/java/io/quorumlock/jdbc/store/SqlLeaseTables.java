@@ -418,6 +418,12 @@ public class SqlLeaseTables implements LeaseTables {
 		return NameColumn.of(name, this.connection);
 	}
 
+	final boolean isTrue(String condition, Object... values) throws SQLException {
+		try (ResultSet row = prepare("select " + condition, values).executeQuery()) {
+			return row.next() && row.getBoolean(1);
+		}
+	}
+
 	private boolean change(String statement, @Nullable Object... values) throws SQLException {
 		try {
 			return prepare(statement, values).executeUpdate() > 0;
