@@ -27,6 +27,9 @@ public final class SideBySide {
 
 	private static final int WARM_UP_SECONDS = 5;
 
+	/** Many threads leave the compiler little of the processors, so it is done later. */
+	private static final int CROWDED_WARM_UP_SECONDS = 15;
+
 	private static final String RATE = "acquire and release [/s]";
 
 	private final int rounds;
@@ -56,8 +59,8 @@ public final class SideBySide {
 			report.fact("nodes", nodes.version());
 			report.fact("clients", Library.versions());
 			report.fact("distant nodes", "round trip of %.2f ms".formatted(nodes.roundTripMillis()));
-			report.fact("rounds", "%d of %s s for each contestant, after %d s to warm up".formatted(rounds, seconds,
-					WARM_UP_SECONDS));
+			report.fact("rounds", "%d of %s s for each contestant, after %d s to warm up, or %d s with many threads"
+				.formatted(rounds, seconds, WARM_UP_SECONDS, CROWDED_WARM_UP_SECONDS));
 			SideBySide comparison = new SideBySide(rounds, seconds);
 			for (String id : selected) {
 				comparison.measure(Workload.of(id), nodes, report);
@@ -98,13 +101,14 @@ public final class SideBySide {
 
 	private Map<String, Double> measure(Workload workload, Contestant contestant, Nodes nodes) throws RunnerException {
 		boolean held = (workload == Workload.HELD);
+		int warmUp = (workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS;
 		RunResult run = new Runner(new OptionsBuilder()
 			.include((held ? HeldBenchmark.class : PairBenchmark.class).getName())
 			.verbosity(VerboseMode.SILENT)
 			.shouldFailOnError(true)
 			.forks(1)
 			.threads(workload.threads())
-			.warmupIterations(held ? 0 : WARM_UP_SECONDS)
+			.warmupIterations(held ? 0 : warmUp)
 			.warmupTime(TimeValue.seconds(1))
 			.measurementIterations(1)
 			.measurementTime(this.length)
