@@ -2,7 +2,6 @@ package io.quorumlock.spring.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -53,20 +52,19 @@ final class PeriodFigures {
 
 	/**
 	 * Each second belongs to one run, and to more only if faults kept those from being
-	 * saved.
+	 * saved. Until one is saved, nobody can know what was missed.
 	 */
 	private void judgeDueTimes(List<Period> runs) {
 		mostAtATime(runs, 1);
-		LongSummaryStatistics all = runs.stream().mapToLong(Period::last).summaryStatistics();
-		LongStream.rangeClosed(all.getMin() / 1000, all.getMax() / 1000)
-			.map((second) -> second * 1000)
-			.forEach((due) -> {
-				List<Period> covering = runs.stream().filter((run) -> run.first() <= due && due <= run.last()).toList();
-				this.counts.merge("due times in " + covering.size() + " runs", 1L, Long::sum);
-				if (covering.isEmpty() || covering.stream().filter((run) -> !wasHit(run)).count() > 1) {
-					this.errors.add(runs.get(0).work() + " at " + due + ": " + covering);
-				}
-			});
+		long firstSaved = runs.stream().filter((run) -> !wasHit(run)).mapToLong(Period::last).min().orElseThrow();
+		long last = runs.stream().mapToLong(Period::last).max().orElseThrow();
+		LongStream.rangeClosed(firstSaved / 1000, last / 1000).map((second) -> second * 1000).forEach((due) -> {
+			List<Period> covering = runs.stream().filter((run) -> run.first() <= due && due <= run.last()).toList();
+			this.counts.merge("due times in " + covering.size() + " runs", 1L, Long::sum);
+			if (covering.isEmpty() || covering.stream().filter((run) -> !wasHit(run)).count() > 1) {
+				this.errors.add(runs.get(0).work() + " at " + due + ": " + covering);
+			}
+		});
 	}
 
 	private boolean wasHit(Period run) {

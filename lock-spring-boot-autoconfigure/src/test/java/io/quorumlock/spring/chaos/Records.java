@@ -63,6 +63,7 @@ final class Records {
 	void write(Path file) throws IOException {
 		Map<Long, String> lines = new TreeMap<>();
 		this.runs.values().forEach((run) -> lines.merge(run.begunAt(), run.toString(), Records::both));
+		this.periods.forEach((period) -> lines.merge(period.begunAt(), period.toString(), Records::both));
 		this.faults.forEach((fault) -> lines.merge(fault.from(), fault.toString(), Records::both));
 		Files.write(file, lines.values());
 	}
