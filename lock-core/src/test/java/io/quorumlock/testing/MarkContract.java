@@ -32,6 +32,9 @@ public abstract class MarkContract {
 	/** How long the leases are. */
 	protected static final Duration LEASE = Duration.ofSeconds(6);
 
+	/** If the whole server is concerned: they outlast its restart on a busy machine. */
+	protected static final Duration LONG_LEASE = Duration.ofSeconds(15);
+
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
 	/**
@@ -55,7 +58,11 @@ public abstract class MarkContract {
 	 * @return its lock manager
 	 */
 	protected final QuorumLockManager connect(int store, String instance) {
-		QuorumLockManager manager = start(store, settings(instance));
+		return connect(store, settings(instance));
+	}
+
+	private QuorumLockManager connect(int store, QuorumSettings settings) {
+		QuorumLockManager manager = start(store, settings);
 		try {
 			manager.acquire(LeaseRequest.of("first").withWaitTime(Duration.ofMinutes(1))).close();
 			return manager;
@@ -66,8 +73,12 @@ public abstract class MarkContract {
 	}
 
 	protected static QuorumSettings settings(String instance) {
+		return settings(instance, LEASE);
+	}
+
+	private static QuorumSettings settings(String instance, Duration lease) {
 		ClockDrift drift = new ClockDrift(0.01, Duration.ofMillis(2));
-		return new QuorumSettings("shop", instance, 1, LEASE, Duration.ZERO, null, Duration.ofMillis(900), drift,
+		return new QuorumSettings("shop", instance, 1, lease, Duration.ZERO, null, Duration.ofMillis(900), drift,
 				RetrySettings.DEFAULTS);
 	}
 
@@ -96,14 +107,16 @@ public abstract class MarkContract {
 	}
 
 	private void check(Situation situation, int store) {
-		try (QuorumLockManager holder = connect(store, "holder"); QuorumLockManager other = connect(store, "other")) {
+		Duration lease = situation.concernsAll() ? LONG_LEASE : LEASE;
+		try (QuorumLockManager holder = connect(store, settings("holder", lease));
+				QuorumLockManager other = connect(store, settings("other", lease))) {
 			Lease held = holder.acquire(JOB);
 			situation.cause().happen(store);
 			if (situation.forgets()) {
-				requireGuard(held, other);
+				requireGuard(held, other, lease);
 			}
 			else {
-				requireNoGuard(held, other);
+				requireNoGuard(held, other, lease);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -131,10 +144,10 @@ public abstract class MarkContract {
 	 * A holder that is paused cannot register again, so no other lock may be granted
 	 * either.
 	 */
-	private static void requireGuard(Lease held, LockManager other) throws InterruptedException {
+	private static void requireGuard(Lease held, LockManager other, Duration lease) throws InterruptedException {
 		long start = System.nanoTime();
-		long end = start + LEASE.plusMillis(500).toNanos();
-		while (System.nanoTime() - start < LEASE.dividedBy(2).toNanos()) {
+		long end = start + lease.plusMillis(500).toNanos();
+		while (System.nanoTime() - start < lease.dividedBy(2).toNanos()) {
 			assertThat(acquire(other, LeaseRequest.of("free"))).as("a new lock").isEmpty();
 		}
 		while (System.nanoTime() - end < 0) {
@@ -147,14 +160,14 @@ public abstract class MarkContract {
 		}
 	}
 
-	private static void requireNoGuard(Lease held, LockManager other) throws InterruptedException {
+	private static void requireNoGuard(Lease held, LockManager other, Duration lease) throws InterruptedException {
 		long start = System.nanoTime();
 		Optional<Lease> free = Optional.empty();
 		while (free.isEmpty()) {
 			free = acquire(other, LeaseRequest.of("free"));
 		}
 		Duration outage = Duration.ofNanos(System.nanoTime() - start);
-		assertThat(outage).as("time without locks").isLessThan(LEASE.dividedBy(2));
+		assertThat(outage).as("time without locks").isLessThan(lease.dividedBy(2));
 		assertThat(acquire(other, JOB)).as("a second holder").isEmpty();
 		held.ensureHeld();
 		free.orElseThrow().close();

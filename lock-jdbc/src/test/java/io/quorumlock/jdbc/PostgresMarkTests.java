@@ -83,8 +83,8 @@ class PostgresMarkTests extends MarkContract {
 		server.stop();
 		Runnable restore = server.backUp();
 		server.restart();
-		long old = System.nanoTime() + LEASE.toNanos();
-		Await.until("the leases in the copy have ended", () -> System.nanoTime() - old > 0);
+		long old = System.nanoTime() + LONG_LEASE.toNanos();
+		Await.until("the leases in the copy have ended", LONG_LEASE.multipliedBy(2), () -> System.nanoTime() - old > 0);
 		server.stop();
 		restore.run();
 		server.restart();

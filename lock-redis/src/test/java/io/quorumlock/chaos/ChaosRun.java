@@ -68,7 +68,8 @@ final class ChaosRun implements AutoCloseable {
 	 * @param kinds what may happen
 	 */
 	ChaosFigures suffer(Duration length, Set<FaultKind> kinds) throws InterruptedException {
-		awaitProgress("at first");
+		// Their processes have yet to start
+		awaitProgress("at first", Duration.ofMinutes(1));
 		long left = length.minusNanos(System.nanoTime() - this.startedAt).minus(EPILOGUE).toMillis();
 		List<PlannedFault> plan = FaultPlan.of(this.seed, this.nodes.size(), left, kinds);
 		Map<FaultKind, Integer> faults;
@@ -76,7 +77,7 @@ final class ChaosRun implements AutoCloseable {
 				new ClientFaults(this.seats, this.register))) {
 			faults = nemesis.carryOut(plan);
 		}
-		awaitProgress("after all faults");
+		awaitProgress("after all faults", Duration.ofSeconds(15));
 		if (orphans() == 0) {
 			throw new AssertionError("Whoever works has a session, so orphan keys could not be seen either");
 		}
@@ -90,12 +91,12 @@ final class ChaosRun implements AutoCloseable {
 	 * Waits until each client has got a lock that it had not before, and the role has a
 	 * new leader.
 	 */
-	private void awaitProgress(String when) {
+	private void awaitProgress(String when, Duration limit) {
 		long terms = this.register.terms();
-		Await.until("a client becomes the leader " + when, Duration.ofSeconds(15), () -> this.register.terms() > terms);
+		Await.until("a client becomes the leader " + when, limit, () -> this.register.terms() > terms);
 		for (ClientSeat seat : this.seats) {
 			long before = this.register.acquisitionsOf(seat.id());
-			Await.until(seat.id() + " gets a lock " + when, Duration.ofSeconds(15),
+			Await.until(seat.id() + " gets a lock " + when, limit,
 					() -> this.register.acquisitionsOf(seat.id()) > before);
 		}
 	}

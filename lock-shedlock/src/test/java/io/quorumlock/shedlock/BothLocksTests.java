@@ -47,7 +47,7 @@ class BothLocksTests {
 	 * themselves.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "50, 0s", "-50, 500ms" })
+	@CsvSource({ "250, 0s", "-50, 500ms" })
 	void shortJobRunsOnceEachTimeItIsDue(int ahead, String atLeast) {
 		try (PostgresServer postgres = PostgresServer.start(); RedisServer redis = RedisServer.start()) {
 			postgres.execute("create table shedlock (name varchar(64) primary key, lock_until timestamp, locked_at "

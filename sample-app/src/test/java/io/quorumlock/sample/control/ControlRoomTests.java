@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.sample.launcher.LauncherProcess;
@@ -57,13 +58,10 @@ class ControlRoomTests {
 			assertThat(this.page.press("postgresql", "stop").statusCode()).isEqualTo(202);
 			this.page.await("the stop", (page) -> page.process("postgresql").equals("stopped"));
 			this.page.await("no quorum", (page) -> page.locks().contains("no lock can be acquired"));
-			assertThat(this.page.press("postgresql", "start").statusCode()).isEqualTo(202);
-			locksAreGrantedAgain();
+			locksAreGrantedAgainAfter("start");
 			// Twice, as the next standby server takes the place of the former primary
-			for (int i = 0; i < 2; i++) {
-				assertThat(this.page.press("postgresql", "failover").statusCode()).isEqualTo(202);
-				locksAreGrantedAgain();
-			}
+			locksAreGrantedAgainAfter("failover");
+			locksAreGrantedAgainAfter("failover");
 			assertThat(this.page.total("guarded")).isEqualTo(MONEY);
 			launcher.process().destroy();
 			assertThat(launcher.allLines()).noneMatch((line) -> line.contains("\tat "));
@@ -78,8 +76,12 @@ class ControlRoomTests {
 		return launcher;
 	}
 
-	private void locksAreGrantedAgain() {
+	/** The quarantine may be over before a failover has made its next standby server. */
+	private void locksAreGrantedAgainAfter(String action) {
+		CompletableFuture<Integer> status = CompletableFuture
+			.supplyAsync(() -> this.page.press("postgresql", action).statusCode());
 		this.page.await("the quarantine", (page) -> page.locks().contains(">quarantined</span>"));
+		assertThat(status.join()).isEqualTo(202);
 		this.page.await("the vote", (page) -> page.locks().contains(">votes</span>"));
 		this.page.awaitCalm();
 		this.page.await("a lock", (page) -> page.locks().contains("data-lock="));

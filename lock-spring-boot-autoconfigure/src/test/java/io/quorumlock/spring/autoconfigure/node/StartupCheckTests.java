@@ -283,7 +283,9 @@ class StartupCheckTests {
 	}
 
 	private static Map<String, NodeProblem> problems(Duration ahead) {
-		RedisNodeSettings settings = RedisNodeSettings.defaults();
+		// The first connection of a process may take long
+		RedisNodeSettings settings = RedisNodeSettings.defaults()
+			.withPatience(Duration.ofSeconds(30), Duration.ofSeconds(30));
 		NodeSetGuardSettings guard = NodeSetGuardSettings.of(Member.madeByHand("clocks", "one", Duration.ofSeconds(30)),
 				"1", 1, true);
 		try (RedisNodes nodes = RedisNodes.connect(List.of(RedisAddress.of("a", RedisURI.create(server.uri()))),
