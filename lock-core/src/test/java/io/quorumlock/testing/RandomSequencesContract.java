@@ -55,14 +55,37 @@ public abstract class RandomSequencesContract {
 	 */
 	protected abstract void pass(Duration duration);
 
+	/**
+	 * How many sequences are played at the same time, and so how many nodes are in use.
+	 * @return all, unless overridden
+	 */
+	protected int atOnce() {
+		return Integer.MAX_VALUE;
+	}
+
+	/**
+	 * Plays some of the sequences, for a node on which all would take too long.
+	 * @param percent how many
+	 */
+	public final void play(int percent) {
+		play(false, STEADY * percent / 100);
+		play(true, EXPIRING * percent / 100);
+		assertThat(this.answers).containsKeys("Granted", "Taken", "MessageGranted");
+	}
+
 	@Test
 	void sequencesAreAnsweredAlike() {
-		play(false, LongStream.range(FIRST_SEED, FIRST_SEED + STEADY).boxed().toList());
-		play(true, LongStream.range(FIRST_SEED, FIRST_SEED + EXPIRING).boxed().toList());
+		play(100);
 		assertThat(this.answers.keySet()).as("all that a node may say was said: %s", this.answers)
 			.contains("Ok", "Gone", "Granted", "NoSession", "Taken", "Free", "Stale", "Ahead", "Quarantined",
 					"VotingStatus", "Failed", "Saved", "NotOwner", "MessageGranted", "MessageWanted", "MessageRefused");
 		assertThat(this.answers).allSatisfy((answer, count) -> assertThat(count).as(answer).isGreaterThan(50));
+	}
+
+	private void play(boolean expiring, int count) {
+		for (long done = 0; done < count; done += atOnce()) {
+			play(expiring, LongStream.range(done, count).limit(atOnce()).mapToObj((i) -> FIRST_SEED + i).toList());
+		}
 	}
 
 	private void play(boolean expiring, List<Long> seeds) {
@@ -79,11 +102,9 @@ public abstract class RandomSequencesContract {
 		int phases = pairs.get(0).sequence().phases();
 		for (int phase = 0; phase < phases; phase++) {
 			int now = phase;
-			world.runFor(1_000_000);
-			if (expiring && phase > 0) {
-				world.runFor(SHORT.toNanos());
-				pass(SHORT.plusMillis(5));
-			}
+			Duration pause = (expiring && phase > 0) ? SHORT.plusMillis(5) : Duration.ofMillis(1);
+			world.runFor(pause.toNanos());
+			pass(pause);
 			pairs.forEach((pair) -> pair.begin(now));
 			pairs.forEach((pair) -> pair.play(now));
 			pairs.forEach((pair) -> pair.compare(this.answers));

@@ -1,7 +1,5 @@
 package io.quorumlock.jdbc;
 
-import java.time.Instant;
-
 import javax.sql.DataSource;
 
 import org.h2.jdbcx.JdbcDataSource;
@@ -11,26 +9,18 @@ import org.junit.jupiter.api.Tag;
  * The contract on H2 in memory.
  */
 @Tag("once")
-public class H2ContractTests extends DatabaseNodeContract {
-
-	private static Instant clock = Instant.EPOCH;
-
-	/** Called by H2. */
-	public static Instant clock() {
-		return clock;
-	}
+class H2ContractTests extends DatabaseNodeContract {
 
 	@Override
 	DataSource dataSource() {
 		JdbcDataSource dataSource = new JdbcDataSource();
-		dataSource.setURL("jdbc:h2:mem:contract;builtin_alias_override=true");
+		dataSource.setURL("jdbc:h2:mem:contract");
 		return dataSource;
 	}
 
 	@Override
-	void setClock(Instant now) {
-		clock = now;
-		execute("create alias if not exists current_timestamp for '" + H2ContractTests.class.getName() + ".clock'");
+	int percentOfSequences() {
+		return 100;
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
-import java.time.Instant;
 
 import javax.sql.DataSource;
 
@@ -28,11 +27,6 @@ class MariaDbContractTests extends DatabaseNodeContract {
 	@Override
 	DataSource dataSource() throws SQLException {
 		return new MariaDbDataSource(this.server.url());
-	}
-
-	@Override
-	void setClock(Instant now) {
-		execute("set timestamp = " + now.getEpochSecond() + " + " + now.getNano() + "e-9");
 	}
 
 	@AfterAll

@@ -1,7 +1,5 @@
 package io.quorumlock.jdbc;
 
-import java.time.Instant;
-
 import javax.sql.DataSource;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
@@ -34,11 +32,6 @@ class MySqlContractTests extends DatabaseNodeContract {
 	@Override
 	DataSource dataSource() {
 		return dataSource(this.server.url());
-	}
-
-	@Override
-	void setClock(Instant now) {
-		execute("set timestamp = " + now.getEpochSecond() + " + " + now.getNano() + "e-9");
 	}
 
 	@AfterAll

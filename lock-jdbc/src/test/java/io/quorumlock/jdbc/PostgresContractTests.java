@@ -3,7 +3,6 @@ package io.quorumlock.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,12 +55,6 @@ class PostgresContractTests extends DatabaseNodeContract {
 	void stop() throws SQLException {
 		this.listening.close();
 		this.server.close();
-	}
-
-	@Override
-	void setClock(Instant now) {
-		execute("set search_path = public, pg_catalog", "create or replace function clock_timestamp() "
-				+ "returns timestamptz language sql as $$ select timestamptz '" + now + "' $$");
 	}
 
 	@Override
