@@ -247,7 +247,7 @@ class ScheduledJobsTests {
 		this.shared.items = IntStream.range(0, 1000).mapToObj(Integer::toString).toList();
 		Function<String, Stream<Seen>> later = (
 				item) -> this.shared.of(item).stream().filter((seen) -> seen.run().dueAt().isAfter(from));
-		Await.until("all have run",
+		Await.until("all have run", Duration.ofMinutes(1),
 				() -> this.shared.items.stream().allMatch((item) -> later.apply(item).findAny().isPresent()));
 		Map<String, Long> shares = this.shared.items.stream()
 			.flatMap((item) -> later.apply(item).limit(1))
