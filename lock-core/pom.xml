@@ -58,6 +58,12 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.assertj</groupId>
 			<artifactId>assertj-core</artifactId>
 			<scope>test</scope>
@@ -96,6 +102,10 @@
 						<goals>
 							<goal>test-jar</goal>
 						</goals>
+						<configuration>
+							<!-- They resolve this jar even in a build without tests, where it is empty -->
+							<skip>false</skip>
+						</configuration>
 					</execution>
 				</executions>
 			</plugin>

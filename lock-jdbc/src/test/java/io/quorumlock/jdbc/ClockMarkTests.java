@@ -12,6 +12,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.ServerClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +36,7 @@ class ClockMarkTests extends MarkContract {
 	private static InstalledServer mariaDb;
 
 	static boolean isInstalled() {
-		return ServerClock.isInstalled() && InstalledServer.find("mariadbd").isPresent();
+		return ServerClock.isInstalled() && Programs.find("mariadbd").isPresent();
 	}
 
 	@BeforeAll

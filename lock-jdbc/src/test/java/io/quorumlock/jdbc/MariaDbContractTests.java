@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Programs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -21,7 +22,7 @@ class MariaDbContractTests extends DatabaseNodeContract {
 	private final InstalledServer server = InstalledServer.mariaDb();
 
 	static boolean isInstalled() {
-		return InstalledServer.find("mariadbd").isPresent();
+		return Programs.find("mariadbd").isPresent();
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Programs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.mariadb.jdbc.MariaDbDataSource;
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MariaDbReadOnlyTests {
 
 	static boolean isInstalled() {
-		return InstalledServer.find("mariadbd").isPresent();
+		return Programs.find("mariadbd").isPresent();
 	}
 
 	@Test

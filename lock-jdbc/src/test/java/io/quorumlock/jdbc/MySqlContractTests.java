@@ -4,6 +4,7 @@ import javax.sql.DataSource;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Programs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -20,7 +21,7 @@ class MySqlContractTests extends DatabaseNodeContract {
 			"--innodb-flush-log-at-trx-commit=2");
 
 	static boolean isInstalled() {
-		return InstalledServer.find("mysqld").isPresent();
+		return Programs.find("mysqld").isPresent();
 	}
 
 	static DataSource dataSource(String url) {

@@ -13,6 +13,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class PgBouncerTests {
 
 	static boolean isInstalled() {
-		return InstalledServer.find("pgbouncer").isPresent();
+		return Programs.find("pgbouncer").isPresent();
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class RedisLocksTests {
 		try (RedisQuorum quorum = RedisQuorum.start(3);
 				QuorumLockManager one = RedisLocks.connect(quorum.uris().toArray(new String[0])).confirmReleases();
 				QuorumLockManager other = RedisLocks.connect(quorum.uris().toArray(new String[0]))) {
-			quorum.awaitVotes(one);
+			Voters.awaitAll(one);
 			assertThat(one.<Boolean, RuntimeException>execute(LeaseRequest.of("invoices"),
 					(lease) -> lease.isHeld() && isFree(other, "orders") && !isFree(other, "invoices")))
 				.isTrue();
@@ -48,7 +49,7 @@ class RedisLocksTests {
 		try (RedisQuorum quorum = RedisQuorum.start(1);
 				QuorumLockManager shop = RedisLocks.builder().nodes(quorum.nodes()).namespace("shop").connect();
 				QuorumLockManager bank = RedisLocks.builder().nodes(quorum.nodes()).namespace("bank").connect()) {
-			quorum.awaitVotes(shop);
+			Voters.awaitAll(shop);
 			shop.acquire(LeaseRequest.of("invoices"));
 			assertThat(isFree(bank, "invoices")).isTrue();
 		}

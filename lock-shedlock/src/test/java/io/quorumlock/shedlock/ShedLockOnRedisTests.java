@@ -18,6 +18,7 @@ import io.quorumlock.shedlock.autoconfigure.ShedLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testing.Spin;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
@@ -209,7 +210,7 @@ class ShedLockOnRedisTests {
 					"spring.application.name=real-quorum", "lock.node-timeout=300ms")
 			.run("--lock.nodes=" + this.quorum.nodes());
 		this.applications.add(application);
-		this.quorum.awaitVotes(application.getBean(LockManager.class));
+		Voters.awaitAll(application.getBean(LockManager.class));
 		return application;
 	}
 

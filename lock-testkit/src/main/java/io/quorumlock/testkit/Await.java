@@ -19,10 +19,11 @@ public final class Await {
 	 * Waits until a condition holds.
 	 * @param what the condition in words, for the message
 	 * @param condition asked again and again
-	 * @throws AssertionError if it does not hold within ten seconds
+	 * @throws AssertionError if it does not hold within {@link Patience#LIMIT}, or if the
+	 * thread is interrupted
 	 */
 	public static void until(String what, BooleanSupplier condition) {
-		until(what, Duration.ofSeconds(10), condition);
+		until(what, Patience.LIMIT, condition);
 	}
 
 	/**
@@ -35,8 +36,8 @@ public final class Await {
 	public static void until(String what, Duration limit, BooleanSupplier condition) {
 		long start = System.nanoTime();
 		while (!condition.getAsBoolean()) {
-			if (System.nanoTime() - start > limit.toNanos()) {
-				throw new AssertionError("Not within " + limit + ": " + what);
+			if (System.nanoTime() - start > limit.toNanos() || Thread.currentThread().isInterrupted()) {
+				throw new AssertionError("Waited in vain until " + what);
 			}
 			LockSupport.parkNanos(PAUSE_NANOS);
 		}

@@ -27,10 +27,6 @@ public final class ChildJvm implements AutoCloseable {
 	/** JVM options for a quick start and little memory. */
 	public static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m");
 
-	private static final int SECONDS_TO_REPLY = 120;
-
-	private static final int SECONDS_TO_END = 10;
-
 	private final String name;
 
 	private final Process process;
@@ -135,9 +131,9 @@ public final class ChildJvm implements AutoCloseable {
 	 */
 	public String reply() {
 		try {
-			String reply = this.replies.poll(SECONDS_TO_REPLY, TimeUnit.SECONDS);
+			String reply = this.replies.poll(Patience.MILLIS, TimeUnit.MILLISECONDS);
 			if (reply == null) {
-				throw new AssertionError(this.name + " did not reply within " + SECONDS_TO_REPLY + " s");
+				throw new AssertionError(this.name + " did not reply within " + Patience.LIMIT);
 			}
 			return reply;
 		}
@@ -207,9 +203,9 @@ public final class ChildJvm implements AutoCloseable {
 	public void close() {
 		stop();
 		try {
-			if (!this.process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
+			if (!this.process.waitFor(Patience.MILLIS, TimeUnit.MILLISECONDS)) {
 				kill();
-				throw new AssertionError(this.name + " did not end within " + SECONDS_TO_END + " s");
+				throw new AssertionError(this.name + " did not end within " + Patience.LIMIT);
 			}
 		}
 		catch (InterruptedException ex) {

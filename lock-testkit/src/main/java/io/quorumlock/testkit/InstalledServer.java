@@ -1,6 +1,5 @@
 package io.quorumlock.testkit;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,11 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,20 +34,6 @@ public final class InstalledServer implements AutoCloseable {
 	}
 
 	/**
-	 * Looks for a program.
-	 * @param name its name
-	 * @return where it is, empty if it is not installed
-	 */
-	public static Optional<Path> find(String name) {
-		return Arrays.stream((System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator))
-			.map((directory) -> Path.of(directory, name))
-			.filter(Files::isExecutable)
-			// MariaDB installs itself under the name of MySQL, too
-			.filter((program) -> !name.equals("mysqld") || !Files.exists(program.resolveSibling("mariadbd")))
-			.findFirst();
-	}
-
-	/**
 	 * Starts PgBouncer, which shares connections to a server between transactions.
 	 * @param server the server
 	 * @return the pooler
@@ -72,7 +54,7 @@ public final class InstalledServer implements AutoCloseable {
 				ignore_startup_parameters = extra_float_digits
 				unix_socket_dir =
 				""".formatted(server.port(), port));
-		List<String> command = new ArrayList<>(List.of(find("pgbouncer").orElseThrow().toString()));
+		List<String> command = new ArrayList<>(List.of(Programs.find("pgbouncer").orElseThrow().toString()));
 		if (isRoot()) {
 			command.addAll(List.of("-u", "nobody"));
 		}
@@ -120,7 +102,7 @@ public final class InstalledServer implements AutoCloseable {
 	}
 
 	private static List<String> command(String program, Path directory, String... options) {
-		List<String> command = new ArrayList<>(List.of(find(program).orElseThrow().toString(), "--no-defaults",
+		List<String> command = new ArrayList<>(List.of(Programs.find(program).orElseThrow().toString(), "--no-defaults",
 				"--datadir=" + directory.resolve("data")));
 		command.addAll(List.of(options));
 		return command;
@@ -186,7 +168,7 @@ public final class InstalledServer implements AutoCloseable {
 			Process launched = new ProcessBuilder(Lifeline.tie(this.command)).redirectErrorStream(true)
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 				.start();
-			Await.until(this.command.get(0) + " answers", Duration.ofMinutes(1), this::answers);
+			Await.until(this.command.get(0) + " answers", this::answers);
 			return launched;
 		}
 		catch (IOException ex) {
@@ -196,7 +178,7 @@ public final class InstalledServer implements AutoCloseable {
 
 	private boolean answers() {
 		try (Connection connection = DriverManager.getConnection(this.url)) {
-			return connection.isValid(1);
+			return connection.isValid(0);
 		}
 		catch (SQLException ex) {
 			return false;

@@ -9,33 +9,25 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-import javax.sql.DataSource;
-
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import org.jspecify.annotations.Nullable;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A real PostgreSQL server on the loopback interface. It waits for its disk like any
  * other, can crash and come back, and can have a standby server. It ends soon after this
- * JVM at the latest.
+ * JVM at the latest. A test that does nothing to the server itself uses
+ * {@link PostgresDatabase#create()} instead.
  */
-public final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements PostgresDatabase {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
-
-	private static final Map<String, String> OPTIONS = Map.of("fsync", "on", "synchronous_commit", "on",
-			"max_connections", "200", "shared_buffers", "32MB");
+	private static final Map<String, String> OPTIONS = Map.of("max_connections", "200", "shared_buffers", "32MB");
 
 	private final Path data;
 
@@ -80,7 +72,7 @@ public final class PostgresServer implements AutoCloseable {
 				.setCleanDataDirectory(false)
 				.setRegisterShutdownHook(false)
 				.setPort(port)
-				.setPGStartupWait(PATIENCE);
+				.setPGStartupWait(Patience.LIMIT);
 			List<String> command;
 			try (EmbeddedPostgres first = builder.start()) {
 				command = command(postmaster(data));
@@ -109,63 +101,14 @@ public final class PostgresServer implements AutoCloseable {
 		return ProcessHandle.of(pid).orElseThrow();
 	}
 
-	/**
-	 * The database for applications.
-	 * @return opens a new connection for each call
-	 */
-	public DataSource dataSource() {
-		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(url());
-		return dataSource;
-	}
-
-	/**
-	 * The port.
-	 * @return the port, also while the server is down
-	 */
+	@Override
 	public int port() {
 		return this.port;
 	}
 
-	/**
-	 * The address for the driver; user {@code postgres} needs no password.
-	 * @return the URL
-	 */
-	public String url() {
-		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?user=postgres";
-	}
-
-	/**
-	 * Runs SQL as the administrator.
-	 * @param sql one or several statements
-	 */
-	public void execute(String sql) {
-		try (Connection connection = dataSource().getConnection(); Statement statement = connection.createStatement()) {
-			statement.execute(sql);
-		}
-		catch (SQLException ex) {
-			throw new IllegalStateException(ex);
-		}
-	}
-
-	/**
-	 * Runs a query as the administrator.
-	 * @param sql the query
-	 * @return the first column as texts, {@code null} for no value
-	 */
-	public List<@Nullable String> query(String sql) {
-		try (Connection connection = dataSource().getConnection();
-				Statement statement = connection.createStatement();
-				ResultSet rows = statement.executeQuery(sql)) {
-			List<@Nullable String> result = new ArrayList<>();
-			while (rows.next()) {
-				result.add(rows.getString(1));
-			}
-			return result;
-		}
-		catch (SQLException ex) {
-			throw new IllegalStateException(ex);
-		}
+	@Override
+	public String name() {
+		return "postgres";
 	}
 
 	/**
@@ -192,7 +135,7 @@ public final class PostgresServer implements AutoCloseable {
 	/** Stops the server as an administrator does, without waiting for its clients. */
 	public void stop() {
 		Signals.interrupt(this.process);
-		Await.until("PostgreSQL has ended", PATIENCE, () -> !isRunning());
+		Await.until("PostgreSQL has ended", () -> !isRunning());
 	}
 
 	/** Starts the server again, with the data that it had on its disk. */
@@ -234,13 +177,13 @@ public final class PostgresServer implements AutoCloseable {
 		Process launched = new ProcessBuilder(Lifeline.tie(complete)).redirectErrorStream(true)
 			.redirectOutput(this.data.resolveSibling("postgres.out").toFile())
 			.start();
-		Await.until("PostgreSQL answers", PATIENCE, this::answers);
+		Await.until("PostgreSQL answers", this::answers);
 		return launched;
 	}
 
 	private boolean answers() {
 		try (Connection connection = dataSource().getConnection()) {
-			return connection.isValid(1);
+			return connection.isValid(0);
 		}
 		catch (SQLException ex) {
 			return false;

@@ -4,8 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +24,14 @@ public record RedisBinary(String path) {
 	private static final Pattern VERSION = Pattern.compile("v=(\\d+)\\.");
 
 	/**
-	 * The one on the PATH, else the bundled one.
+	 * The program for tests that need no particular version: the bundled one, so that the
+	 * result does not depend on what is installed, unless {@code -Dredis.server} names
+	 * another.
 	 * @return the program
 	 */
 	public static RedisBinary preferred() {
-		return installed().orElseGet(RedisBinary::bundled);
+		String chosen = System.getProperty("redis.server", "");
+		return chosen.isEmpty() ? bundled() : new RedisBinary(chosen);
 	}
 
 	/**
@@ -55,13 +56,7 @@ public record RedisBinary(String path) {
 	 * @return the program, if there is one
 	 */
 	public static Optional<RedisBinary> installed(String name) {
-		for (String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-			Path candidate = Path.of(directory, name);
-			if (Files.isExecutable(candidate)) {
-				return Optional.of(new RedisBinary(candidate.toString()));
-			}
-		}
-		return Optional.empty();
+		return Programs.find(name).map((program) -> new RedisBinary(program.toString()));
 	}
 
 	/**

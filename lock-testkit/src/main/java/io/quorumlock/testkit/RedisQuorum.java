@@ -2,8 +2,7 @@ package io.quorumlock.testkit;
 
 import java.util.ArrayList;
 import java.util.List;
-
-import io.quorumlock.LockManager;
+import java.util.function.Supplier;
 
 /**
  * Several independent {@linkplain RedisServer Redis servers}.
@@ -22,10 +21,24 @@ public final class RedisQuorum implements AutoCloseable {
 	 * @return the servers
 	 */
 	public static RedisQuorum start(int size, String... options) {
+		return of(size, () -> RedisServer.start(options));
+	}
+
+	/**
+	 * Borrows {@linkplain RedisServer#shared() shared servers} until the quorum is
+	 * closed.
+	 * @param size how many
+	 * @return the servers, which are empty and vote
+	 */
+	public static RedisQuorum shared(int size) {
+		return of(size, RedisServer::shared);
+	}
+
+	private static RedisQuorum of(int size, Supplier<RedisServer> source) {
 		RedisQuorum quorum = new RedisQuorum();
 		try {
 			for (int i = 0; i < size; i++) {
-				quorum.servers.add(RedisServer.start(options));
+				quorum.servers.add(source.get());
 			}
 			return quorum;
 		}
@@ -66,15 +79,6 @@ public final class RedisQuorum implements AutoCloseable {
 	 */
 	public String nodes() {
 		return String.join(",", uris());
-	}
-
-	/**
-	 * Waits until all servers vote.
-	 * @param manager asks them for their votes
-	 */
-	public void awaitVotes(LockManager manager) {
-		Await.until("all nodes vote",
-				() -> manager.health().toCompletableFuture().join().voting() == this.servers.size());
 	}
 
 	/**

@@ -12,10 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +30,8 @@ public final class RedisServer implements AutoCloseable {
 	/** How many slots a Redis Cluster has. */
 	public static final int SLOTS = 16_384;
 
+	private static final Deque<RedisServer> idle = new ConcurrentLinkedDeque<>();
+
 	private final RedisBinary binary;
 
 	private final int port;
@@ -37,6 +41,9 @@ public final class RedisServer implements AutoCloseable {
 	private final List<String> options;
 
 	private Process process;
+
+	/** Whether this is a shared server that has been neither paused nor killed. */
+	private volatile boolean reusable;
 
 	private RedisServer(RedisBinary binary, int port, List<String> options) throws IOException {
 		this.binary = binary;
@@ -99,6 +106,28 @@ public final class RedisServer implements AutoCloseable {
 	 */
 	public static RedisServer start(String... options) {
 		return start(RedisBinary.preferred(), options);
+	}
+
+	/**
+	 * Borrows an empty server that votes. Closing it leaves the process running for the
+	 * next test of this JVM, so a test that changes the configuration, the users or the
+	 * replication has to {@linkplain #start(String...) start} a server of its own.
+	 * @return the server, which nobody else uses until it is closed
+	 */
+	public static RedisServer shared() {
+		RedisServer server = idle.poll();
+		if (server == null) {
+			server = start();
+			Runtime.getRuntime().addShutdownHook(new Thread(server::destroy));
+			server.reusable = true;
+		}
+		else {
+			List.of("CLIENT KILL TYPE normal", "CLIENT KILL TYPE pubsub", "FLUSHALL", "SCRIPT FLUSH")
+				.forEach(server::execute);
+			server.letVote();
+			server.execute("CONFIG RESETSTAT");
+		}
+		return server;
 	}
 
 	/**
@@ -212,8 +241,8 @@ public final class RedisServer implements AutoCloseable {
 
 	private static Socket connect(int port) throws IOException {
 		Socket socket = new Socket();
-		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
-		socket.setSoTimeout(1000);
+		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Patience.MILLIS);
+		socket.setSoTimeout(Patience.MILLIS);
 		return socket;
 	}
 
@@ -261,6 +290,7 @@ public final class RedisServer implements AutoCloseable {
 	 * Stops the process without ending it: connections stay open, answers do not come.
 	 */
 	public void pause() {
+		this.reusable = false;
 		Signals.pause(this.process);
 	}
 
@@ -276,6 +306,7 @@ public final class RedisServer implements AutoCloseable {
 	 * was told to keep it.
 	 */
 	public void kill() {
+		this.reusable = false;
 		Signals.kill(this.process);
 	}
 
@@ -328,6 +359,16 @@ public final class RedisServer implements AutoCloseable {
 
 	@Override
 	public void close() {
+		if (this.reusable && isRunning()) {
+			if (!idle.contains(this)) {
+				idle.push(this);
+			}
+			return;
+		}
+		destroy();
+	}
+
+	private void destroy() {
 		kill();
 		Directories.delete(this.directory);
 	}

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,8 +49,7 @@ final class Signals {
 		List<ProcessHandle> children = process.children().toList();
 		children.forEach(ProcessHandle::destroyForcibly);
 		kill(process);
-		Await.until("its children have ended", Duration.ofMinutes(1),
-				() -> children.stream().allMatch(Signals::hasEnded));
+		Await.until("its children have ended", () -> children.stream().allMatch(Signals::hasEnded));
 	}
 
 	/**
@@ -70,7 +68,9 @@ final class Signals {
 	private static long send(String signal, Process process) {
 		long sentAt = System.nanoTime();
 		try {
-			int exit = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
+			// The shell's own command, because a minimal system has no program of that
+			// name
+			int exit = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start().waitFor();
 			if (exit != 0) {
 				throw new IllegalStateException("kill -" + signal + " " + process.pid() + " ended with " + exit);
 			}

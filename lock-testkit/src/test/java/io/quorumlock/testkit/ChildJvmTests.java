@@ -4,11 +4,10 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ChildJvm}, and that a {@link RedisServer} ends with its JVM.
  */
 @Tag("once")
-@Tag("slow")
-@Timeout(60)
+@RealTime
 class ChildJvmTests {
 
 	@Test
@@ -45,7 +43,7 @@ class ChildJvmTests {
 		ChildJvm child = start();
 		ProcessHandle server = ProcessHandle.of(Long.parseLong(child.ask("redis"))).orElseThrow();
 		child.kill();
-		server.onExit().get(10, TimeUnit.SECONDS);
+		server.onExit().get();
 	}
 
 	@Test
@@ -53,7 +51,7 @@ class ChildJvmTests {
 		ChildJvm child = start();
 		ProcessHandle server = ProcessHandle.of(Long.parseLong(child.ask("paused redis"))).orElseThrow();
 		child.kill();
-		server.onExit().get(10, TimeUnit.SECONDS);
+		server.onExit().get();
 	}
 
 	@Test

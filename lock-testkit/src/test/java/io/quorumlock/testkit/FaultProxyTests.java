@@ -10,19 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import io.quorumlock.testkit.FaultProxy.Direction;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-@Timeout(30)
+@RealTime
+@Tag("once")
 class FaultProxyTests {
-
-	private static final int PATIENCE_MILLIS = 10_000;
 
 	private static final int SILENCE_MILLIS = 200;
 
@@ -32,7 +32,7 @@ class FaultProxyTests {
 
 	@BeforeAll
 	static void startServer() {
-		server = RedisServer.start();
+		server = RedisServer.shared();
 	}
 
 	@AfterAll
@@ -70,7 +70,7 @@ class FaultProxyTests {
 			this.proxy.stall();
 			assertThat(pingsInVain(socket)).isTrue();
 			this.proxy.heal();
-			socket.setSoTimeout(PATIENCE_MILLIS);
+			socket.setSoTimeout(Patience.MILLIS);
 			assertThat(read(socket)).isTrue();
 		}
 	}
@@ -82,7 +82,8 @@ class FaultProxyTests {
 				this.proxy.drop(direction);
 				long before = pings();
 				assertThat(pingsInVain(socket)).isTrue();
-				assertThat(pings() - before).isEqualTo((direction == Direction.TO_SERVER) ? 1 : 2);
+				long expected = before + ((direction == Direction.TO_SERVER) ? 0 : 1);
+				Await.until("the server has counted what reached it", () -> pings() == expected);
 				this.proxy.heal();
 				assertThatExceptionOfType(SocketException.class).isThrownBy(() -> ping(socket));
 			}
@@ -135,7 +136,7 @@ class FaultProxyTests {
 	}
 
 	private static boolean ping(Socket socket) throws IOException {
-		return ping(socket, PATIENCE_MILLIS);
+		return ping(socket, Patience.MILLIS);
 	}
 
 	private static boolean pingsInVain(Socket socket) throws IOException {
@@ -163,9 +164,8 @@ class FaultProxyTests {
 		}
 	}
 
-	// Counts itself
 	private static long pings() {
-		return Long.parseLong(server.execute("INCR pings").substring(1));
+		return Long.parseLong(server.execute("INCRBY pings 0").substring(1));
 	}
 
 }

@@ -15,8 +15,8 @@ import io.etcd.jetcd.Client;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.benchmark.library.Library;
-import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisServer;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,7 @@ public final class Faults {
 	/** Takes about a quarter of an hour. */
 	public static void run(Report report) throws Exception {
 		List<String> missing = Stream.of("etcd", "pg_dump", "redis-cli", "faketime", "cc")
-			.filter((name) -> InstalledServer.find(name).isEmpty())
+			.filter((name) -> Programs.find(name).isEmpty())
 			.toList();
 		Assert.state(missing.isEmpty(), () -> "Install these programs first: " + missing);
 		report.fact("clients", Library.versions() + ", " + Library.version(Client.class));

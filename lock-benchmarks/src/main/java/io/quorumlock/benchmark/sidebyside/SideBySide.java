@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
-import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Programs;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -69,7 +69,7 @@ public final class SideBySide {
 	}
 
 	private void measure(Workload workload, Nodes nodes, Report report) throws RunnerException {
-		if (workload.isOnMariaDb() && InstalledServer.find("mariadbd").isEmpty()) {
+		if (workload.isOnMariaDb() && Programs.find("mariadbd").isEmpty()) {
 			report.fact(workload.id(), "not measured, as MariaDB is not installed");
 			return;
 		}

@@ -17,6 +17,7 @@ import io.quorumlock.benchmark.Report;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisServer;
 
 /**
@@ -46,7 +47,7 @@ public final class VersionComparison {
 		Map<String, Supplier<Server>> stores = new LinkedHashMap<>();
 		stores.put("Redis", VersionComparison::redis);
 		stores.put("PostgreSQL", VersionComparison::postgres);
-		if (InstalledServer.find("mariadbd").isPresent()) {
+		if (Programs.find("mariadbd").isPresent()) {
 			stores.put("MariaDB", VersionComparison::mariaDb);
 		}
 		stores.forEach((store, start) -> {

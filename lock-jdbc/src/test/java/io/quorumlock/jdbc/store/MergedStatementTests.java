@@ -30,6 +30,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -63,14 +64,13 @@ class MergedStatementTests {
 	static void start() {
 		PostgresServer postgres = open(PostgresServer.start());
 		urls.add(postgres.url());
-		InstalledServer.find("pgbouncer")
-			.ifPresent((found) -> urls.add(open(InstalledServer.pgBouncer(postgres)).url()));
-		InstalledServer.find("mariadbd")
+		Programs.find("pgbouncer").ifPresent((found) -> urls.add(open(InstalledServer.pgBouncer(postgres)).url()));
+		Programs.find("mariadbd")
 			.map((found) -> open(InstalledServer.mariaDb()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url,
 					url + UNUSUAL + "&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT",
 					url.replace("jdbc:mariadb", "jdbc:mysql")));
-		InstalledServer.find("mysqld")
+		Programs.find("mysqld")
 			.map((found) -> open(InstalledServer.mySql()).url())
 			.ifPresent((url) -> Collections.addAll(urls, url, url + UNUSUAL));
 		Optional.ofNullable(System.getProperty("url")).ifPresent(urls::add);

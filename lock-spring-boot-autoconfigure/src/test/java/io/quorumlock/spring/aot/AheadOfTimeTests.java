@@ -13,6 +13,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +60,7 @@ class AheadOfTimeTests {
 		try (RedisQuorum quorum = RedisQuorum.start(3)) {
 			TestPropertyValues nodes = TestPropertyValues.of("lock.nodes=" + quorum.nodes(), "lock.node-timeout=1s");
 			start(nodes, (context) -> {
-				quorum.awaitVotes(context.getBean(LockManager.class));
+				Voters.awaitAll(context.getBean(LockManager.class));
 				Jobs jobs = context.getBean(Jobs.class);
 				assertThat(jobs.pay(new Order(42))).isEqualTo("orders/42");
 				assertThat(jobs.pay()).isEqualTo("orders/pay");

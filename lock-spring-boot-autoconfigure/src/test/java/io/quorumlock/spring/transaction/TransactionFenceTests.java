@@ -28,6 +28,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -80,8 +81,8 @@ class TransactionFenceTests {
 	@BeforeAll
 	static void start() {
 		postgres = PostgresServer.start();
-		InstalledServer.find("mariadbd").ifPresent((found) -> installed.put("mariadb", InstalledServer.mariaDb()));
-		InstalledServer.find("mysqld").ifPresent((found) -> installed.put("mysql", InstalledServer.mySql()));
+		Programs.find("mariadbd").ifPresent((found) -> installed.put("mariadb", InstalledServer.mariaDb()));
+		Programs.find("mysqld").ifPresent((found) -> installed.put("mysql", InstalledServer.mySql()));
 	}
 
 	@AfterAll

@@ -7,6 +7,7 @@ import java.util.List;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisQuorum;
 import org.h2.tools.Server;
 
@@ -30,7 +31,7 @@ record Store(String name, String url, List<String> properties, AutoCloseable ser
 		stores.add(new Store("Redis", redis.uris().get(0), List.of("--lock.nodes=" + redis.nodes()), redis));
 		PostgresServer postgres = PostgresServer.start();
 		stores.add(database("PostgreSQL", postgres.url(), postgres));
-		if (InstalledServer.find("mariadbd").isPresent()) {
+		if (Programs.find("mariadbd").isPresent()) {
 			InstalledServer mariaDb = InstalledServer.mariaDb();
 			stores.add(database("MariaDB", mariaDb.url(), mariaDb));
 		}

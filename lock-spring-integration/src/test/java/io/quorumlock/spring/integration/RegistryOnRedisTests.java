@@ -17,6 +17,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.integration.autoconfigure.LockRegistryAutoConfiguration;
 import io.quorumlock.testing.Spin;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
@@ -221,7 +222,7 @@ class RegistryOnRedisTests {
 					"spring.application.name=real-quorum", "lock.node-timeout=300ms", "lock.lease-time=3s")
 			.run("--lock.nodes=" + this.quorum.nodes());
 		this.applications.add(application);
-		this.quorum.awaitVotes(application.getBean(LockManager.class));
+		Voters.awaitAll(application.getBean(LockManager.class));
 		return application;
 	}
 

@@ -17,6 +17,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Programs;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.junit.jupiter.api.AfterAll;
@@ -61,7 +62,7 @@ class MigrationTests {
 	@BeforeAll
 	static void start() {
 		postgres = PostgresServer.start();
-		mariaDb = InstalledServer.find("mariadbd").isPresent() ? InstalledServer.mariaDb() : null;
+		mariaDb = Programs.find("mariadbd").isPresent() ? InstalledServer.mariaDb() : null;
 	}
 
 	@AfterAll

@@ -9,6 +9,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ class DockerComposeQuorumTests {
 					.containsExactlyInAnyOrderElementsOf(
 							quorum.servers().stream().map((server) -> server.port()).toList());
 				assertThat(context).hasSingleBean(DataRedisConnectionDetails.class);
-				quorum.awaitVotes(context.getBean(LockManager.class));
+				Voters.awaitAll(context.getBean(LockManager.class));
 			});
 		}
 	}

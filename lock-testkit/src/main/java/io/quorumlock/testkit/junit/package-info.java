@@ -1,0 +1,7 @@
+/**
+ * Annotations that say what a test needs, and the JUnit extensions that all tests get.
+ */
+@NullMarked
+package io.quorumlock.testkit.junit;
+
+import org.jspecify.annotations.NullMarked;

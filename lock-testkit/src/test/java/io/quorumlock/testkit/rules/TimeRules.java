@@ -1,0 +1,90 @@
+package io.quorumlock.testkit.rules;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the places in a test source that depend on the speed of the machine or on chance.
+ * It reads the text, so that one quick test covers Java and Kotlin in all modules.
+ * Declarations with {@code @RealTime} are exempt, and so is the statement after a comment
+ * that begins with {@value #EXCUSE} and gives the reason.
+ */
+final class TimeRules {
+
+	static final String EXCUSE = "// Holds at any speed:";
+
+	private static final String NOT_PATIENCE = "(?!\\s*Patience\\.)";
+
+	/** One argument, with calls nested up to two deep. */
+	private static final String ARGUMENT = "(?:[^(),;]|\\((?:[^()]|\\([^()]*+\\))*+\\))++";
+
+	private static final String UNIT = "(?:TimeUnit\\.\\w+|(?:NANO|MICRO|MILLI)?SECONDS|MINUTES)";
+
+	private static final String LIMIT = "sets a time limit of its own. Wait without one, or pass Patience.LIMIT";
+
+	private static final List<Rule> RULES = List.of(
+			new Rule("reads the clock. Use virtual time, or mark the test with @RealTime",
+					"\\b(?:nanoTime|currentTimeMillis|StopWatch|measureTime\\w*)\\b", "Clock\\.system",
+					"\\b(?:Instant|\\w+Time)(?:\\.now\\(\\)|::now)", "Ticker\\.system\\(\\)\\s*\\."),
+			new Rule(LIMIT, "@Timeout\\b", "\\b(?:assertTimeout\\w*|withTimeout\\w*|Awaitility)\\b",
+					"[.]\\s*(?:get|await|poll|tryAcquire|tryLock|waitFor|awaitTermination)\\(" + NOT_PATIENCE + "(?!0,)"
+							+ ARGUMENT + ",\\s*" + UNIT,
+					"\\b(?:orTimeout|completeOnTimeout|(?:succeeds|fails)Within|setSoTimeout|timeout|expectNoEvent)\\("
+							+ NOT_PATIENCE + "(?!\\))",
+					"[.](?:block|blockFirst|blockLast|verify|join|wait)\\((?:\\d|Duration\\.|[A-Z_]+\\))",
+					"Await\\.until\\(" + ARGUMENT + "," + ARGUMENT + ","),
+			new Rule("sleeps. Wait for an event, or advance virtual time", "\\b(?:sleep|parkNanos)\\("),
+			new Rule("is random without a seed. Use Cases.seed()", "\\b(?:Splittable)?Random\\(\\)",
+					"\\bThreadLocalRandom\\.", "Math\\.random"));
+
+	private static final Pattern COMMENT_OR_LITERAL = Pattern
+		.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)'|//[^\\n]*+|/\\*.*?\\*/");
+
+	/** The formatter closes a declaration at the indentation of its annotations. */
+	private static final Pattern REAL_TIME = Pattern.compile("(?ms)^([\\t ]*)@RealTime\\b.*?^\\1}");
+
+	private static final Pattern EXCUSED = Pattern
+		.compile(Pattern.quote(EXCUSE) + " \\S[^\\n]*+(?:\\s*+//[^\\n]*+)*+(?s:.*?)(?:[;{]\\r?\\n|\\z)");
+
+	private TimeRules() {
+	}
+
+	/**
+	 * Returns a sentence for each offence, which begins with the number of its line.
+	 */
+	static List<String> offences(String source) {
+		String code = ordinaryCode(source);
+		List<String> offences = new ArrayList<>();
+		for (Rule rule : RULES) {
+			Matcher matcher = rule.pattern().matcher(code);
+			while (matcher.find()) {
+				long line = code.substring(0, matcher.start() + 1).lines().count();
+				offences.add(line + ": '" + matcher.group().replaceAll("\\s+", " ") + "' " + rule.advice());
+			}
+		}
+		return offences;
+	}
+
+	/**
+	 * Returns the code that the rules apply to, with every line in its place.
+	 */
+	static String ordinaryCode(String source) {
+		String code = blank(REAL_TIME, blank(COMMENT_OR_LITERAL, blank(EXCUSED, source)));
+		return code.replaceAll("(?m)^import .*$", "");
+	}
+
+	private static String blank(Pattern pattern, String text) {
+		return pattern.matcher(text).replaceAll((match) -> match.group().replaceAll("[^\\n]", " "));
+	}
+
+	private record Rule(String advice, Pattern pattern) {
+
+		Rule(String advice, String... alternatives) {
+			this(advice, Pattern.compile(String.join("|", alternatives)));
+		}
+
+	}
+
+}

@@ -1,0 +1,108 @@
+package io.quorumlock.testkit.rules;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Applies the {@link TimeRules} to the tests of all modules, and tests the rules.
+ */
+class TimeRulesTests {
+
+	private static final Path ROOT = Path.of("..");
+
+	@Test
+	void onlyRealTimeTestsDependOnTheSpeedOfTheMachine() throws IOException {
+		List<Path> sources = testSources();
+		List<String> offences = new ArrayList<>();
+		for (Path file : sources) {
+			String source = Files.readString(file);
+			if (!isExampleApplication(file, source)) {
+				TimeRules.offences(source).forEach((offence) -> offences.add(ROOT.relativize(file) + ":" + offence));
+			}
+		}
+		assertThat(sources).anyMatch((file) -> file.endsWith("SimulationTests.java"))
+			.anyMatch((file) -> file.toString().endsWith(".kt"));
+		assertThat(offences).withFailMessage(() -> String.join("\n", offences)).isEmpty();
+	}
+
+	/** The examples of the reference, and programs that stay as they were written. */
+	private static boolean isExampleApplication(Path file, String source) {
+		return file.toString().contains(Path.of("com", "example").toString())
+				&& (!source.contains("@Test") || file.startsWith(ROOT.resolve("lock-compatibility")));
+	}
+
+	private static List<Path> testSources() throws IOException {
+		List<Path> sources = new ArrayList<>();
+		try (Stream<Path> modules = Files.list(ROOT)) {
+			for (Path tests : modules.map((each) -> each.resolve("src/test")).filter(Files::isDirectory).toList()) {
+				try (Stream<Path> files = Files.walk(tests)) {
+					files.filter((file) -> file.toString().matches(".*\\.(java|kt)")).forEach(sources::add);
+				}
+			}
+		}
+		return sources.stream().sorted().toList();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			long start = System.nanoTime();                      | reads the clock
+			Instant.now()                                        | reads the clock
+			LongSupplier clock = System::currentTimeMillis;      | reads the clock
+			Ticker.system().nanos()                              | reads the clock
+			@Timeout(30)                                         | time limit
+			future.get(10, TimeUnit.SECONDS);                    | time limit
+			queue.poll(limit.toMillis(), MILLISECONDS);          | time limit
+			assertThat(future).succeedsWithin(WAIT);             | time limit
+			mono.block(Duration.ofSeconds(5));                   | time limit
+			thread.join(500);                                    | time limit
+			Await.until("done", Duration.ofSeconds(1), () -> x); | time limit
+			Thread.sleep(10);                                    | sleeps
+			new Random().nextInt();                              | without a seed
+			""")
+	void offenceIsReportedWithItsLine(String code, String advice) {
+		assertThat(TimeRules.offences("class A {\n\t" + code + "\n}\n")).singleElement()
+			.asString()
+			.startsWith("2: ")
+			.contains(advice);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "future.get();", "latch.await(Patience.MILLIS, TimeUnit.MILLISECONDS);",
+			"assertThat(future).succeedsWithin(Patience.LIMIT);", "lock.tryLock(0, TimeUnit.SECONDS);",
+			"Await.until(\"a, b\", () -> has(a, b));", "new Random(Cases.seed());", "new Engine(Ticker.system());",
+			"// System.nanoTime()", "log(\"Thread.sleep(1)\");",
+			"@RealTime\nclass A {\n\tlong t = System.nanoTime();\n}",
+			"// Holds at any speed: it is only printed\nprint(System.nanoTime());\n" })
+	void harmlessCodeIsAccepted(String code) {
+		assertThat(TimeRules.offences(code)).isEmpty();
+	}
+
+	@Test
+	void exemptionEndsWithItsMethodOrStatement() {
+		assertThat(TimeRules.offences("""
+				class A {
+					@RealTime
+					void real() {
+						Thread.sleep(1);
+					}
+					void other() {
+						// Holds at any speed: nothing depends on it
+						Thread.sleep(2);
+						Thread.sleep(3);
+					}
+				}
+				""")).singleElement().asString().startsWith("9: ");
+	}
+
+}
