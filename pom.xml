@@ -27,15 +27,15 @@
 	</developers>
 
 	<modules>
-		<module>lock-core</module>
 		<module>lock-testkit</module>
+		<module>lock-core</module>
 		<module>lock-redis</module>
 		<module>lock-jdbc</module>
 		<module>lock-spring-boot-autoconfigure</module>
 		<module>lock-spring-boot-starter</module>
 		<module>lock-spring-boot-starter-test</module>
 		<module>sample-app</module>
-		<!-- More are in the profile "all" -->
+		<!-- More are in the profiles "all" and "checks" -->
 	</modules>
 
 	<scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
@@ -61,16 +61,16 @@
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 		<!-- Most tests start much and run it once: to compile that well costs more than it gives -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-		<!-- They run in .ci/run, and when they are named by -Dtest -->
-		<excludedGroups>slow</excludedGroups>
-		<!-- Likewise Error Prone on tests -->
-		<lint.of.tests>-XepDisableAllChecks</lint.of.tests>
-		<!-- For tests that mostly wait for servers. Fewer in .ci/run, which simulates beside them -->
-		<forks.that.wait>4</forks.that.wait>
+		<!-- The profile "all-tests" runs these too; CONTRIBUTING.md explains the tags -->
+		<excludedGroups>real-time,installed,slow</excludedGroups>
+		<!-- Whether tests may use programs from the PATH, and whether they run all generated cases or a sample -->
+		<tests.installed>false</tests.installed>
+		<tests.exhaustive>false</tests.exhaustive>
+		<!-- The number of test JVMs in the modules that use real servers -->
+		<tests.forks>1</tests.forks>
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
-		<!-- The sample skips both, and does not download them: "none" -->
-		<phase.of.format>validate</phase.of.format>
+		<!-- A build without tests sets this to "none", and then does not download the Kotlin compiler -->
 		<phase.of.kotlin>test-compile</phase.of.kotlin>
 		<!-- For two files of tests: otherwise a daemon stays for two hours after each build -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
@@ -124,6 +124,10 @@
 					<version>3.5.0</version>
 				</plugin>
 				<plugin>
+					<artifactId>maven-compiler-plugin</artifactId>
+					<version>3.15.0</version>
+				</plugin>
+				<plugin>
 					<artifactId>maven-deploy-plugin</artifactId>
 					<version>3.1.4</version>
 				</plugin>
@@ -138,6 +142,11 @@
 				<plugin>
 					<artifactId>maven-resources-plugin</artifactId>
 					<version>3.5.0</version>
+				</plugin>
+				<plugin>
+					<groupId>io.spring.javaformat</groupId>
+					<artifactId>spring-javaformat-maven-plugin</artifactId>
+					<version>${spring-javaformat.version}</version>
 				</plugin>
 			</plugins>
 		</pluginManagement>
@@ -165,96 +174,6 @@
 				</executions>
 			</plugin>
 			<plugin>
-				<groupId>io.spring.javaformat</groupId>
-				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>${spring-javaformat.version}</version>
-				<executions>
-					<execution>
-						<id>validate-format</id>
-						<phase>${phase.of.format}</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<version>3.15.0</version>
-				<configuration>
-					<showWarnings>true</showWarnings>
-					<!-- Error Prone runs inside javac and needs its internals: see .mvn/jvm.config -->
-					<annotationProcessorPaths>
-						<path>
-							<groupId>com.google.errorprone</groupId>
-							<artifactId>error_prone_core</artifactId>
-							<version>${error-prone.version}</version>
-						</path>
-						<path>
-							<groupId>com.uber.nullaway</groupId>
-							<artifactId>nullaway</artifactId>
-							<version>${nullaway.version}</version>
-						</path>
-					</annotationProcessorPaths>
-				</configuration>
-				<executions>
-					<execution>
-						<id>default-compile</id>
-						<configuration>
-							<compilerArgs>
-								<!-- path: a module without code has no target/classes before it is packaged -->
-								<arg>-Xlint:all,-path,-processing,-serial</arg>
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-							</compilerArgs>
-						</configuration>
-					</execution>
-					<execution>
-						<id>default-testCompile</id>
-						<configuration>
-							<!-- Tests pass nulls on purpose -->
-							<compilerArgs>
-								<arg>-Xlint:all,-path,-processing,-serial</arg>
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne ${lint.of.tests} -Xep:NullAway:OFF</arg>
-							</compilerArgs>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<version>3.6.0</version>
-				<dependencies>
-					<dependency>
-						<groupId>com.puppycrawl.tools</groupId>
-						<artifactId>checkstyle</artifactId>
-						<version>${checkstyle.version}</version>
-					</dependency>
-				</dependencies>
-				<configuration>
-					<configLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/checkstyle.xml</configLocation>
-					<suppressionsLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/suppressions.xml</suppressionsLocation>
-					<suppressionsFileExpression>checkstyle.suppressions.file</suppressionsFileExpression>
-					<includeTestSourceDirectory>true</includeTestSourceDirectory>
-					<consoleOutput>true</consoleOutput>
-					<linkXRef>false</linkXRef>
-					<violationSeverity>warning</violationSeverity>
-				</configuration>
-				<executions>
-					<execution>
-						<id>check-style</id>
-						<!-- Before the tests, yet after test-compile, up to which spring-boot:run builds -->
-						<phase>process-test-classes</phase>
-						<goals>
-							<goal>check</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<version>3.5.6</version>
 				<configuration>
@@ -264,6 +183,10 @@
 						<include>**/*Tests.java</include>
 					</includes>
 					<trimStackTrace>false</trimStackTrace>
+					<systemPropertyVariables>
+						<tests.installed>${tests.installed}</tests.installed>
+						<tests.exhaustive>${tests.exhaustive}</tests.exhaustive>
+					</systemPropertyVariables>
 				</configuration>
 			</plugin>
 			<plugin>
@@ -279,6 +202,130 @@
 	</build>
 
 	<profiles>
+		<!-- The linters, the comparison with the releases, and the code of the benchmarks. CI always runs them -->
+		<profile>
+			<id>checks</id>
+			<modules>
+				<module>lock-compatibility</module>
+				<module>lock-benchmarks</module>
+			</modules>
+			<build>
+				<plugins>
+					<plugin>
+						<artifactId>maven-clean-plugin</artifactId>
+						<executions>
+							<execution>
+								<!-- Error Prone would not see the classes that an earlier build has compiled -->
+								<id>compile-again</id>
+								<phase>initialize</phase>
+								<goals>
+									<goal>clean</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>io.spring.javaformat</groupId>
+						<artifactId>spring-javaformat-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>validate-format</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>validate</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<showWarnings>true</showWarnings>
+							<!-- Error Prone runs inside javac and needs its internals: see .mvn/jvm.config -->
+							<annotationProcessorPaths>
+								<path>
+									<groupId>com.google.errorprone</groupId>
+									<artifactId>error_prone_core</artifactId>
+									<version>${error-prone.version}</version>
+								</path>
+								<path>
+									<groupId>com.uber.nullaway</groupId>
+									<artifactId>nullaway</artifactId>
+									<version>${nullaway.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
+						<executions>
+							<execution>
+								<id>default-compile</id>
+								<configuration>
+									<compilerArgs>
+										<!-- path: a module without code has no target/classes before it is packaged -->
+										<arg>-Xlint:all,-path,-processing,-serial</arg>
+										<arg>-XDcompilePolicy=simple</arg>
+										<arg>--should-stop=ifError=FLOW</arg>
+										<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+							<execution>
+								<id>default-testCompile</id>
+								<configuration>
+									<!-- Tests pass nulls on purpose -->
+									<compilerArgs>
+										<arg>-Xlint:all,-path,-processing,-serial</arg>
+										<arg>-XDcompilePolicy=simple</arg>
+										<arg>--should-stop=ifError=FLOW</arg>
+										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<artifactId>maven-checkstyle-plugin</artifactId>
+						<version>3.6.0</version>
+						<dependencies>
+							<dependency>
+								<groupId>com.puppycrawl.tools</groupId>
+								<artifactId>checkstyle</artifactId>
+								<version>${checkstyle.version}</version>
+							</dependency>
+						</dependencies>
+						<configuration>
+							<configLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/checkstyle.xml</configLocation>
+							<suppressionsLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/suppressions.xml</suppressionsLocation>
+							<suppressionsFileExpression>checkstyle.suppressions.file</suppressionsFileExpression>
+							<includeTestSourceDirectory>true</includeTestSourceDirectory>
+							<consoleOutput>true</consoleOutput>
+							<linkXRef>false</linkXRef>
+							<violationSeverity>warning</violationSeverity>
+						</configuration>
+						<executions>
+							<execution>
+								<id>check-style</id>
+								<phase>process-test-classes</phase>
+								<goals>
+									<goal>check</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- Also the tests that need real time or installed programs, and all generated cases -->
+		<profile>
+			<id>all-tests</id>
+			<properties>
+				<excludedGroups>none</excludedGroups>
+				<tests.installed>true</tests.installed>
+				<tests.exhaustive>true</tests.exhaustive>
+				<!-- Tests in real time mostly wait -->
+				<tests.forks>3</tests.forks>
+			</properties>
+		</profile>
+		<!-- A test that is named with -Dtest runs whatever its tags are -->
 		<profile>
 			<id>named-tests</id>
 			<activation>
@@ -286,8 +333,26 @@
 					<name>test</name>
 				</property>
 			</activation>
+			<modules>
+				<module>lock-compatibility</module>
+			</modules>
 			<properties>
 				<excludedGroups>none</excludedGroups>
+				<tests.installed>true</tests.installed>
+			</properties>
+		</profile>
+		<!-- Users get the library with "mvn install -DskipTests", and should not wait for tests to be compiled -->
+		<profile>
+			<id>no-tests</id>
+			<activation>
+				<property>
+					<name>skipTests</name>
+					<value>true</value>
+				</property>
+			</activation>
+			<properties>
+				<maven.test.skip>true</maven.test.skip>
+				<phase.of.kotlin>none</phase.of.kotlin>
 			</properties>
 		</profile>
 		<!-- Switched on by .mvn/maven.config; src/boot3/run builds without it -->
@@ -323,13 +388,11 @@
 			<modules>
 				<module>lock-shedlock</module>
 				<module>lock-spring-integration</module>
-				<module>lock-compatibility</module>
-				<module>lock-benchmarks</module>
 				<module>lock-bom</module>
 				<module>lock-docs</module>
 			</modules>
 		</profile>
-		<!-- Runs the sample, and compiles only what it needs, without tests and checks: mvn -Dsample -->
+		<!-- Runs the sample, and compiles only what it needs, without tests: mvn -Dsample -->
 		<profile>
 			<id>sample</id>
 			<activation>
@@ -339,12 +402,11 @@
 			</activation>
 			<properties>
 				<maven.test.skip>true</maven.test.skip>
-				<phase.of.format>none</phase.of.format>
 				<phase.of.kotlin>none</phase.of.kotlin>
 			</properties>
 			<build>
 				<defaultGoal>spring-boot:run</defaultGoal>
-				<!-- Apart from classes that were compiled with all checks -->
+				<!-- Apart from the classes of other builds, which have the metadata that annotation processors write -->
 				<directory>${project.basedir}/target/sample</directory>
 				<plugins>
 					<plugin>
@@ -354,14 +416,6 @@
 							<proc>none</proc>
 							<showWarnings>false</showWarnings>
 						</configuration>
-						<executions>
-							<execution>
-								<id>default-compile</id>
-								<configuration>
-									<compilerArgs combine.self="override" />
-								</configuration>
-							</execution>
-						</executions>
 					</plugin>
 				</plugins>
 			</build>
@@ -369,8 +423,12 @@
 		<!-- What "-pl lock-benchmarks -am -Pbenchmark" builds on has been tested before -->
 		<profile>
 			<id>benchmark</id>
+			<modules>
+				<module>lock-benchmarks</module>
+			</modules>
 			<properties>
-				<skipTests>true</skipTests>
+				<maven.test.skip>true</maven.test.skip>
+				<phase.of.kotlin>none</phase.of.kotlin>
 			</properties>
 		</profile>
 		<!-- What a repository asks for beside the jars: sources, Javadoc, and what all of it is made of -->

@@ -127,16 +127,6 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<configuration>
-					<!-- Not what JMH generates -->
-					<sourceDirectories>
-						<sourceDirectory>src/main/java</sourceDirectory>
-					</sourceDirectories>
-				</configuration>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
 				<configuration>
 					<annotationProcessorPaths combine.children="append">
@@ -152,6 +142,23 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<id>checks</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-checkstyle-plugin</artifactId>
+						<configuration>
+							<!-- Not what JMH generates -->
+							<sourceDirectories>
+								<sourceDirectory>src/main/java</sourceDirectory>
+							</sourceDirectories>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<!-- Measures all, or what is selected: -Pbenchmark -Dbenchmark=Gate, or -Pbenchmark -Dworkloads=near,hot -->
 		<profile>
 			<id>benchmark</id>

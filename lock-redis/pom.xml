@@ -82,8 +82,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Most tests wait for real processes -->
-					<forkCount>${forks.that.wait}</forkCount>
+					<forkCount>${tests.forks}</forkCount>
 				</configuration>
 			</plugin>
 		</plugins>
