@@ -29,6 +29,7 @@ class ArchitectureTests {
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+		.withImportOption((location) -> !location.contains("/io/quorumlock/testkit/"))
 		.importPackages("io.quorumlock");
 
 	/**
