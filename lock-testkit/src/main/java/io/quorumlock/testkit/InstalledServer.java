@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A server whose program is installed on this machine. Tests that need it are skipped
- * where it is not.
+ * A server whose program is installed on this machine. Tests that need it carry the
+ * annotation {@code @Installed}. A test that does nothing to the server itself uses
+ * {@link SharedDatabases} instead.
  */
 public final class InstalledServer implements AutoCloseable {
 
@@ -35,16 +36,16 @@ public final class InstalledServer implements AutoCloseable {
 
 	/**
 	 * Starts PgBouncer, which shares connections to a server between transactions.
-	 * @param server the server
+	 * @param database the database that it leads to
 	 * @return the pooler
 	 */
-	public static InstalledServer pgBouncer(PostgresServer server) {
+	public static InstalledServer pgBouncer(PostgresDatabase database) {
 		int port = FreePorts.next();
 		Path directory = directory("pgbouncer");
 		Path configuration = directory.resolve("pgbouncer.ini");
 		write(configuration, """
 				[databases]
-				postgres = host=127.0.0.1 port=%d user=postgres
+				postgres = host=127.0.0.1 port=%d dbname=%s user=postgres
 				[pgbouncer]
 				listen_addr = 127.0.0.1
 				listen_port = %d
@@ -53,7 +54,7 @@ public final class InstalledServer implements AutoCloseable {
 				default_pool_size = 3
 				ignore_startup_parameters = extra_float_digits
 				unix_socket_dir =
-				""".formatted(server.port(), port));
+				""".formatted(database.port(), database.name(), port));
 		List<String> command = new ArrayList<>(List.of(Programs.find("pgbouncer").orElseThrow().toString()));
 		if (isRoot()) {
 			command.addAll(List.of("-u", "nobody"));
@@ -191,6 +192,15 @@ public final class InstalledServer implements AutoCloseable {
 	 */
 	public String url() {
 		return this.url;
+	}
+
+	/**
+	 * Returns the address of another database on this MariaDB or MySQL server.
+	 * @param database the name of the database
+	 * @return the URL, whose first connection creates the database
+	 */
+	public String url(String database) {
+		return this.url.replace("/locks?", "/" + database + "?");
 	}
 
 	/**

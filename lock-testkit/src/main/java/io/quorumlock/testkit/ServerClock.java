@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +27,10 @@ public final class ServerClock {
 
 	/**
 	 * Whether servers on this machine can have clocks of their own.
-	 * @return {@code false} if the library is not installed
+	 * @return {@code false} if the library is not installed or may not be used
 	 */
 	public static boolean isInstalled() {
-		return library().isPresent();
+		return Programs.mayBeUsed() && library().isPresent();
 	}
 
 	private static Optional<Path> library() {
@@ -62,7 +63,9 @@ public final class ServerClock {
 	/** Steps the clock. */
 	public void set(Duration ahead) {
 		try {
-			Files.writeString(this.offset, "+" + ahead.toSeconds());
+			// The server must never read a file that is half written
+			Path next = Files.writeString(Path.of(this.offset + ".next"), "+" + ahead.toSeconds());
+			Files.move(next, this.offset, StandardCopyOption.ATOMIC_MOVE);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
