@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.SharedLease.LossWatch;
+import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +34,6 @@ class SharedLeaseTests {
 	}
 
 	@Test
-	@Timeout(10)
 	void whatHasEndedIsForgotten() {
 		List<WeakReference<Object>> references = new ArrayList<>();
 		for (int i = 0; i < 10; i++) {
@@ -42,9 +41,10 @@ class SharedLeaseTests {
 			references.add(new WeakReference<>(invocation));
 			this.shared.onLost(() -> this.told.add(invocation.toString())).end();
 		}
-		while (!references.stream().allMatch((reference) -> reference.refersTo(null))) {
+		Await.until("the invocations are collected", () -> {
 			System.gc();
-		}
+			return references.stream().allMatch((reference) -> reference.refersTo(null));
+		});
 		assertThat(this.callbacks).hasSize(1);
 	}
 

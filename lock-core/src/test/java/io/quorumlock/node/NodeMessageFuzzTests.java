@@ -3,6 +3,7 @@ package io.quorumlock.node;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class NodeMessageFuzzTests {
 
-	private static final int TEXTS = 200_000;
+	private static final int TEXTS = Cases.count(10_000, 200_000);
 
 	private static final String[] WORDS = { "granted", "wanted", "refused", "Granted", "grante", "", "1" };
 
@@ -28,7 +29,7 @@ class NodeMessageFuzzTests {
 	private static final Pattern MESSAGE = Pattern.compile("(?s)granted (N) (N) [01]|wanted (N) .*|refused (N) (N) (N)"
 		.replace("N", "0|[1-9][0-9]{0,14}|[1-8][0-9]{15}|900719925474099[01]"));
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	@Test
 	void whatIsReadIsWhatWasWritten() {

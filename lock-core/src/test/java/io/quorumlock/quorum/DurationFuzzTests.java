@@ -21,8 +21,8 @@ import io.quorumlock.simulation.SimulatedNode;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testkit.Cases;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,10 +30,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Random durations are refused in clear words where they are set, or work to the end.
  */
-@Tag("slow")
 class DurationFuzzTests {
 
-	private static final int INPUTS = 20_000;
+	private static final int INPUTS = Cases.count(500, 20_000);
 
 	private static final Duration[] EXTREMES = { Duration.ZERO, Duration.ofNanos(1), Duration.ofNanos(-1),
 			Duration.ofNanos(999_999), Duration.ofMillis(1), LeaseRequest.MAX_DURATION,
@@ -41,7 +40,7 @@ class DurationFuzzTests {
 			Duration.ofSeconds(Long.MIN_VALUE), Duration.ofMillis(Long.MAX_VALUE), Duration.ofNanos(Long.MAX_VALUE),
 			Duration.ofNanos(Long.MIN_VALUE) };
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	private int refused;
 

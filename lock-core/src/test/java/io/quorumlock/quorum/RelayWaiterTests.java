@@ -12,15 +12,14 @@ import java.util.stream.Stream;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.testing.ManualTimers;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.time.EngineLoop;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** A caller that nobody wakes shows as a timeout. */
-@Timeout(20)
+/** A caller that nobody wakes makes its test hang. */
 class RelayWaiterTests {
 
 	private static final AcquireResult OUTCOME = new AcquireResult.Closed();
@@ -98,9 +97,8 @@ class RelayWaiterTests {
 		Thread thread = new Thread(returned);
 		thread.setDaemon(true);
 		thread.start();
-		while (!(LockSupport.getBlocker(thread) instanceof CompletableFuture.AsynchronousCompletionTask)) {
-			Thread.onSpinWait();
-		}
+		Await.until("the caller is parked",
+				() -> LockSupport.getBlocker(thread) instanceof CompletableFuture.AsynchronousCompletionTask);
 		return new Caller(thread, result, returned);
 	}
 

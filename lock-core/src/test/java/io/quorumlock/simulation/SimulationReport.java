@@ -45,13 +45,13 @@ final class SimulationReport {
 	}
 
 	void starts() {
-		this.startedAt = System.nanoTime();
+		this.startedAt = nanos();
 		this.processorSecondsBefore = processorSeconds();
 	}
 
 	void ran(Simulation finished) {
 		this.simulation = finished;
-		this.seconds = (System.nanoTime() - this.startedAt) / 1e9;
+		this.seconds = (nanos() - this.startedAt) / 1e9;
 		this.processorSeconds = processorSeconds() - this.processorSecondsBefore;
 	}
 
@@ -105,6 +105,11 @@ final class SimulationReport {
 		return entries.stream()
 			.map((entry) -> "{\"name\": \"" + entry.getKey() + "\", \"caughtAfter\": " + entry.getValue() + "}")
 			.collect(Collectors.joining(",\n    ", "\n    ", "\n  "));
+	}
+
+	private static long nanos() {
+		// Holds at any speed: the duration is reported, and never asserted.
+		return System.nanoTime();
 	}
 
 }

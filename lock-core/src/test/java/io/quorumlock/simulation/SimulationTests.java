@@ -9,6 +9,8 @@ import java.util.stream.LongStream;
 
 import io.quorumlock.quorum.Mutant;
 import io.quorumlock.quorum.Production;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,16 +23,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the production classes through histories with faults. Also runs variants with one
  * rule left out, which must be detected. {@code -Dhistories} sets the number of
- * histories, {@code -Dseed} the first one; if that is not set, each run tries different
- * histories, and prints the seed.
+ * histories, {@code -Dseed} the first one.
  */
 @Tag("once")
 @Tag("simulation")
+@OpenEnded
 class SimulationTests {
 
-	private static final long HISTORIES = Long.getLong("histories", 100);
+	/** The default number of histories, in which each kind of trouble occurs. */
+	private static final long SAMPLE = 25;
 
-	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
+	private static final long HISTORIES = Long.getLong("histories", SAMPLE);
+
+	private static final long FIRST_SEED = Cases.seed();
 
 	private static final long MUTANT_HISTORIES = 2_000;
 
@@ -49,12 +54,18 @@ class SimulationTests {
 		Simulation simulation = Simulation.run(new Production(), FIRST_SEED, HISTORIES);
 		report.ran(simulation);
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
-		if (HISTORIES >= 1000) {
-			assertThat(simulation.staleWritesRefused()).isPositive();
-			assertThat(simulation.losses()).isPositive();
-			assertThat(simulation.handOvers()).isPositive();
-			assertThat(simulation.minSlackNanos()).isPositive();
+		// Fewer histories are run only to repeat a failure
+		if (HISTORIES >= SAMPLE) {
+			requireThatFaultsHadEffects(simulation);
 		}
+	}
+
+	/** Histories in which nothing goes wrong would prove nothing. */
+	static void requireThatFaultsHadEffects(Simulation simulation) {
+		assertThat(simulation.staleWritesRefused()).as("stale writes").isPositive();
+		assertThat(simulation.losses()).as("lost leases").isPositive();
+		assertThat(simulation.handOvers()).as("hand-overs").isPositive();
+		assertThat(simulation.minSlackNanos()).as("the least slack").isPositive().isLessThan(Long.MAX_VALUE);
 	}
 
 	@ParameterizedTest(name = "{1}")

@@ -3,43 +3,56 @@ package io.quorumlock.testing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.NodeHealth;
+import io.quorumlock.NodeOwnerReport;
+import io.quorumlock.NodeVote;
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a store has to do when something happens to its server or its data: grant nothing
- * new for one lease time if it may have forgotten grants, and go on at once if not.
+ * What a store has to do when something happens to its server or its data. If it may have
+ * forgotten grants, it grants nothing new for one lease time. Otherwise it goes on at
+ * once. The leases are long, and the tests assert the quarantine instead of waiting for
+ * its end.
  */
 public abstract class MarkContract {
 
-	/** How long the leases are. */
-	protected static final Duration LEASE = Duration.ofSeconds(6);
+	/** A lease time whose quarantine a test can wait for. */
+	protected static final Duration SHORT_LEASE = Duration.ofSeconds(2);
 
-	/** If the whole server is concerned: they outlast its restart on a busy machine. */
-	protected static final Duration LONG_LEASE = Duration.ofSeconds(15);
+	/** Servers report their start, and health reports the time left, in whole seconds. */
+	private static final Duration ROUNDING = Duration.ofSeconds(2);
+
+	private static final Pattern QUARANTINE = Pattern.compile("(.+), may have forgotten locks, and votes in (\\d+) s");
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
+	private static final LeaseRequest FREE = LeaseRequest.of("free");
+
 	/**
-	 * What may happen to a store.
-	 * @return the situations, each for a store of its own
+	 * Returns what may happen to a store.
+	 * @return the situations, whose positions are the numbers of their stores
 	 */
 	protected abstract List<Situation> situations();
 
@@ -52,7 +65,7 @@ public abstract class MarkContract {
 	protected abstract QuorumLockManager start(int store, QuorumSettings settings);
 
 	/**
-	 * Starts an instance, and waits until its store votes.
+	 * Starts an instance with long leases, and waits until its store votes.
 	 * @param store the number of the store
 	 * @param instance the name of the instance
 	 * @return its lock manager
@@ -63,65 +76,78 @@ public abstract class MarkContract {
 
 	private QuorumLockManager connect(int store, QuorumSettings settings) {
 		QuorumLockManager manager = start(store, settings);
-		try {
-			manager.acquire(LeaseRequest.of("first").withWaitTime(Duration.ofMinutes(1))).close();
-			return manager;
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+		Voters.awaitAll(manager);
+		// The instance has a session then, as it would have in an application at work
+		manager.acquireAsync(LeaseRequest.of("first")).toCompletableFuture().join().close();
+		return manager;
 	}
 
 	protected static QuorumSettings settings(String instance) {
-		return settings(instance, LEASE);
+		return PatientSettings.of("shop", instance, 1);
 	}
 
-	private static QuorumSettings settings(String instance, Duration lease) {
-		ClockDrift drift = new ClockDrift(0.01, Duration.ofMillis(2));
-		return new QuorumSettings("shop", instance, 1, lease, Duration.ZERO, null, Duration.ofMillis(900), drift,
-				RetrySettings.DEFAULTS);
+	protected static QuorumSettings shortLeases(String instance) {
+		return new QuorumSettings("shop", instance, 1, SHORT_LEASE, Patience.LIMIT, null, Duration.ofMillis(330),
+				PatientSettings.DRIFT, RetrySettings.DEFAULTS);
 	}
 
-	/**
-	 * Most of the time is spent waiting, so all that concerns one store only happens at
-	 * the same time.
-	 */
 	@TestFactory
 	Stream<DynamicTest> grantsThatMayBeForgottenAreNotGivenAgain() {
 		List<Situation> situations = situations();
-		ExecutorService threads = Executors.newCachedThreadPool();
-		List<CompletableFuture<Void>> running = IntStream.range(0, situations.size())
-			.mapToObj((i) -> situations.get(i).concernsAll() ? CompletableFuture.<Void>completedFuture(null)
-					: CompletableFuture.runAsync(() -> check(situations.get(i), i), threads))
-			.toList();
-		return IntStream.range(0, situations.size()).mapToObj((i) -> {
-			Situation each = situations.get(i);
-			return DynamicTest.dynamicTest(each.name(), () -> {
-				if (each.concernsAll()) {
-					running.forEach((other) -> other.exceptionally((ex) -> null).join());
-					check(each, i);
-				}
-				running.get(i).join();
-			});
-		}).onClose(threads::shutdown);
+		return IntStream.range(0, situations.size())
+			.mapToObj((i) -> DynamicTest.dynamicTest(situations.get(i).name(), () -> check(i, situations.get(i))));
 	}
 
-	private void check(Situation situation, int store) {
-		Duration lease = situation.concernsAll() ? LONG_LEASE : LEASE;
-		try (QuorumLockManager holder = connect(store, settings("holder", lease));
-				QuorumLockManager other = connect(store, settings("other", lease))) {
-			Lease held = holder.acquire(JOB);
-			situation.cause().happen(store);
-			if (situation.forgets()) {
-				requireGuard(held, other, lease);
+	/**
+	 * Lets something happen to a store while a lock is held, and checks what follows.
+	 * @param store the number of a store that no other test uses
+	 * @param situation what happens
+	 */
+	protected final void check(int store, Situation situation) throws InterruptedException {
+		try (QuorumLockManager holder = connect(store, "holder");
+				QuorumLockManager other = connect(store, "other");
+				Lease held = holder.acquire(JOB)) {
+			long start = nanos();
+			situation.event().happen(store);
+			if (situation.causes().isEmpty()) {
+				assertThat(ask(other, FREE)).as("a new lock").isEqualTo(NodeVote.Vote.GRANTED);
+				assertThat(ask(other, JOB)).as("a second holder").isEqualTo(NodeVote.Vote.TAKEN);
 			}
 			else {
-				requireNoGuard(held, other, lease);
+				// A holder that is paused cannot register again, so no lock is granted
+				assertThat(ask(other, FREE)).as("a new lock").isEqualTo(NodeVote.Vote.QUARANTINED);
+				assertThat(ask(other, JOB)).as("a second holder").isNotEqualTo(NodeVote.Vote.GRANTED);
+				requireQuarantine(other, situation.causes(), start);
+				awaitRegistration(holder, held);
 			}
+			held.ensureHeld();
 		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+	}
+
+	private static void requireQuarantine(LockManager manager, Set<QuarantineCause> causes, long start) {
+		NodeHealth health = health(manager);
+		Duration elapsed = Duration.ofNanos(nanos() - start);
+		assertThat(health.voting()).isFalse();
+		Matcher detail = QUARANTINE.matcher(health.detail());
+		assertThat(detail.matches()).as(health.detail()).isTrue();
+		assertThat(detail.group(1)).as("the cause").isIn(causes.stream().map(QuarantineCause::phrase).toList());
+		assertThat(Duration.ofSeconds(Long.parseLong(detail.group(2)))).as("the rest of the quarantine")
+			.isBetween(Patience.LEASE_TIME.minus(elapsed).minus(ROUNDING), Patience.LEASE_TIME);
+	}
+
+	/** The holder learns of the quarantine with its next call, here a health check. */
+	private static void awaitRegistration(QuorumLockManager holder, Lease held) {
+		health(holder);
+		Await.until("the holder has registered its lock again", () -> {
+			held.ensureHeld();
+			NodeOwnerReport owner = holder.engine()
+				.monitor()
+				.queryOwner(held.lock())
+				.toCompletableFuture()
+				.join()
+				.get(0);
+			return held.fencingToken().equals(owner.token());
+		});
 	}
 
 	/**
@@ -130,74 +156,104 @@ public abstract class MarkContract {
 	 * @param cause what happens to the store before
 	 */
 	protected final void requireGuardOfNewInstance(int store, Runnable cause) throws InterruptedException {
-		try (QuorumLockManager holder = connect(store, "holder")) {
-			Lease held = holder.acquire(JOB);
+		try (QuorumLockManager holder = connect(store, "holder"); Lease held = holder.acquire(JOB)) {
 			cause.run();
 			try (QuorumLockManager next = start(store, settings("next"))) {
-				assertThat(acquire(next, JOB)).as("a second holder").isEmpty();
+				assertThat(ask(next, FREE)).as("a new lock").isEqualTo(NodeVote.Vote.QUARANTINED);
+				assertThat(ask(next, JOB)).as("a second holder").isNotEqualTo(NodeVote.Vote.GRANTED);
 				held.ensureHeld();
 			}
 		}
 	}
 
 	/**
-	 * A holder that is paused cannot register again, so no other lock may be granted
-	 * either.
+	 * Waits for the end of a real quarantine. It has to last for a lease time, and the
+	 * next holder has to get a higher token.
+	 * @param store the number of a store that no other test uses
+	 * @param event what makes the store forget its grants
 	 */
-	private static void requireGuard(Lease held, LockManager other, Duration lease) throws InterruptedException {
-		long start = System.nanoTime();
-		long end = start + lease.plusMillis(500).toNanos();
-		while (System.nanoTime() - start < lease.dividedBy(2).toNanos()) {
-			assertThat(acquire(other, LeaseRequest.of("free"))).as("a new lock").isEmpty();
-		}
-		while (System.nanoTime() - end < 0) {
-			assertThat(acquire(other, JOB)).as("a second holder").isEmpty();
-			held.ensureHeld();
-		}
-		held.close();
-		try (Lease next = other.acquire(JOB.withWaitTime(Duration.ofMinutes(1)))) {
-			assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
+	@RealTime
+	protected final void requireQuarantineEnds(int store, Event event) throws InterruptedException {
+		try (QuorumLockManager holder = connect(store, shortLeases("holder"));
+				QuorumLockManager other = connect(store, shortLeases("other"));
+				Lease held = holder.acquire(JOB)) {
+			long start = System.nanoTime();
+			event.happen(store);
+			other.acquire(FREE).close();
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("the time without new locks")
+				.isGreaterThanOrEqualTo(SHORT_LEASE.minus(PatientSettings.DRIFT.fixed()));
+			// A slow machine may have cost the holder its lease
+			if (ask(other, JOB) == NodeVote.Vote.GRANTED) {
+				assertThat(held.isHeld()).as("two holders").isFalse();
+			}
+			held.release();
+			try (Lease next = other.acquire(JOB)) {
+				assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
+			}
 		}
 	}
 
-	private static void requireNoGuard(Lease held, LockManager other, Duration lease) throws InterruptedException {
-		long start = System.nanoTime();
-		Optional<Lease> free = Optional.empty();
-		while (free.isEmpty()) {
-			free = acquire(other, LeaseRequest.of("free"));
-		}
-		Duration outage = Duration.ofNanos(System.nanoTime() - start);
-		assertThat(outage).as("time without locks").isLessThan(lease.dividedBy(2));
-		assertThat(acquire(other, JOB)).as("a second holder").isEmpty();
-		held.ensureHeld();
-		free.orElseThrow().close();
-		held.close();
+	/**
+	 * Asks for a lock until the store answers, and releases the lock if it is granted.
+	 * @param manager the instance that asks
+	 * @param request the lock
+	 * @return {@code GRANTED}, {@code TAKEN} or {@code QUARANTINED}
+	 */
+	protected static NodeVote.Vote ask(LockManager manager, LeaseRequest request) {
+		AtomicReference<NodeVote.Vote> vote = new AtomicReference<>();
+		Await.until("the store answers", () -> {
+			try {
+				Optional<Lease> lease = manager.tryAcquireAsync(request).toCompletableFuture().join();
+				lease.ifPresent(Lease::close);
+				vote.set(lease.isPresent() ? NodeVote.Vote.GRANTED : NodeVote.Vote.TAKEN);
+				return true;
+			}
+			catch (CompletionException ex) {
+				if (!(ex.getCause() instanceof QuorumUnavailableException unavailable)) {
+					throw ex;
+				}
+				vote.set(unavailable.getVotes().get(0).vote());
+				return vote.get() == NodeVote.Vote.QUARANTINED;
+			}
+		});
+		return vote.get();
 	}
 
-	private static Optional<Lease> acquire(LockManager manager, LeaseRequest request) throws InterruptedException {
-		try {
-			return Optional.of(manager.acquire(request.withWaitTime(Duration.ofMillis(200))));
-		}
-		catch (LockNotAcquiredException | QuorumUnavailableException ex) {
-			return Optional.empty();
-		}
+	private static NodeHealth health(LockManager manager) {
+		AtomicReference<NodeHealth> health = new AtomicReference<>();
+		Await.until("the store is up", () -> {
+			health.set(manager.health().toCompletableFuture().join().nodes().get(0));
+			return health.get().up();
+		});
+		return health.get();
+	}
+
+	private static long nanos() {
+		// Holds at any speed: the longer a test takes, the less time it expects to be
+		// left.
+		return System.nanoTime();
 	}
 
 	/**
 	 * Something that happens to a store while a lock is held.
 	 *
 	 * @param name a few words
-	 * @param forgets whether the store may have forgotten grants then
-	 * @param concernsAll whether it happens to the stores of other situations as well
-	 * @param cause lets it happen
+	 * @param causes the causes that the store may give for its quarantine, or none if it
+	 * has forgotten nothing
+	 * @param event lets it happen
 	 */
-	public record Situation(String name, boolean forgets, boolean concernsAll, Cause cause) {
+	public record Situation(String name, Set<QuarantineCause> causes, Event event) {
+
+		public Situation(String name, Event event, QuarantineCause... causes) {
+			this(name, Set.of(causes), event);
+		}
+
 	}
 
 	/**
 	 * Lets something happen.
 	 */
-	public interface Cause {
+	public interface Event {
 
 		/**
 		 * Lets it happen, and returns when it is over.

@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedSequenceNode;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,7 @@ public abstract class RandomSequencesContract {
 
 	private static final Duration LONG = Duration.ofHours(2);
 
-	private static final long FIRST_SEED = Long.getLong("sequences.seed", 1);
+	private static final long FIRST_SEED = Cases.seed();
 
 	private final Map<String, Integer> answers = new TreeMap<>();
 
@@ -75,11 +76,12 @@ public abstract class RandomSequencesContract {
 
 	@Test
 	void sequencesAreAnsweredAlike() {
-		play(100);
+		int percent = Cases.count(10, 100);
+		play(percent);
 		assertThat(this.answers.keySet()).as("all that a node may say was said: %s", this.answers)
 			.contains("Ok", "Gone", "Granted", "NoSession", "Taken", "Free", "Stale", "Ahead", "Quarantined",
 					"VotingStatus", "Failed", "Saved", "NotOwner", "MessageGranted", "MessageWanted", "MessageRefused");
-		assertThat(this.answers).allSatisfy((answer, count) -> assertThat(count).as(answer).isGreaterThan(50));
+		assertThat(this.answers).allSatisfy((answer, count) -> assertThat(count).as(answer).isGreaterThan(percent / 2));
 	}
 
 	private void play(boolean expiring, int count) {

@@ -1,5 +1,7 @@
 package io.quorumlock.testing;
 
+import java.util.function.LongSupplier;
+
 /**
  * Time for what must not happen side by side to happen.
  */
@@ -14,8 +16,10 @@ public final class Spin {
 	 * Keeps the thread busy for a moment.
 	 */
 	public static void aMoment() {
-		long start = System.nanoTime();
-		while (System.nanoTime() - start < NANOS) {
+		// Holds at any speed: a slow machine only makes the moment longer.
+		LongSupplier clock = System::nanoTime;
+		long start = clock.getAsLong();
+		while (clock.getAsLong() - start < NANOS) {
 			Thread.onSpinWait();
 		}
 	}

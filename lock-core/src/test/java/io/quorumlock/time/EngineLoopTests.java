@@ -7,20 +7,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 import io.quorumlock.testing.ManualTimers;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two threads take turns as the engine's thread. A task that is lost shows as a timeout.
+ * Two threads take turns as the engine's thread. A task that is lost makes its test hang.
  */
-@Timeout(60)
 class EngineLoopTests {
 
 	private final EngineLoop loop = new EngineLoop();
@@ -56,9 +58,9 @@ class EngineLoopTests {
 	@Test
 	void standInLeavesByItselfWhenItsSpareTimeIsOver() {
 		for (Timers timers : List.of(this.loop, new ManualTimers())) {
-			long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(20);
-			timers.standIn(Thread::onSpinWait, () -> end - System.nanoTime());
-			assertThat(end - System.nanoTime()).isNotPositive();
+			AtomicLong spareMillis = new AtomicLong(4);
+			timers.standIn(Thread::onSpinWait, () -> TimeUnit.MILLISECONDS.toNanos(spareMillis.decrementAndGet()));
+			assertThat(spareMillis.get()).isNotPositive();
 		}
 	}
 
@@ -72,8 +74,9 @@ class EngineLoopTests {
 			}
 		});
 		standIn.start();
+		int tasks = Cases.count(4000, 20_000);
 		List<Integer> order = new ArrayList<>();
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < tasks; i++) {
 			int number = i;
 			CountDownLatch done = new CountDownLatch(1);
 			this.loop.execute(() -> {
@@ -91,7 +94,7 @@ class EngineLoopTests {
 		over.set(true);
 		LockSupport.unpark(standIn);
 		standIn.join();
-		assertThat(order).isEqualTo(IntStream.range(0, 20_000).boxed().toList());
+		assertThat(order).isEqualTo(IntStream.range(0, tasks).boxed().toList());
 	}
 
 	@Test
@@ -115,7 +118,7 @@ class EngineLoopTests {
 			this.loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), fired::countDown);
 			repeatUntil(fired);
 		});
-		assertThat(fired.await(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(fired.await(Patience.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
 	}
 
 	@Test
@@ -150,9 +153,8 @@ class EngineLoopTests {
 	}
 
 	private static void awaitParkedIn(String method, Thread thread) {
-		while (!Arrays.toString(thread.getStackTrace()).matches(".*\\.park\\(.*\\." + method + "\\(.*")) {
-			Thread.onSpinWait();
-		}
+		Await.until("the thread is parked in " + method,
+				() -> Arrays.toString(thread.getStackTrace()).matches(".*\\.park\\(.*\\." + method + "\\(.*"));
 	}
 
 	private Thread standIn() throws InterruptedException {

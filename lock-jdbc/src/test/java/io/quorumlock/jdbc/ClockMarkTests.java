@@ -5,60 +5,60 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import javax.sql.DataSource;
-
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
-import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.ServerClock;
+import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
- * What databases notice if their clock was an hour ahead, and is set right.
+ * What databases notice if their clock was an hour ahead, and is set right. The stores
+ * with even numbers are on PostgreSQL, and the others on MariaDB.
  */
-@EnabledIf("isInstalled")
+@Installed({ "faketime", "mariadbd" })
 @Tag("once")
 class ClockMarkTests extends MarkContract {
 
-	/** One for each store. */
-	private static final List<ServerClock> clocks = List.of(ServerClock.ahead(Duration.ofHours(1)),
-			ServerClock.ahead(Duration.ofHours(1)));
+	private static final Duration AHEAD = Duration.ofHours(1);
+
+	private static List<ServerClock> clocks;
 
 	private static PostgresServer postgres;
 
 	private static InstalledServer mariaDb;
 
-	static boolean isInstalled() {
-		return ServerClock.isInstalled() && Programs.find("mariadbd").isPresent();
-	}
-
 	@BeforeAll
 	static void start() {
+		clocks = List.of(ServerClock.ahead(AHEAD), ServerClock.ahead(AHEAD));
 		postgres = PostgresServer.start(clocks.get(0));
 		mariaDb = InstalledServer.mariaDb(clocks.get(1));
 	}
 
 	@AfterAll
 	static void stop() {
-		postgres.close();
-		mariaDb.close();
+		if (postgres != null) {
+			postgres.close();
+		}
+		if (mariaDb != null) {
+			mariaDb.close();
+		}
 	}
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
-		return JdbcLocks.connect(settings, dataSource(store), JdbcNodeSettings.defaults());
-	}
-
-	private static DataSource dataSource(int store) {
+		clocks.get(store % 2).set(AHEAD);
 		try {
-			return (store == 0) ? postgres.dataSource() : new MariaDbDataSource(mariaDb.url());
+			return (store % 2 == 0) ? Managers.connect(settings, postgres, "s" + store)
+					: Managers.connect(settings, new MariaDbDataSource(mariaDb.url("locks" + store)));
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);
@@ -68,8 +68,20 @@ class ClockMarkTests extends MarkContract {
 	@Override
 	protected List<Situation> situations() {
 		return Stream.of("PostgreSQL", "MariaDB")
-			.map((name) -> new Situation(name, true, false, (store) -> clocks.get(store).correct()))
+			.map((name) -> new Situation(name, ClockMarkTests::correctClock, QuarantineCause.CLOCK_SET))
 			.toList();
+	}
+
+	/** It would last for another hour if it were counted on the former clock. */
+	@Test
+	@RealTime
+	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+		requireQuarantineEnds(2, ClockMarkTests::correctClock);
+		requireQuarantineEnds(3, ClockMarkTests::correctClock);
+	}
+
+	private static void correctClock(int store) {
+		clocks.get(store % 2).correct();
 	}
 
 }

@@ -6,7 +6,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
@@ -20,9 +19,14 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.time.Timers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -33,19 +37,20 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConnectTests {
 
-	private static final JdbcNodeSettings IMPATIENT = new JdbcNodeSettings("lock_", true, Duration.ofHours(1),
-			Duration.ofHours(2), Duration.ofMillis(500));
+	private static final JdbcNodeSettings IMPATIENT = Managers.withSilence(Duration.ofMillis(500));
 
-	private static PostgresServer server;
+	private static PostgresDatabase database;
 
 	@BeforeAll
 	static void start() {
-		server = PostgresServer.start();
+		database = PostgresDatabase.create();
 	}
 
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (database != null) {
+			database.close();
+		}
 	}
 
 	@Test
@@ -58,37 +63,41 @@ class ConnectTests {
 			@Override
 			public Connection getConnection() throws SQLException {
 				if (calls.getAndIncrement() > 0) {
-					return server.dataSource().getConnection();
+					return database.dataSource().getConnection();
 				}
 				awaitUninterruptibly(silence);
-				late.complete(server.dataSource().getConnection());
+				late.complete(database.dataSource().getConnection());
 				return late.join();
 			}
 
 		};
 		try (DatabaseClient client = new DatabaseClient(dataSource, IMPATIENT).connected()) {
 			silence.countDown();
-			Connection unused = late.get(10, TimeUnit.SECONDS);
+			Connection unused = late.get();
 			Await.until("the late connection is closed", () -> isClosed(unused));
-			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
+			assertThat(calls).hasValueGreaterThan(1);
+			Await.until("the node answers",
+					() -> client.run(new Operation.QueryOwner("a")) instanceof BatchResult.Answered batch
+							&& batch.answers().get(0) instanceof Answer.Free);
 		}
 	}
 
 	@Test
 	void tablesMayBeCreatedByOthersAtTheSameTime() throws Exception {
-		server.execute("create schema busy");
-		try (Connection other = server.dataSource().getConnection();
-				DatabaseClient client = new DatabaseClient(server.dataSource(),
-						JdbcNodeSettings.defaults().withTables("busy.lock_", true))) {
+		database.execute("create schema busy");
+		try (Connection other = database.dataSource().getConnection();
+				DatabaseClient client = new DatabaseClient(database.dataSource(),
+						Managers.PATIENT.withTables("busy.lock_", true))) {
 			other.setAutoCommit(false);
 			try (Statement statement = other.createStatement()) {
 				statement.execute(Schema.script(Dialect.POSTGRESQL, "busy.lock_").split(";")[0]);
 			}
 			CompletableFuture<Void> started = client.node.start().toCompletableFuture();
 			Await.until("the node waits for the table",
-					() -> count("select count(*) from pg_stat_activity where wait_event_type = 'Lock'") > 0);
+					() -> count("select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
+							+ "and datname = current_database()") > 0);
 			other.commit();
-			started.get(10, TimeUnit.SECONDS);
+			started.get();
 			assertThat(client.node.problem()).isEmpty();
 			assertThat(client.answers(new Operation.QueryStatus(1))).hasOnlyElementsOfType(Answer.VotingStatus.class);
 		}
@@ -97,8 +106,8 @@ class ConnectTests {
 	@Test
 	void reasonIsKnownOnceTheFirstAttemptHasFailed() {
 		PGSimpleDataSource refused = new PGSimpleDataSource();
-		refused.setUrl(server.url() + "&user=nobody");
-		for (int i = 0; i < 100; i++) {
+		refused.setUrl(database.url() + "&user=nobody");
+		for (int i = 0; i < Cases.count(20, 100); i++) {
 			try (DatabaseClient client = new DatabaseClient(refused)) {
 				client.node.start().toCompletableFuture().join();
 				assertThat(client.node.problem()).isPresent();
@@ -106,7 +115,7 @@ class ConnectTests {
 		}
 	}
 
-	/** The pauses between so many attempts would add up to a minute. */
+	/** The pauses between attempts never end here. */
 	@Test
 	void renewalDoesNotWaitForTheNextAttempt() {
 		AtomicInteger attempts = new AtomicInteger();
@@ -117,22 +126,23 @@ class ConnectTests {
 				if (attempts.incrementAndGet() < 20) {
 					throw new SQLException("Connection refused", "08001");
 				}
-				return server.dataSource().getConnection();
+				return database.dataSource().getConnection();
 			}
 
 		};
-		try (DatabaseClient client = new DatabaseClient(dataSource)) {
+		try (DatabaseClient client = new DatabaseClient(dataSource, Managers.PATIENT, StoppedTimers::new)) {
 			client.node.start();
 			Operation renewal = new Operation.Renew(new SessionId("session-of-a-holder"), 30_000);
 			Await.until("the renewal is answered", () -> client.run(renewal) instanceof BatchResult.Answered);
+			assertThat(attempts).hasValueGreaterThanOrEqualTo(20);
 		}
 	}
 
 	@Test
 	void fenceIsCreatedOnce() throws SQLException {
-		server.execute("create schema fenced");
+		database.execute("create schema fenced");
 		Fence fence = new Fence("fenced.lock_");
-		try (Connection connection = server.dataSource().getConnection()) {
+		try (Connection connection = database.dataSource().getConnection()) {
 			fence.createTable(connection);
 			fence.createTable(connection);
 			assertThat(fence.enter(connection, Fence.State.RUNNING, "report", 1, 0)).isEqualTo(Fence.Outcome.ENTERED);
@@ -141,10 +151,10 @@ class ConnectTests {
 
 	@Test
 	void tablesThatWereOnlyPartlyCreatedAreCompleted() {
-		server.execute("create schema partly; " + Schema.script(Dialect.POSTGRESQL, "partly.lock_")
+		database.execute("create schema partly; " + Schema.script(Dialect.POSTGRESQL, "partly.lock_")
 				+ "; drop table partly.lock_usage");
-		try (DatabaseClient client = new DatabaseClient(server.dataSource(),
-				JdbcNodeSettings.defaults().withTables("partly.lock_", true))
+		try (DatabaseClient client = new DatabaseClient(database.dataSource(),
+				Managers.PATIENT.withTables("partly.lock_", true))
 			.connected()) {
 			assertThat(client.answers(new Operation.QueryStatus(1))).hasOnlyElementsOfType(Answer.VotingStatus.class);
 		}
@@ -152,26 +162,30 @@ class ConnectTests {
 
 	@Test
 	void tablesThatWereDroppedAreCreatedAgainAndWaitForLeases() {
-		server.execute("create schema dropped");
-		try (DatabaseClient client = new DatabaseClient(server.dataSource(),
-				JdbcNodeSettings.defaults().withTables("dropped.lock_", true))
+		database.execute("create schema dropped");
+		try (DatabaseClient client = new DatabaseClient(database.dataSource(),
+				Managers.PATIENT.withTables("dropped.lock_", true))
 			.connected()) {
 			assertThat(status(client).remainingMillis()).isZero();
-			server.execute("drop schema dropped cascade; create schema dropped");
-			assertThat(client.run(new Operation.QueryStatus(60_000))).isInstanceOf(Answer.Unanswered.class);
+			database.execute("drop schema dropped cascade; create schema dropped");
+			assertThat(client.run(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())))
+				.isInstanceOf(Answer.Unanswered.class);
 			Await.until("the node is connected", client.node::connected);
 			assertThat(status(client).remainingMillis()).isPositive();
 		}
 	}
 
 	private static Answer.VotingStatus status(DatabaseClient client) {
-		return (Answer.VotingStatus) client.answers(new Operation.QueryStatus(60_000)).get(0);
+		return (Answer.VotingStatus) client.answers(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())).get(0);
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("once")
 	void standbyIsAReplica() {
-		try (PostgresServer standby = server.standby();
-				DatabaseClient client = new DatabaseClient(standby.dataSource(), IMPATIENT)) {
+		try (PostgresServer primary = PostgresServer.start();
+				PostgresServer standby = primary.standby();
+				DatabaseClient client = new DatabaseClient(standby.dataSource())) {
 			start(client);
 			assertThat(client.node.problem()).map(NodeProblem::kind).hasValue(NodeProblem.Kind.REPLICA);
 		}
@@ -179,14 +193,14 @@ class ConnectTests {
 
 	@Test
 	void databaseThatTakesNoWritesIsNotConnected() {
-		try (DatabaseClient client = new DatabaseClient(server.dataSource()).connected()) {
-			client.answers(new Operation.QueryStatus(60_000));
+		try (DatabaseClient client = new DatabaseClient(database.dataSource()).connected()) {
+			client.answers(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis()));
 		}
 		PGSimpleDataSource readOnly = new PGSimpleDataSource();
-		readOnly.setUrl(server.url());
+		readOnly.setUrl(database.url());
 		readOnly.setOptions("-c default_transaction_read_only=on");
 		try (DatabaseClient client = new DatabaseClient(readOnly)) {
-			client.node.start().toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
+			client.node.start().toCompletableFuture().join();
 			assertThat(client.node.problem()).map(NodeProblem::reason).hasValue("the database is read-only");
 		}
 	}
@@ -201,7 +215,7 @@ class ConnectTests {
 			}
 
 		};
-		try (DatabaseClient client = new DatabaseClient(dataSource, IMPATIENT)) {
+		try (DatabaseClient client = new DatabaseClient(dataSource)) {
 			start(client);
 			assertThat(client.node.problem()).map(NodeProblem::reason)
 				.hasValue("the DataSource failed with IllegalStateException");
@@ -209,7 +223,7 @@ class ConnectTests {
 	}
 
 	private static void start(DatabaseClient client) {
-		client.node.start().toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
+		client.node.start().toCompletableFuture().join();
 		Await.until("the node has a problem", () -> client.node.problem().isPresent());
 	}
 
@@ -232,7 +246,28 @@ class ConnectTests {
 	}
 
 	private static long count(String sql) {
-		return Long.parseLong(server.query(sql).get(0));
+		return Long.parseLong(database.query(sql).get(0));
+	}
+
+	/** Runs tasks, but no timer ever fires. */
+	private record StoppedTimers(Timers thread) implements Timers {
+
+		@Override
+		public void execute(Runnable task) {
+			this.thread.execute(task);
+		}
+
+		@Override
+		public Timer schedule(long delayNanos, Runnable task) {
+			return () -> {
+			};
+		}
+
+		@Override
+		public boolean inThread() {
+			return this.thread.inThread();
+		}
+
 	}
 
 }

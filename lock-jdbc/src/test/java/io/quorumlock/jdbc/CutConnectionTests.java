@@ -1,14 +1,20 @@
 package io.quorumlock.jdbc;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,28 +27,33 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CutConnectionTests {
 
-	private static PostgresServer server;
+	private static final Set<String> THREADS = Set.of("lock-database", "lock-messages", "lock-watchdog");
+
+	private static PostgresDatabase database;
 
 	@BeforeAll
 	static void start() {
-		server = PostgresServer.start();
+		database = PostgresDatabase.create();
 	}
 
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (database != null) {
+			database.close();
+		}
 	}
 
 	@Test
 	void leaseAndWaiterOutliveTheirConnections() throws Exception {
-		try (QuorumLockManager ann = JdbcLocks.connect("shop", server.dataSource());
-				QuorumLockManager bob = JdbcLocks.connect("shop", server.dataSource())) {
+		try (QuorumLockManager ann = Managers.connect(database.dataSource());
+				QuorumLockManager bob = Managers.connect(database.dataSource())) {
 			Lease held = ann.acquire(LeaseRequest.of("report"));
-			var waiting = bob.acquireAsync(LeaseRequest.of("report").withWaitTime(Duration.ofSeconds(30)))
-				.toCompletableFuture();
+			var waiting = bob.acquireAsync(LeaseRequest.of("report")).toCompletableFuture();
 			for (int i = 0; i < 5; i++) {
-				server.execute("select pg_terminate_backend(pid) from pg_stat_activity "
-						+ "where pid <> pg_backend_pid() and backend_type = 'client backend'");
+				database.execute("select pg_terminate_backend(pid) from pg_stat_activity "
+						+ "where pid <> pg_backend_pid() and backend_type = 'client backend' and datname = current_database()");
+				Voters.awaitAll(ann);
+				Voters.awaitAll(bob);
 				held.ensureHeld();
 			}
 			assertThat(waiting).isNotDone();
@@ -51,19 +62,27 @@ class CutConnectionTests {
 		}
 	}
 
+	/** The breaker opens quickly here, and would stay open for most of an hour. */
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void breakerClosesWithTheNextConnection() throws Exception {
-		try (FaultProxy proxy = FaultProxy.start(server.port())) {
+		QuorumSettings settings = new QuorumSettings("breaker", "ann", 1, Patience.LEASE_TIME, Patience.LIMIT, null,
+				Patience.NODE_TIMEOUT, Duration.ofMillis(50), PatientSettings.DRIFT, RetrySettings.DEFAULTS,
+				Patience.LEASE_TIME);
+		try (FaultProxy proxy = FaultProxy.start(database.port())) {
 			PGSimpleDataSource dataSource = new PGSimpleDataSource();
-			dataSource.setUrl(server.url());
+			dataSource.setUrl(database.url());
 			dataSource.setPortNumbers(new int[] { proxy.port() });
-			try (QuorumLockManager manager = JdbcLocks.connect("breaker", dataSource)) {
-				LeaseRequest report = LeaseRequest.of("report").withWaitTime(Duration.ofSeconds(4));
-				manager.acquire(report).close();
+			try (QuorumLockManager manager = Managers.connect(settings, dataSource)) {
+				LeaseRequest report = LeaseRequest.of("report");
+				// The timeout follows the latency once the node has answered often enough
+				for (int i = 0; i < 50; i++) {
+					manager.acquire(report).close();
+				}
 				proxy.stall();
+				AtomicInteger jobs = new AtomicInteger();
 				Await.until("the breaker opens", () -> {
-					manager.acquireAsync(LeaseRequest.of("job-" + System.nanoTime()).withWaitTime(Duration.ZERO))
+					manager.acquireAsync(LeaseRequest.of("job-" + jobs.incrementAndGet()).withWaitTime(Duration.ZERO))
 						.thenAccept(Lease::close);
 					return manager.engine().monitor().nodes().get(0).breaker().equals("OPEN");
 				});
@@ -78,26 +97,23 @@ class CutConnectionTests {
 
 	@Test
 	void nothingIsLeftBehind() throws Exception {
-		try (QuorumLockManager manager = JdbcLocks.connect("left", server.dataSource())) {
-			manager.acquire(LeaseRequest.of("report")).close();
-		}
-		Await.until("the sessions are closed", () -> count("select count(*) from lock_session where id <> ''") == 0);
-		assertThat(count("select count(*) from lock_name where holder is not null")).isZero();
-		Await.until("the connections are closed",
-				() -> count("select count(*) from pg_stat_activity where backend_type = 'client backend'") == 1);
-		assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
-			.doesNotContainAnyElementsOf(List.of("lock-database", "lock-messages", "lock-watchdog"));
-	}
-
-	private static long count(String sql) {
-		try (var connection = server.dataSource().getConnection();
-				var statement = connection.createStatement();
-				var rows = statement.executeQuery(sql)) {
-			rows.next();
-			return rows.getLong(1);
-		}
-		catch (java.sql.SQLException ex) {
-			throw new IllegalStateException(ex);
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (PostgresDatabase own = PostgresDatabase.create()) {
+			try (QuorumLockManager manager = Managers.connect(own.dataSource())) {
+				manager.acquire(LeaseRequest.of("report")).close();
+			}
+			assertThat(own.query("select id from lock_session where id <> ''")).isEmpty();
+			assertThat(own.query("select name from lock_name where holder is not null")).isEmpty();
+			Await.until("the connections are closed",
+					() -> own
+						.query("select pid from pg_stat_activity "
+								+ "where backend_type = 'client backend' and datname = current_database()")
+						.size() == 1);
+			Await.until("the threads have ended",
+					() -> Thread.getAllStackTraces()
+						.keySet()
+						.stream()
+						.noneMatch((thread) -> !before.contains(thread) && THREADS.contains(thread.getName())));
 		}
 	}
 

@@ -21,6 +21,8 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -32,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the server crashes.
  */
 @Tag("once")
-@Tag("slow")
+@RealTime
+@OpenEnded
 class DatabaseChaosTests {
 
 	private static final Duration LEASE = Duration.ofMillis(1500);
@@ -78,7 +81,7 @@ class DatabaseChaosTests {
 			}));
 			proxies.forEach(FaultProxy::heal);
 			int before = this.acquired.get();
-			Await.until("the lock goes round again", Duration.ofSeconds(30), () -> this.acquired.get() > before + 20);
+			Await.until("the lock goes round again", () -> this.acquired.get() > before + 20);
 			System.out.printf("%d acquisitions under %d faults, seed %d%n", this.acquired.get(), faults.get(),
 					this.nemesis.seed());
 		}

@@ -1,10 +1,9 @@
 package io.quorumlock.jdbc;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
@@ -15,8 +14,10 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Timers;
 
 /**
  * A node with its thread.
@@ -28,15 +29,19 @@ final class DatabaseClient implements AutoCloseable {
 	final JdbcLeaseNode node;
 
 	DatabaseClient(DataSource dataSource) {
-		this(dataSource, JdbcNodeSettings.defaults());
+		this(dataSource, Managers.PATIENT);
 	}
 
 	DatabaseClient(DataSource dataSource, JdbcNodeSettings settings) {
+		this(dataSource, settings, UnaryOperator.identity());
+	}
+
+	DatabaseClient(DataSource dataSource, JdbcNodeSettings settings, UnaryOperator<Timers> timersOfNode) {
 		this.node = new JdbcLeaseNode("database", dataSource, settings,
 				new NodeSetGuard(
-						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Duration.ofSeconds(30)), true),
+						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Patience.LEASE_TIME), true),
 						this.thread),
-				Ticker.system(), this.thread);
+				Ticker.system(), timersOfNode.apply(this.thread));
 	}
 
 	DatabaseClient connected() {
@@ -46,15 +51,13 @@ final class DatabaseClient implements AutoCloseable {
 	}
 
 	void on(Consumer<LeaseNode> action) {
-		CompletableFuture.runAsync(() -> action.accept(this.node), this.thread::execute)
-			.orTimeout(10, TimeUnit.SECONDS)
-			.join();
+		CompletableFuture.runAsync(() -> action.accept(this.node), this.thread::execute).join();
 	}
 
 	BatchResult run(Operation... operations) {
 		CompletableFuture<BatchResult> result = new CompletableFuture<>();
 		on((node) -> node.submit(List.of(operations), result::complete));
-		return result.orTimeout(10, TimeUnit.SECONDS).join();
+		return result.join();
 	}
 
 	List<Answer> answers(Operation... operations) {

@@ -12,9 +12,10 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testing.LeaseNodeContract;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -30,6 +31,7 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 
 	private LeaseStore store;
 
+	/** Returns an empty database. It is called once. */
 	abstract DataSource dataSource() throws SQLException;
 
 	@BeforeAll
@@ -44,18 +46,20 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 
 	@AfterAll
 	void disconnect() throws SQLException {
-		this.database.close();
+		if (this.database != null) {
+			this.database.close();
+		}
 	}
 
 	@Test
-	@Tag("slow")
+	@OpenEnded
 	void sequencesAreAnsweredAlike() {
 		new TableSequences(this.database).play(Integer.getInteger("sequences.percent", percentOfSequences()));
 	}
 
 	/** All of them take minutes on a server: {@code -Dsequences.percent=100}. */
 	int percentOfSequences() {
-		return 4;
+		return Cases.count(1, 4);
 	}
 
 	@Override

@@ -1,13 +1,11 @@
 package io.quorumlock.jdbc;
 
-import java.time.Duration;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -18,21 +16,23 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ExpiredSessionTests {
 
+	/** That renewal is due after the limit against hanging. */
 	@Test
 	void holderIsToldLongBeforeItsNextRenewal() throws InterruptedException {
 		LeaseRequest request = LeaseRequest.of("orders");
-		try (PostgresServer server = PostgresServer.start();
-				QuorumLockManager former = JdbcLocks.connect("shop", server.dataSource());
-				QuorumLockManager next = JdbcLocks.connect("shop", server.dataSource())) {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				QuorumLockManager former = Managers.connect(database.dataSource());
+				QuorumLockManager next = Managers.connect(database.dataSource())) {
 			Lease lease = former.acquire(request);
-			Await.until("it listens",
-					() -> !server
-						.query("select 1 from pg_locks where locktype = 'advisory' and "
+			Await
+				.until("it listens",
+						() -> !database.query("select 1 from pg_locks where locktype = 'advisory' and "
+								+ "pid in (select pid from pg_stat_activity where datname = current_database()) and "
 								+ "(classid::bigint << 32 | objid::bigint) = hashtextextended('births', 0)")
-						.isEmpty());
-			server.execute("update lock_session set expires_at = expires_at - 60000 where id <> ''");
+							.isEmpty());
+			database.execute("update lock_session set expires_at = 0 where id <> ''");
 			next.acquire(request).close();
-			Await.until("the holder knows", Duration.ofSeconds(5), () -> !lease.isHeld());
+			Await.until("the holder knows", () -> !lease.isHeld());
 			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
 		}
 	}

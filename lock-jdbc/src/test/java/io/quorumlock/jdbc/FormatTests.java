@@ -1,6 +1,12 @@
 package io.quorumlock.jdbc;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.util.List;
+
+import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
@@ -8,9 +14,10 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,16 +29,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class FormatTests {
 
-	private static PostgresServer server;
+	private static PostgresDatabase database;
 
 	@BeforeAll
 	static void start() {
-		server = PostgresServer.start();
+		database = PostgresDatabase.create();
 	}
 
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (database != null) {
+			database.close();
+		}
 	}
 
 	@Test
@@ -40,7 +49,7 @@ class FormatTests {
 			assertThat(instances("own")).containsExactly("shop 1", " 1");
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
 		}
-		assertThat(instances("own")).containsExactly(" 1");
+		Await.until("its entry is gone", () -> instances("own").equals(List.of(" 1")));
 	}
 
 	@Test
@@ -48,20 +57,20 @@ class FormatTests {
 		try (DatabaseClient first = client("later", true).connected()) {
 			first.answers(new Operation.QueryStatus(0));
 		}
-		server.execute("insert into later.lock_instance values ('bank', 'bank-1', '2 whatever', 9000000000000000)");
+		database.execute("insert into later.lock_instance values ('bank', 'bank-1', '2 whatever', 9000000000000000)");
 		try (DatabaseClient client = client("later", true)) {
 			client.node.start().toCompletableFuture().join();
 			assertThat(client.node.problem()).hasValue(new NodeProblem(NodeProblem.Kind.NODE_SET,
 					"instance bank-1 keeps locks in format 2, and this version knows only format 1; stop all instances "
 							+ "of one version before you start the other"));
-			server.execute("delete from later.lock_instance where instance = 'bank-1'");
+			database.execute("delete from later.lock_instance where instance = 'bank-1'");
 			Await.until("the node is connected", client.node::connected);
 		}
 	}
 
 	@Test
 	void tablesThatALaterVersionHasChangedAreRefused() {
-		server.execute("create schema changed; " + Schema.script(Dialect.POSTGRESQL, "changed.lock_")
+		database.execute("create schema changed; " + Schema.script(Dialect.POSTGRESQL, "changed.lock_")
 				+ "; update changed.lock_instance set format = '2'");
 		try (DatabaseClient client = client("changed", false)) {
 			client.node.start().toCompletableFuture().join();
@@ -74,10 +83,10 @@ class FormatTests {
 	@Test
 	void tablesOfTheLastVersionWork() {
 		String latest = Schema.upgradeScript(Dialect.POSTGRESQL, "last.lock_");
-		server.execute("create schema last; " + Schema.script(Dialect.POSTGRESQL, "last.lock_").replace(latest, ""));
+		database.execute("create schema last; " + Schema.script(Dialect.POSTGRESQL, "last.lock_").replace(latest, ""));
 		try (DatabaseClient client = client("last", false).connected()) {
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
-			assertThat(server.query("select to_regclass('last.lock_instance')")).containsOnlyNulls();
+			assertThat(database.query("select to_regclass('last.lock_instance')")).containsOnlyNulls();
 		}
 		try (DatabaseClient client = client("last", true).connected()) {
 			assertThat(instances("last")).containsExactly("shop 1", " 1");
@@ -89,9 +98,9 @@ class FormatTests {
 		try (DatabaseClient first = client("upgraded", true).connected()) {
 			requireGrant(first, "a");
 			// Leases take that long, so a new incarnation would have to wait
-			server.execute("update upgraded.lock_usage set longest_lease = 5000");
+			database.execute("update upgraded.lock_usage set longest_lease = " + Patience.LEASE_TIME.toMillis());
 			// As the last version has left them
-			server.execute("drop table upgraded.lock_instance; delete from upgraded.lock_name where name = ''; "
+			database.execute("drop table upgraded.lock_instance; delete from upgraded.lock_name where name = ''; "
 					+ "delete from upgraded.lock_session where id = ''; delete from upgraded.lock_node where id = 2");
 			try (DatabaseClient next = client("upgraded", true).connected()) {
 				requireGrant(next, "b");
@@ -101,20 +110,41 @@ class FormatTests {
 
 	private static void requireGrant(DatabaseClient client, String name) {
 		SessionId session = new SessionId("session-for-" + name);
-		assertThat(client.answers(new Operation.Open(session, 5000, "holder", "replies"),
-				new Operation.Acquire(session, 1, name, Ticker.system().wallMicros(), 1, false)))
+		assertThat(client.answers(new Operation.Open(session, Patience.LEASE_TIME.toMillis(), "holder", "replies"),
+				new Operation.Acquire(session, 1, name, Tokens.now(), 1, false)))
 			.containsExactly(new Answer.Ok(), new Answer.Granted());
 	}
 
 	private static List<String> instances(String schema) {
-		return server.query("select namespace || ' ' || split_part(format, ' ', 1) from " + schema
+		return database.query("select namespace || ' ' || split_part(format, ' ', 1) from " + schema
 				+ ".lock_instance order by 1 desc");
 	}
 
 	private static DatabaseClient client(String schema, boolean create) {
-		server.execute("create schema if not exists " + schema);
-		return new DatabaseClient(server.dataSource(),
-				JdbcNodeSettings.defaults().withTables(schema + ".lock_", create));
+		database.execute("create schema if not exists " + schema);
+		return new DatabaseClient(withoutAbort(DataSource.class, database.dataSource()),
+				Managers.PATIENT.withTables(schema + ".lock_", create));
+	}
+
+	/**
+	 * A node that is closed aborts its connection after a second, in which a slow machine
+	 * may not have removed its entry yet.
+	 */
+	private static <T> T withoutAbort(Class<T> type, T target) {
+		InvocationHandler handler = (proxy, method, arguments) -> {
+			try {
+				return switch (method.getName()) {
+					case "abort" -> null;
+					case "getConnection" ->
+						withoutAbort(Connection.class, (Connection) method.invoke(target, arguments));
+					default -> method.invoke(target, arguments);
+				};
+			}
+			catch (InvocationTargetException ex) {
+				throw ex.getCause();
+			}
+		};
+		return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, handler));
 	}
 
 }

@@ -2,6 +2,7 @@ package io.quorumlock.jdbc;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.testkit.Cases;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 
@@ -20,7 +21,7 @@ class H2ContractTests extends DatabaseNodeContract {
 
 	@Override
 	int percentOfSequences() {
-		return 100;
+		return Cases.count(2, 100);
 	}
 
 }

@@ -2,14 +2,19 @@ package io.quorumlock.jdbc;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.NodeVote;
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,14 +25,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What H2 notices of what developers do.
  */
-@Tag("slow")
+@Tag("once")
 class H2MarkTests extends MarkContract {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
-		return JdbcLocks.connect(settings, dataSource(store), JdbcNodeSettings.defaults());
+		return Managers.connect(settings, dataSource(store));
 	}
 
 	private static JdbcDataSource dataSource(int store) {
@@ -42,12 +47,19 @@ class H2MarkTests extends MarkContract {
 
 	@Override
 	protected List<Situation> situations() {
-		return List.of(sql(true, "truncate table lock_name"), sql(true, "delete from lock_session"),
-				sql(true, "drop all objects"), sql(false, "analyze"));
+		return List.of(sql("truncate table lock_name", QuarantineCause.EMPTIED),
+				sql("delete from lock_session", QuarantineCause.EMPTIED),
+				sql("drop all objects", QuarantineCause.RESTARTED), sql("analyze"));
 	}
 
-	private static Situation sql(boolean forgets, String sql) {
-		return new Situation(sql, forgets, false, (store) -> execute(dataSource(store), sql));
+	@Test
+	@RealTime
+	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+		requireQuarantineEnds(200, (store) -> execute(dataSource(store), "truncate table lock_name"));
+	}
+
+	private static Situation sql(String sql, QuarantineCause... causes) {
+		return new Situation(sql, (store) -> execute(dataSource(store), sql), causes);
 	}
 
 	private static void execute(JdbcDataSource dataSource, String sql) {
@@ -60,16 +72,33 @@ class H2MarkTests extends MarkContract {
 	}
 
 	@Test
-	void fileIsTrustedIfAllInstancesHaveEndedAsTheyShould(@TempDir Path directory) throws InterruptedException {
+	void fileIsTrustedIfAllInstancesHaveEndedAsTheyShould(@TempDir Path directory) throws SQLException {
 		JdbcDataSource file = dataSource(directory.resolve("shop").toString());
 		for (int i = 0; i < 2; i++) {
-			try (QuorumLockManager locks = JdbcLocks.connect("shop", file)) {
-				locks.acquire(JOB).close();
+			try (QuorumLockManager locks = Managers.connect(file)) {
+				assertThat(ask(locks, JOB)).isEqualTo(NodeVote.Vote.GRANTED);
 			}
+			awaitClosed(file);
 		}
 		execute(file, "insert into lock_instance select 'shop', 'killed', '1', expires_at - 1 from lock_instance");
-		try (QuorumLockManager locks = JdbcLocks.connect("shop", file)) {
-			assertThat(locks.health().toCompletableFuture().join().hasQuorum()).isFalse();
+		try (QuorumLockManager locks = Managers.connect(file)) {
+			assertThat(ask(locks, JOB)).isEqualTo(NodeVote.Vote.QUARANTINED);
+		}
+		awaitClosed(file);
+	}
+
+	/** A manager waits only a second for its connection to close. */
+	private static void awaitClosed(JdbcDataSource file) throws SQLException {
+		try (Connection last = file.getConnection(); Statement statement = last.createStatement()) {
+			Await.until("no other connection is open", () -> {
+				try (ResultSet others = statement
+					.executeQuery("select 1 from information_schema.sessions where session_id <> session_id()")) {
+					return !others.next();
+				}
+				catch (SQLException ex) {
+					throw new IllegalStateException(ex);
+				}
+			});
 		}
 	}
 

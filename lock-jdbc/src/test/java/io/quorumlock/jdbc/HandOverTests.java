@@ -1,27 +1,20 @@
 package io.quorumlock.jdbc;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-
-import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.lease.CallerLease;
-import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -34,54 +27,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 class HandOverTests {
 
-	/** Does not give up on the database while it takes no requests. */
-	private static final QuorumSettings PATIENT = new QuorumSettings("shop", "bob", 1, Duration.ofMinutes(5),
-			Duration.ofMinutes(1), null, Duration.ofSeconds(20), new ClockDrift(0.01, Duration.ofMillis(2)),
-			RetrySettings.DEFAULTS);
+	/** A waiter that does not ask again, so that only a message can tell it. */
+	private static final QuorumSettings QUIET = new QuorumSettings("shop", "bob", 1, Patience.LEASE_TIME,
+			Patience.LEASE_TIME, null, Patience.NODE_TIMEOUT, PatientSettings.DRIFT,
+			new RetrySettings(Duration.ofMinutes(30), 2, 0.5, Duration.ofMinutes(30)));
 
-	private final List<String> statements = new CopyOnWriteArrayList<>();
+	private final RecordedStatements statements = new RecordedStatements();
 
 	@Test
 	void handOverTakesTwoStatementsOfTheHolderAndNoneOfTheWaiter() throws InterruptedException {
-		try (PostgresServer server = PostgresServer.start(); FaultProxy toBob = FaultProxy.start(server.port())) {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				FaultProxy toBob = FaultProxy.start(database.port())) {
 			PGSimpleDataSource proxied = new PGSimpleDataSource();
-			proxied.setUrl("jdbc:postgresql://127.0.0.1:" + toBob.port() + "/postgres?user=postgres");
-			try (QuorumLockManager ann = JdbcLocks.connect("shop", recording(DataSource.class, server.dataSource()));
-					QuorumLockManager bob = JdbcLocks.connect(PATIENT, proxied, JdbcNodeSettings.defaults())) {
+			proxied.setUrl(database.url());
+			proxied.setPortNumbers(new int[] { toBob.port() });
+			try (QuorumLockManager ann = Managers.connect(this.statements.of(database.dataSource()));
+					QuorumLockManager bob = Managers.connect(QUIET, proxied)) {
 				CallerLease held = (CallerLease) ann.acquire(LeaseRequest.of("report"));
 				bob.acquire(LeaseRequest.of("other"));
 				Await.until("both listen on their three channels",
-						() -> server.query("select pid " + PostgresPushTests.SUBSCRIPTIONS).size() == 6);
+						() -> database.query("select pid " + PostgresPushTests.SUBSCRIPTIONS).size() == 6);
 				CompletionStage<Lease> next = bob.acquireAsync(LeaseRequest.of("report"));
 				Await.until("the holder knows", () -> held.lease().wantedNanos() >= 0);
 				toBob.drop(FaultProxy.Direction.TO_SERVER);
 				this.statements.clear();
 				held.release();
-				assertThat(next).succeedsWithin(Duration.ofSeconds(20));
-				assertThat(this.statements).filteredOn((statement) -> statement.contains("report")).hasSize(2);
+				Lease granted = next.toCompletableFuture().join();
+				assertThat(this.statements.executed()).filteredOn((statement) -> statement.contains("report"))
+					.hasSize(2);
+				// A connection that has lost bytes is of no more use
+				toBob.reset();
 				toBob.heal();
+				Voters.awaitAll(bob);
+				granted.close();
 			}
 		}
-	}
-
-	private <T> T recording(Class<T> type, T target) {
-		InvocationHandler recorder = (proxy, method, arguments) -> {
-			if (method.getName().startsWith("execute")) {
-				this.statements.add(target.toString());
-			}
-			try {
-				Object result = method.invoke(target, arguments);
-				return switch (method.getName()) {
-					case "getConnection" -> recording(Connection.class, (Connection) result);
-					case "prepareStatement" -> recording(PreparedStatement.class, (PreparedStatement) result);
-					default -> result;
-				};
-			}
-			catch (InvocationTargetException ex) {
-				throw ex.getCause();
-			}
-		};
-		return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { type }, recorder));
 	}
 
 }

@@ -6,12 +6,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.NodeVote;
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.NodeRules;
@@ -20,6 +22,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * What MariaDB and MySQL notice of what administrators do.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("once")
-@Tag("slow")
 abstract class InnoDbMarkContract extends MarkContract {
 
 	private InstalledServer server;
@@ -51,7 +52,9 @@ abstract class InnoDbMarkContract extends MarkContract {
 
 	@AfterAll
 	void stop() {
-		this.server.close();
+		if (this.server != null) {
+			this.server.close();
+		}
 	}
 
 	@Override
@@ -61,7 +64,7 @@ abstract class InnoDbMarkContract extends MarkContract {
 
 	private QuorumLockManager start(String url, QuorumSettings settings) {
 		try {
-			return JdbcLocks.connect(settings, dataSource(url), JdbcNodeSettings.defaults());
+			return Managers.connect(settings, dataSource(url));
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);
@@ -77,12 +80,11 @@ abstract class InnoDbMarkContract extends MarkContract {
 
 	@Test
 	void newInstanceNoticesOthersAlsoFromAnotherDefaultDatabase() throws Exception {
-		JdbcNodeSettings shared = JdbcNodeSettings.defaults().withTables("locks102.lock_", true);
+		JdbcNodeSettings shared = Managers.PATIENT.withTables("locks102.lock_", true);
 		try (QuorumLockManager holder = connect(102, "holder"); Lease held = holder.acquire(LeaseRequest.of("job"))) {
 			execute(102, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance");
 			try (QuorumLockManager next = JdbcLocks.connect(settings("next"), dataSource(url(103)), shared)) {
-				assertThatExceptionOfType(QuorumUnavailableException.class)
-					.isThrownBy(() -> next.tryAcquire(LeaseRequest.of(held.lock())).ifPresent(Lease::close));
+				assertThat(ask(next, LeaseRequest.of(held.lock()))).isEqualTo(NodeVote.Vote.QUARANTINED);
 			}
 		}
 	}
@@ -112,33 +114,42 @@ abstract class InnoDbMarkContract extends MarkContract {
 
 	/** Each second store has statements that the server prepares. */
 	private String url(int store) {
-		return this.server.url().replace("/locks", "/locks" + store) + "&useServerPrepStmts=" + (store % 2 == 0);
+		return this.server.url("locks" + store) + "&useServerPrepStmts=" + (store % 2 == 0);
 	}
 
 	@Override
 	protected List<Situation> situations() {
-		return List.of(sql(true, "truncate lock_name"), sql(true, "delete from lock_name"),
-				sql(true, "truncate lock_session"),
-				sql(true, "drop table lock_name, lock_session, lock_node, lock_usage, lock_instance"),
-				new Situation("all tables are emptied", true, false,
+		QuarantineCause emptied = QuarantineCause.EMPTIED;
+		// Without its row of the node, a server that started a moment ago assumes a crash
+		QuarantineCause[] blank = { emptied, QuarantineCause.RESTARTED };
+		return List.of(sql("truncate lock_name", emptied), sql("delete from lock_name", emptied),
+				sql("truncate lock_session", emptied),
+				sql("drop table lock_name, lock_session, lock_node, lock_usage, lock_instance", blank),
+				new Situation("all tables are emptied",
 						(store) -> execute(store, "delete from lock_usage", "delete from lock_node",
-								"delete from lock_name", "delete from lock_session", "delete from lock_instance")),
-				new Situation("a dump is restored", true, false, this::restore),
-				new Situation("the same, with statements that the server has prepared", true, false, this::restore),
-				sql(false, "analyze table lock_name"),
-				new Situation("an instance in another time zone joins", false, false, this::joinFromAnotherZone),
-				new Situation("the server is restarted", false, true, (store) -> this.server.restart()),
-				new Situation("the server is restarted, and its commits are not durable", true, true, (store) -> {
+								"delete from lock_name", "delete from lock_session", "delete from lock_instance"),
+						blank),
+				new Situation("a dump is restored", this::restore, QuarantineCause.RESTORED),
+				new Situation("the same, with statements that the server has prepared", this::restore,
+						QuarantineCause.RESTORED),
+				sql("analyze table lock_name"),
+				new Situation("an instance in another time zone joins", this::joinFromAnotherZone),
+				new Situation("the server is restarted", (store) -> this.server.restart()),
+				new Situation("the server is restarted, and its commits are not durable", (store) -> {
 					execute(store, "set global innodb_flush_log_at_trx_commit = 2");
-					try (QuorumLockManager another = connect(store, "another")) {
-						another.health().toCompletableFuture().join();
-					}
+					connect(store, "another").close();
 					this.server.restart();
-				}));
+				}, QuarantineCause.RESTARTED));
 	}
 
-	private Situation sql(boolean forgets, String sql) {
-		return new Situation(sql, forgets, false, (store) -> execute(store, sql));
+	@Test
+	@RealTime
+	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+		requireQuarantineEnds(200, (store) -> execute(store, "truncate lock_name"));
+	}
+
+	private Situation sql(String sql, QuarantineCause... causes) {
+		return new Situation(sql, (store) -> execute(store, sql), causes);
 	}
 
 	private void execute(int store, String... statements) {
@@ -168,8 +179,10 @@ abstract class InnoDbMarkContract extends MarkContract {
 	}
 
 	private static void awaitNextSecond() {
-		long second = System.currentTimeMillis() / 1000;
-		Await.until("the next second has begun", () -> System.currentTimeMillis() / 1000 > second);
+		// Holds at any speed: waiting for longer does no harm.
+		LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
+		long second = seconds.getAsLong();
+		Await.until("the next second has begun", () -> seconds.getAsLong() > second);
 	}
 
 }

@@ -4,35 +4,21 @@ import java.sql.SQLException;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Programs;
-import org.junit.jupiter.api.AfterAll;
+import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
  * The contract on MariaDB.
  */
-@EnabledIf("isInstalled")
+@Installed("mariadbd")
 @Tag("once")
-@Tag("slow")
 class MariaDbContractTests extends DatabaseNodeContract {
-
-	private final InstalledServer server = InstalledServer.mariaDb();
-
-	static boolean isInstalled() {
-		return Programs.find("mariadbd").isPresent();
-	}
 
 	@Override
 	DataSource dataSource() throws SQLException {
-		return new MariaDbDataSource(this.server.url());
-	}
-
-	@AfterAll
-	void stop() {
-		this.server.close();
+		return new MariaDbDataSource(SharedDatabases.mariaDb());
 	}
 
 }

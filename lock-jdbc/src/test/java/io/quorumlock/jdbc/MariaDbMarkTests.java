@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import io.quorumlock.testkit.InstalledServer;
-import org.junit.jupiter.api.condition.EnabledIf;
+import io.quorumlock.testkit.junit.Installed;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
  * What MariaDB notices.
  */
-@EnabledIf("io.quorumlock.jdbc.MariaDbContractTests#isInstalled")
+@Installed("mariadbd")
 class MariaDbMarkTests extends InnoDbMarkContract {
 
 	@Override

@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.Patience;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
@@ -65,8 +66,8 @@ final class MariaDbPair implements AutoCloseable {
 	/** Waits until the replica has all that the primary has written. */
 	void awaitReplica() {
 		Map<String, String> written = read(this.primary, "show master status");
-		String reached = read(this.replica,
-				"select master_pos_wait('" + written.get("File") + "', " + written.get("Position") + ", 20) as events")
+		String reached = read(this.replica, "select master_pos_wait('" + written.get("File") + "', "
+				+ written.get("Position") + ", " + Patience.LIMIT.toSeconds() + ") as events")
 			.get("events");
 		if (reached == null || reached.equals("-1")) {
 			throw new AssertionError("The replica does not follow: " + read(this.replica, "show slave status"));
@@ -82,7 +83,7 @@ final class MariaDbPair implements AutoCloseable {
 	}
 
 	/**
-	 * Lets the replica run for longer than a lease, which says nothing about its data.
+	 * Lets the replica run for a while, which must not shorten its quarantine.
 	 */
 	void awaitUptime(Duration uptime) {
 		Await.until("the replica has run for " + uptime, () -> Long

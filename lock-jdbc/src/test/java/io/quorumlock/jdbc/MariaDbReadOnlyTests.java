@@ -8,9 +8,9 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,12 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A MariaDB that another server has replaced, and that refuses writes since.
  */
-@EnabledIf("isInstalled")
+@Installed("mariadbd")
+@Tag("once")
 class MariaDbReadOnlyTests {
-
-	static boolean isInstalled() {
-		return Programs.find("mariadbd").isPresent();
-	}
 
 	@Test
 	void connectionToAFormerPrimaryIsGivenUp() throws SQLException {

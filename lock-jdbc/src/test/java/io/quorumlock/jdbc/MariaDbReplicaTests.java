@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -16,27 +17,22 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * What happens to locks and to replication when a replica takes over. All servers have
  * the same host name. Those of the first pair may lose commits in a restart.
  */
-@EnabledIf("isInstalled")
+@Installed("mariadbd")
+@RealTime
 @Tag("once")
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MariaDbReplicaTests extends MarkContract {
 
 	private static final List<String> FORMATS = List.of("ROW", "STATEMENT");
 
-	private static final LeaseRequest REPORT = LeaseRequest.of("report").withWaitTime(Duration.ofMinutes(1));
+	private static final LeaseRequest REPORT = LeaseRequest.of("report");
 
-	private static List<MariaDbPair> servers;
-
-	static boolean isInstalled() {
-		return MariaDbContractTests.isInstalled();
-	}
+	private static List<MariaDbPair> servers = List.of();
 
 	@BeforeAll
 	static void start() {
@@ -51,11 +47,10 @@ class MariaDbReplicaTests extends MarkContract {
 	@Override
 	protected List<Situation> situations() {
 		return FORMATS.stream()
-			.map((format) -> new Situation("a replica that lags behind is promoted, format " + format, true, false,
-					(store) -> {
-						servers.get(store).awaitUptime(LEASE);
-						servers.get(store).failOver();
-					}))
+			.map((format) -> new Situation("a replica that lags behind is promoted, format " + format, (store) -> {
+				servers.get(store).awaitUptime(Duration.ofSeconds(5));
+				servers.get(store).failOver();
+			}, QuarantineCause.RESTORED))
 			.toList();
 	}
 
@@ -67,7 +62,7 @@ class MariaDbReplicaTests extends MarkContract {
 	}
 
 	private static QuorumLockManager connect(MariaDbPair pair, QuorumSettings settings) {
-		return JdbcLocks.connect(settings, pair.dataSource(), JdbcNodeSettings.defaults());
+		return Managers.connect(settings, pair.dataSource());
 	}
 
 	/** Comes first, as it leaves behind what the others need. */
@@ -78,14 +73,12 @@ class MariaDbReplicaTests extends MarkContract {
 	}
 
 	private static void failOverAndFollow(MariaDbPair pair) {
-		QuorumSettings settings = new QuorumSettings("shop", "shop", 1, Duration.ofMillis(3100), Duration.ZERO, null,
-				Duration.ofMillis(500), new ClockDrift(0.01, Duration.ofMillis(2)), RetrySettings.DEFAULTS);
-		try (QuorumLockManager manager = connect(pair, settings)) {
+		try (QuorumLockManager manager = connect(pair, shortLeases("shop"))) {
 			manager.acquire(REPORT).close();
 			pair.awaitReplica();
 			pair.failOver();
 			manager.acquire(REPORT).close();
-			manager.acquire(LeaseRequest.of("new").withWaitTime(Duration.ofMinutes(1))).close();
+			manager.acquire(LeaseRequest.of("new")).close();
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);

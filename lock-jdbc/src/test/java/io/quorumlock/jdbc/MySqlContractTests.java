@@ -3,26 +3,16 @@ package io.quorumlock.jdbc;
 import javax.sql.DataSource;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
-import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Programs;
-import org.junit.jupiter.api.AfterAll;
+import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * The contract on MySQL.
  */
-@EnabledIf("isInstalled")
+@Installed("mysqld")
 @Tag("once")
-@Tag("slow")
 class MySqlContractTests extends DatabaseNodeContract {
-
-	private final InstalledServer server = InstalledServer.mySql("--skip-log-bin",
-			"--innodb-flush-log-at-trx-commit=2");
-
-	static boolean isInstalled() {
-		return Programs.find("mysqld").isPresent();
-	}
 
 	static DataSource dataSource(String url) {
 		MysqlDataSource dataSource = new MysqlDataSource();
@@ -32,12 +22,7 @@ class MySqlContractTests extends DatabaseNodeContract {
 
 	@Override
 	DataSource dataSource() {
-		return dataSource(this.server.url());
-	}
-
-	@AfterAll
-	void stop() {
-		this.server.close();
+		return dataSource(SharedDatabases.mySql());
 	}
 
 }

@@ -3,12 +3,12 @@ package io.quorumlock.jdbc;
 import javax.sql.DataSource;
 
 import io.quorumlock.testkit.InstalledServer;
-import org.junit.jupiter.api.condition.EnabledIf;
+import io.quorumlock.testkit.junit.Installed;
 
 /**
  * What MySQL notices.
  */
-@EnabledIf("io.quorumlock.jdbc.MySqlContractTests#isInstalled")
+@Installed("mysqld")
 class MySqlMarkTests extends InnoDbMarkContract {
 
 	@Override

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import javax.sql.DataSource;
@@ -12,11 +11,10 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.PostgresServer;
-import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,19 +24,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Behind PgBouncer, where each transaction may run on another connection.
  */
 @Tag("once")
-@Tag("slow")
-@EnabledIf("isInstalled")
+@Installed("pgbouncer")
 class PgBouncerTests {
-
-	static boolean isInstalled() {
-		return Programs.find("pgbouncer").isPresent();
-	}
 
 	@Test
 	void statementsAreNotPreparedOnAConnectionOfOthers() {
-		try (PostgresServer server = PostgresServer.start();
-				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			DataSource dataSource = withTables(server, pooler);
+		try (PostgresDatabase database = PostgresDatabase.create();
+				InstalledServer pooler = InstalledServer.pgBouncer(database)) {
+			DataSource dataSource = withTables(database, pooler);
 			try (DatabaseClient ann = new DatabaseClient(dataSource).connected();
 					DatabaseClient bob = new DatabaseClient(dataSource).connected()) {
 				// The first statement of each has the same name, and not the same text
@@ -54,23 +47,24 @@ class PgBouncerTests {
 	/** A quiet pooler serves all instances from one connection. */
 	@Test
 	void newInstanceThatCreatesTheTablesWaits() throws InterruptedException {
-		try (PostgresServer server = PostgresServer.start();
-				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			DataSource dataSource = withTables(server, pooler);
-			try (QuorumLockManager ann = JdbcLocks.connect("shop", dataSource);
+		try (PostgresDatabase database = PostgresDatabase.create();
+				InstalledServer pooler = InstalledServer.pgBouncer(database)) {
+			DataSource dataSource = withTables(database, pooler);
+			try (QuorumLockManager ann = Managers.connect(dataSource);
 					Lease held = ann.acquire(LeaseRequest.of("report"))) {
-				server.execute("drop table lock_name, lock_session, lock_node, lock_usage, lock_instance");
-				try (QuorumLockManager bob = JdbcLocks.connect("shop", dataSource)) {
+				database.execute("drop table lock_name, lock_session, lock_node, lock_usage, lock_instance");
+				try (QuorumLockManager bob = Managers.connect(dataSource)) {
 					assertThatExceptionOfType(QuorumUnavailableException.class)
-						.isThrownBy(() -> bob.tryAcquire(LeaseRequest.of(held.lock())).ifPresent(Lease::close));
+						.isThrownBy(() -> bob.tryAcquire(LeaseRequest.of(held.lock())).ifPresent(Lease::close))
+						.withMessageContaining("QUARANTINED");
 				}
 			}
 		}
 	}
 
 	/** Behind a pooler, new tables would wait for a lease time. */
-	static DataSource withTables(PostgresServer server, InstalledServer pooler) {
-		JdbcLocks.connect("shop", server.dataSource()).close();
+	static DataSource withTables(PostgresDatabase database, InstalledServer pooler) {
+		Managers.connect(database.dataSource()).close();
 		PGSimpleDataSource dataSource = new PGSimpleDataSource();
 		dataSource.setUrl(pooler.url());
 		return dataSource;
@@ -86,22 +80,23 @@ class PgBouncerTests {
 
 	@Test
 	void locksAreWaitedForByPolling() throws Exception {
-		try (PostgresServer server = PostgresServer.start();
-				InstalledServer pooler = InstalledServer.pgBouncer(server)) {
-			DataSource dataSource = withTables(server, pooler);
-			try (QuorumLockManager ann = JdbcLocks.connect("shop", dataSource);
-					QuorumLockManager bob = JdbcLocks.connect("shop", dataSource)) {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				InstalledServer pooler = InstalledServer.pgBouncer(database)) {
+			DataSource dataSource = withTables(database, pooler);
+			try (QuorumLockManager ann = Managers.connect(dataSource);
+					QuorumLockManager bob = Managers.connect(dataSource)) {
 				for (int i = 0; i < 20; i++) {
 					Lease held = ann.acquire(LeaseRequest.of("report"));
-					CompletableFuture<Lease> waiting = bob
-						.acquireAsync(LeaseRequest.of("report").withWaitTime(Duration.ofSeconds(30)))
+					CompletableFuture<Lease> waiting = bob.acquireAsync(LeaseRequest.of("report"))
 						.toCompletableFuture();
 					held.close();
 					Lease next = waiting.join();
 					assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
 					next.close();
 				}
-				assertThat(server.query("select pid from pg_locks where locktype = 'advisory'")).isEmpty();
+				assertThat(database.query("select pid from pg_locks join pg_stat_activity using (pid) "
+						+ "where locktype = 'advisory' and datname = current_database()"))
+					.isEmpty();
 			}
 		}
 	}

@@ -12,7 +12,8 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +28,7 @@ class PostgresContractTests extends DatabaseNodeContract {
 
 	private static final String MARK = "that is all";
 
-	private final PostgresServer server = PostgresServer.start();
+	private PostgresDatabase database;
 
 	private final Map<String, String> channels = new HashMap<>();
 
@@ -35,12 +36,13 @@ class PostgresContractTests extends DatabaseNodeContract {
 
 	@Override
 	DataSource dataSource() {
-		return this.server.dataSource();
+		this.database = PostgresDatabase.create();
+		return this.database.dataSource();
 	}
 
 	@BeforeAll
 	void listen() throws SQLException {
-		this.listening = dataSource().getConnection();
+		this.listening = this.database.dataSource().getConnection();
 		List<String> all = new ArrayList<>(REPLY_CHANNELS);
 		all.add(MARK);
 		try (Statement statement = this.listening.createStatement()) {
@@ -53,17 +55,20 @@ class PostgresContractTests extends DatabaseNodeContract {
 
 	@AfterAll
 	void stop() throws SQLException {
-		this.listening.close();
-		this.server.close();
+		if (this.listening != null) {
+			this.listening.close();
+			this.database.close();
+		}
 	}
 
 	@Override
 	protected List<String> heard() {
-		this.server.execute("select pg_notify('" + NameColumn.channel(MARK) + "', '')");
 		List<String> heard = new ArrayList<>();
-		try {
+		try (Statement statement = this.listening.createStatement()) {
+			statement.execute("select pg_notify('" + NameColumn.channel(MARK) + "', '')");
 			while (true) {
-				for (PGNotification each : this.listening.unwrap(PGConnection.class).getNotifications(10_000)) {
+				for (PGNotification each : this.listening.unwrap(PGConnection.class)
+					.getNotifications(Patience.MILLIS)) {
 					String channel = this.channels.get(each.getName());
 					if (channel.equals(MARK)) {
 						return heard;

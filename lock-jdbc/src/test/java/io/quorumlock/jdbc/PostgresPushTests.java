@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.testing.PushContract;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,26 +22,28 @@ class PostgresPushTests extends PushContract {
 
 	/** A row for each channel of each connection, by the lock that marks it. */
 	static final String SUBSCRIPTIONS = "from pg_locks join pg_stat_activity using (pid) where locktype = 'advisory' "
-			+ "and state = 'idle' and query like '%hashtextextended(''%'";
+			+ "and datname = current_database() and state = 'idle' and query like '%hashtextextended(''%'";
 
-	private static PostgresServer server;
+	private static PostgresDatabase database;
 
-	private List<DatabaseClient> clients;
+	private List<DatabaseClient> clients = List.of();
 
 	@BeforeAll
 	static void start() {
-		server = PostgresServer.start();
+		database = PostgresDatabase.create();
 	}
 
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (database != null) {
+			database.close();
+		}
 	}
 
 	@BeforeEach
 	void connect() {
-		this.clients = List.of(new DatabaseClient(server.dataSource()).connected(),
-				new DatabaseClient(server.dataSource()).connected());
+		this.clients = List.of(new DatabaseClient(database.dataSource()).connected(),
+				new DatabaseClient(database.dataSource()).connected());
 	}
 
 	@AfterEach
@@ -61,11 +63,11 @@ class PostgresPushTests extends PushContract {
 
 	@Override
 	protected void disconnect() {
-		List<String> pids = server.query("select distinct pid " + SUBSCRIPTIONS);
+		List<String> pids = database.query("select distinct pid " + SUBSCRIPTIONS);
 		assertThat(pids).isNotEmpty();
 		String terminate = "select pg_terminate_backend(pid) from pg_stat_activity where pid in ("
 				+ String.join(", ", pids) + ")";
-		Await.until("they have ended", () -> server.query(terminate).isEmpty());
+		Await.until("they have ended", () -> database.query(terminate).isEmpty());
 	}
 
 }

@@ -21,6 +21,7 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.NodeRules;
+import io.quorumlock.testing.Tokens;
 
 /**
  * The tables of a real database, on a connection whose clock stands still until the test
@@ -35,9 +36,11 @@ public final class TimedDatabase implements AutoCloseable {
 	private final Dialect dialect;
 
 	/** In the middle of a millisecond, as MySQL's clock is set to a rounded number. */
-	private Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusNanos(500_000);
+	private Instant now = Instant.EPOCH.plus(Tokens.now(), ChronoUnit.MICROS)
+		.truncatedTo(ChronoUnit.MILLIS)
+		.plusNanos(500_000);
 
-	TimedDatabase(DataSource dataSource) throws SQLException {
+	public TimedDatabase(DataSource dataSource) throws SQLException {
 		this.connection = dataSource.getConnection();
 		this.dialect = Dialect.of(this.connection);
 		Schema.create(this.connection, this.dialect, "lock_");
@@ -55,6 +58,15 @@ public final class TimedDatabase implements AutoCloseable {
 	/** Called by H2. */
 	public static Instant clockOfH2() {
 		return clockOfH2;
+	}
+
+	/** Returns the connection whose clock stands still. */
+	public Connection connection() {
+		return this.connection;
+	}
+
+	public long nowMicros() {
+		return ChronoUnit.MICROS.between(Instant.EPOCH, this.now);
 	}
 
 	void advance(Duration duration) {

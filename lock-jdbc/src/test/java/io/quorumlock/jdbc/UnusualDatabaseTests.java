@@ -14,7 +14,10 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,18 +31,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Databases that were not set up with their defaults.
  */
 @Tag("once")
-@Tag("slow")
 class UnusualDatabaseTests {
 
 	@Test
 	void lettersThatTheEncodingLacksAreLockedSavedAndFenced() throws Exception {
-		try (PostgresServer server = PostgresServer.start()) {
-			server.execute("create database old encoding 'LATIN1' locale 'C' template template0");
+		try (PostgresDatabase server = PostgresDatabase.create()) {
+			String old = server.name() + "_latin1";
+			server.execute("create database " + old + " encoding 'LATIN1' locale 'C' template template0");
 			PGSimpleDataSource database = new PGSimpleDataSource();
 			database.setUrl(server.url());
-			database.setDatabaseName("old");
-			try (QuorumLockManager ann = JdbcLocks.connect("shop", database);
-					QuorumLockManager bob = JdbcLocks.connect("shop", database);
+			database.setDatabaseName(old);
+			try (QuorumLockManager ann = Managers.connect(database);
+					QuorumLockManager bob = Managers.connect(database);
 					Connection connection = database.getConnection()) {
 				Lease held = ann.acquire(LeaseRequest.of("city", "東京"));
 				bob.acquire(LeaseRequest.of("city", "大阪")).close();
@@ -60,10 +63,10 @@ class UnusualDatabaseTests {
 
 	private static void requireAnyTextIsSaved(Checkpoint checkpoint) {
 		List<String> parts = List.of("\\", "u", "20ac", "€", "ö", "😀", " ", "\n", "\0", "$1");
-		Random random = new Random(1);
-		for (int i = 0; i < 100; i++) {
+		Random random = new Random(Cases.seed());
+		for (int i = 0; i < Cases.count(20, 100); i++) {
 			String text = random.ints(20, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
-			checkpoint.save(text, Duration.ofMinutes(1));
+			checkpoint.save(text, Patience.LEASE_TIME);
 			assertThat(checkpoint.read()).map(Checkpoint.Saved::text).hasValue(text);
 		}
 	}
@@ -74,7 +77,7 @@ class UnusualDatabaseTests {
 	void heldLocksAreListedInEachModeOfH2(String mode) throws InterruptedException {
 		JdbcDataSource database = new JdbcDataSource();
 		database.setURL("jdbc:h2:mem:" + mode + ";MODE=" + mode);
-		try (QuorumLockManager locks = JdbcLocks.connect("shop", database);
+		try (QuorumLockManager locks = Managers.connect(database);
 				Lease held = locks.acquire(LeaseRequest.of("report"));
 				DatabaseClient client = new DatabaseClient(database).connected()) {
 			assertThat(client.answers(new Operation.ListHeld("shop", Operation.ListHeld.BEGINNING)).toString())
@@ -83,16 +86,19 @@ class UnusualDatabaseTests {
 	}
 
 	@Test
+	@RealTime
 	void idleListenerSendsNothing() {
 		JdbcNodeSettings quick = new JdbcNodeSettings("lock_", true, Duration.ZERO, Duration.ZERO,
 				Duration.ofMillis(500));
-		try (PostgresServer server = PostgresServer.start();
+		try (PostgresDatabase server = PostgresDatabase.create();
 				DatabaseClient client = new DatabaseClient(server.dataSource(), quick).connected()) {
 			client.on((node) -> node.subscribe("news", (text) -> {
 			}));
-			Await.until("both connections rest for longer than a listener waits", () -> server
-				.query("select pid from pg_stat_activity where state = 'idle' and state_change < now() - interval '2s'")
-				.size() == 2);
+			Await.until("both connections rest for longer than a listener waits",
+					() -> server
+						.query("select pid from pg_stat_activity where datname = current_database() "
+								+ "and state = 'idle' and state_change < now() - interval '2s'")
+						.size() == 2);
 		}
 	}
 

@@ -17,6 +17,8 @@ import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
 import io.quorumlock.quorum.Production;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,12 +34,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("once")
 @Tag("simulation")
+@OpenEnded
 class DatabaseSimulationTests {
 
-	/** With all their round trips, they take much longer than those on other nodes. */
-	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 300) / 25);
+	/** The default number of histories, in which each kind of trouble occurs. */
+	private static final long SAMPLE = 12;
 
-	private static final long FIRST_SEED = Long.getLong("seed", System.currentTimeMillis());
+	/** With all their round trips, they take much longer than those on other nodes. */
+	private static final long HISTORIES = Math.max(1, Long.getLong("histories", 25 * SAMPLE) / 25);
+
+	private static final long FIRST_SEED = Cases.seed();
 
 	private static final long MUTANT_HISTORIES = 2000;
 
@@ -45,6 +51,10 @@ class DatabaseSimulationTests {
 	void historiesBreakNothing() {
 		Simulation simulation = Simulation.run(new OnDatabases(null), FIRST_SEED, HISTORIES);
 		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+		// Fewer histories are run only to repeat a failure
+		if (HISTORIES >= SAMPLE) {
+			SimulationTests.requireThatFaultsHadEffects(simulation);
+		}
 	}
 
 	@ParameterizedTest

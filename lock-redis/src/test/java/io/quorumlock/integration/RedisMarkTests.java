@@ -2,17 +2,24 @@ package io.quorumlock.integration;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * What a Redis server notices of what administrators do; for more, see
@@ -21,40 +28,61 @@ import org.junit.jupiter.api.Tag;
 @Tag("once")
 class RedisMarkTests extends MarkContract {
 
-	private static final List<RedisServer> servers = new ArrayList<>();
+	private static final RedisNodeSettings PATIENT = RedisNodeSettings.defaults()
+		.withPatience(Patience.LIMIT, Patience.LIMIT);
 
-	@BeforeAll
-	static void start() {
-		for (int i = 0; i < 7; i++) {
-			servers.add(RedisServer.start("--repl-diskless-sync-delay", "0"));
-		}
-	}
+	private final Map<Integer, RedisServer> servers = new HashMap<>();
 
-	@AfterAll
-	static void stop() {
-		servers.forEach(RedisServer::close);
+	@AfterEach
+	void stop() {
+		this.servers.values().forEach(RedisServer::close);
 	}
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
-		return RedisLocks.builder().nodes(servers.get(store).uri()).settings(settings).connect();
+		RedisServer server = this.servers.computeIfAbsent(store, (key) -> startServer());
+		return RedisLocks.builder()
+			.nodes(server.uri())
+			.nodeSettings(PATIENT.withNodeTimeout(settings.nodeTimeout()))
+			.settings(settings)
+			.connect();
+	}
+
+	private static RedisServer startServer() {
+		List<String> options = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
+		if (RedisBinary.preferred().majorVersion() >= 7) {
+			// Earlier versions allow DEBUG, and do not know this option
+			options.addAll(List.of("--enable-debug-command", "local"));
+		}
+		return RedisServer.start(options.toArray(String[]::new));
 	}
 
 	@Override
 	protected List<Situation> situations() {
-		return List.of(commands(true, "FLUSHALL"), commands(true, "FLUSHALL", "CONFIG RESETSTAT"),
-				commands(true, "SWAPDB 0 1"), commands(false, "CONFIG RESETSTAT"), commands(false, "DEBUG RELOAD"),
-				new Situation("the server is restarted", true, false, (store) -> servers.get(store).restart()),
-				new Situation("a backup is made", false, false, (store) -> {
-					try (RedisServer replica = RedisServer.start()) {
-						follow(replica, servers.get(store));
-					}
-				}));
+		return List
+			.of(commands(List.of("FLUSHALL"), QuarantineCause.EMPTIED),
+					commands(List.of("FLUSHALL", "CONFIG RESETSTAT"), QuarantineCause.EMPTIED),
+					commands(List.of("SWAPDB 0 1"), QuarantineCause.EMPTIED), commands(List.of("CONFIG RESETSTAT")),
+					commands(List.of("DEBUG RELOAD")),
+					// An empty server counts as new once it has run for two seconds
+					new Situation("the server is restarted", (store) -> this.servers.get(store).restart(),
+							QuarantineCause.EMPTIED, QuarantineCause.NEW),
+					new Situation("a backup is made", (store) -> {
+						try (RedisServer replica = RedisServer.start()) {
+							follow(replica, this.servers.get(store));
+						}
+					}));
 	}
 
-	private static Situation commands(boolean forgets, String... commands) {
-		return new Situation(String.join(", ", commands), forgets, false,
-				(store) -> List.of(commands).forEach(servers.get(store)::execute));
+	@Test
+	@RealTime
+	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+		requireQuarantineEnds(0, (store) -> this.servers.get(store).flushAll());
+	}
+
+	private Situation commands(List<String> commands, QuarantineCause... causes) {
+		return new Situation(String.join(", ", commands), (store) -> commands.forEach(this.servers.get(store)::execute),
+				causes);
 	}
 
 	private static void follow(RedisServer replica, RedisServer master) {

@@ -11,6 +11,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,7 @@ class RacingTriesTests {
 			clients.add(cluster.client(new Wind(cluster.world().random().split())));
 		}
 		List<Integer> runs = new ArrayList<>();
-		for (int tick = 0; tick < 300; tick++) {
+		for (int tick = 0; tick < Cases.count(30, 300); tick++) {
 			int[] run = { 0 };
 			for (Cluster.Client client : clients) {
 				long late = cluster.world().random().nextLong(2_000_000);

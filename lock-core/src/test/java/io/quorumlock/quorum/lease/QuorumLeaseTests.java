@@ -107,6 +107,7 @@ class QuorumLeaseTests {
 
 	private LeaseGroup group() {
 		SimulatedProcess process = this.client.process();
+		// Holds at any speed: the timeout is in virtual time.
 		List<NodeLink> links = this.client.connections()
 			.stream()
 			.map((node) -> new NodeLink(node, LinkSettings.withTimeout(Duration.ofMillis(50)), process.clock(),

@@ -19,6 +19,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,7 @@ import static org.assertj.core.api.Assertions.within;
  */
 class VoteRepairTests {
 
-	private static final int LEASES = 10_000;
+	private static final int LEASES = Cases.count(2000, 10_000);
 
 	private static final int NODES = 5;
 

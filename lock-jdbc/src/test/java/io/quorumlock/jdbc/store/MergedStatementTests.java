@@ -26,14 +26,17 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.Nemesis;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,11 +46,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The statement for many names, on each server that is installed, and on the empty
- * database of {@code -Durl}. {@code -Dminutes} says how long batches overlap.
+ * The statement for many names, on PostgreSQL, in CI on each server that is installed,
+ * and on the empty database of {@code -Durl}. {@code -Dminutes} says how long batches
+ * overlap.
  */
 @Tag("once")
-@Tag("slow")
 class MergedStatementTests {
 
 	private static final NodeRules RULES = new NodeRules();
@@ -62,16 +65,16 @@ class MergedStatementTests {
 
 	@BeforeAll
 	static void start() {
-		PostgresServer postgres = open(PostgresServer.start());
+		PostgresDatabase postgres = open(PostgresDatabase.create());
 		urls.add(postgres.url());
 		Programs.find("pgbouncer").ifPresent((found) -> urls.add(open(InstalledServer.pgBouncer(postgres)).url()));
 		Programs.find("mariadbd")
-			.map((found) -> open(InstalledServer.mariaDb()).url())
+			.map((found) -> SharedDatabases.mariaDb())
 			.ifPresent((url) -> Collections.addAll(urls, url,
 					url + UNUSUAL + "&sessionVariables=sql_mode=SIMULTANEOUS_ASSIGNMENT",
 					url.replace("jdbc:mariadb", "jdbc:mysql")));
 		Programs.find("mysqld")
-			.map((found) -> open(InstalledServer.mySql()).url())
+			.map((found) -> SharedDatabases.mySql())
 			.ifPresent((url) -> Collections.addAll(urls, url, url + UNUSUAL));
 		Optional.ofNullable(System.getProperty("url")).ifPresent(urls::add);
 	}
@@ -104,7 +107,7 @@ class MergedStatementTests {
 			begin(ruled, session);
 		}
 		SplittableRandom random = new SplittableRandom(37);
-		long first = Ticker.system().wallMicros();
+		long first = Tokens.now();
 		Set<String> kinds = new HashSet<>();
 		for (int i = 0; i < 150; i++) {
 			long token = first + 2L * i;
@@ -144,7 +147,7 @@ class MergedStatementTests {
 		LeaseStore store = new LeaseStore(tables, RULES);
 		SessionId ann = new SessionId("ann");
 		begin(store, ann);
-		long token = Ticker.system().wallMicros();
+		long token = Tokens.now();
 		assertThat(tables.acquireOrRelease(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true),
 				new Operation.Acquire(ann, 1, "b", token, 1, true)), 1))
 			.isEmpty();
@@ -161,26 +164,26 @@ class MergedStatementTests {
 		LeaseStore store = new LeaseStore(tables, RULES);
 		SessionId ann = new SessionId("ann");
 		begin(store, ann);
-		long token = Ticker.system().wallMicros();
+		long token = Tokens.now();
 		Operation waiter = new Operation.Acquire(ann, 2, "a", token + 1, 1, true);
 		store.run(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true), waiter), 1);
 		StoredState before = tables.read("a", ann);
-		Await.until("the clock has moved", () -> Ticker.system().wallMicros() > before.nowMicros() + 2000);
+		Await.until("the clock has moved", () -> Tokens.now() > before.nowMicros() + 2000);
 		assertThat(store.run(List.of(waiter), 1)).singleElement().isInstanceOf(Answer.Taken.class);
 		assertThat(tables.read("a", ann).name()).isEqualTo(before.name());
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "nothing happens, 4", "it keeps no more, 1", "it loses them, 2" })
+	@Installed("mariadbd")
 	void mariaDbKeepsTheStatementsOfALoneCallerIfItCan(String event, int callsByName) throws SQLException {
-		String url = urls.stream().filter((each) -> each.contains("mariadb")).findFirst().orElseGet(Assumptions::abort)
-				+ "&useResetConnection=true";
+		String url = SharedDatabases.mariaDb() + "&useResetConnection=true";
 		SqlLeaseTables tables = tables(url, create(url));
 		SessionId ann = new SessionId("ann");
 		begin(new LeaseStore(tables, RULES), ann);
-		Operation a = new Operation.Acquire(ann, 1, "a", Ticker.system().wallMicros(), 1, true);
-		Operation b = new Operation.Acquire(ann, 1, "b", Ticker.system().wallMicros(), 1, true);
-		Operation c = new Operation.Acquire(ann, 1, "c", Ticker.system().wallMicros(), 1, true);
+		Operation a = new Operation.Acquire(ann, 1, "a", Tokens.now(), 1, true);
+		Operation b = new Operation.Acquire(ann, 1, "b", Tokens.now(), 1, true);
+		Operation c = new Operation.Acquire(ann, 1, "c", Tokens.now(), 1, true);
 		assertThat(tables.acquireOrRelease(List.of(a), 1)).isEmpty();
 		try (Statement statement = tables.connection.createStatement()) {
 			switch (event) {
@@ -191,16 +194,22 @@ class MergedStatementTests {
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), b), 1)).isEmpty();
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "b")), 1)).isEmpty();
 			assertThat(tables.acquireOrRelease(List.of(c), 1)).isEmpty();
-			statement.execute("set global max_prepared_stmt_count = default");
 			ResultSet status = statement.executeQuery("show session status like 'Com_execute_sql'");
 			assertThat(status.next()).isTrue();
 			assertThat(status.getInt("Value")).isEqualTo(callsByName);
+		}
+		finally {
+			try (Statement statement = tables.connection.createStatement()) {
+				statement.execute("set global max_prepared_stmt_count = default");
+			}
 		}
 	}
 
 	/** Nothing is repeated here, so a deadlock would end the test with its exception. */
 	@ParameterizedTest
 	@MethodSource("urls")
+	@RealTime
+	@OpenEnded
 	void overlappingBatchesNeitherDeadlockNorGrantTwice(String url) throws Exception {
 		String prefix = create(url);
 		Nemesis nemesis = new Nemesis(Duration.ofSeconds(1));
@@ -234,7 +243,7 @@ class MergedStatementTests {
 			for (String name : (batches++ % 2 == 0) ? dice.shuffled(names).subList(0, 40)
 					: dice.shuffled(names.subList(0, 2))) {
 				batch.add((own.remove(name) && held.remove(name)) ? new Operation.Release(session, 1, name)
-						: new Operation.Acquire(session, 1, name, Ticker.system().wallMicros(), 1, false));
+						: new Operation.Acquire(session, 1, name, Tokens.now(), 1, false));
 			}
 			List<Answer> answers = store.run(batch, 1);
 			for (int i = 0; i < batch.size(); i++) {

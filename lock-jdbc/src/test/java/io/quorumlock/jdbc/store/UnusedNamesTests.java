@@ -1,17 +1,18 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.jdbc.TimedDatabase;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,11 +26,13 @@ class UnusedNamesTests {
 
 	@Test
 	void unusedNamesAreRemovedPageByPage() throws SQLException {
-		try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:")) {
-			Schema.create(connection, Dialect.H2, "lock_");
+		JdbcDataSource dataSource = new JdbcDataSource();
+		dataSource.setURL("jdbc:h2:mem:");
+		try (TimedDatabase database = new TimedDatabase(dataSource)) {
+			Connection connection = database.connection();
 			SqlLeaseTables tables = new SqlLeaseTables(connection, Dialect.H2, "lock_");
 			LeaseStore store = new LeaseStore(tables, new NodeRules());
-			long old = System.currentTimeMillis() * 1000 - 61_000_000;
+			long old = database.nowMicros() - 61_000_000;
 			store.run(List.of(new Operation.QueryStatus(0), new Operation.Open(ANN, 30_000, "ann", "replies")), 1);
 			for (int i = 0; i < 700; i++) {
 				assertThat(acquireAndRelease(store, "old" + i, old + i)).isEqualTo(new Answer.Granted());

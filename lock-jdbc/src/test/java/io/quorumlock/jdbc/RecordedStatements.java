@@ -1,0 +1,63 @@
+package io.quorumlock.jdbc;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import javax.sql.DataSource;
+
+/**
+ * Records the prepared statements that run on the connections of a data source.
+ */
+final class RecordedStatements {
+
+	private final List<String> executed = new CopyOnWriteArrayList<>();
+
+	private final List<SQLException> failures = new CopyOnWriteArrayList<>();
+
+	/** Returns a data source whose statements are recorded here. */
+	DataSource of(DataSource dataSource) {
+		return (DataSource) recording(DataSource.class, dataSource);
+	}
+
+	/** Returns the statements as the driver prints them. */
+	List<String> executed() {
+		return List.copyOf(this.executed);
+	}
+
+	List<SQLException> failures() {
+		return List.copyOf(this.failures);
+	}
+
+	void clear() {
+		this.executed.clear();
+		this.failures.clear();
+	}
+
+	private Object recording(Class<?> type, Object target) {
+		InvocationHandler recorder = (proxy, method, arguments) -> {
+			if (method.getName().startsWith("execute")) {
+				this.executed.add(target.toString());
+			}
+			try {
+				Object result = method.invoke(target, arguments);
+				Class<?> returned = method.getReturnType();
+				return (returned == Connection.class || returned == PreparedStatement.class)
+						? recording(returned, result) : result;
+			}
+			catch (InvocationTargetException ex) {
+				if (ex.getCause() instanceof SQLException failure) {
+					this.failures.add(failure);
+				}
+				throw ex.getCause();
+			}
+		};
+		return Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { type }, recorder);
+	}
+
+}
