@@ -22,6 +22,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.Banner;
@@ -98,9 +99,13 @@ class CounterApplication {
 			for (String line = commands.readLine(); line != null; line = commands.readLine()) {
 				String[] words = line.split(" ");
 				try {
+					String answer = DONE;
 					if (words[0].equals("start")) {
 						close(context);
 						context = start(Arrays.copyOfRange(words, 1, words.length));
+					}
+					else if (words[0].equals("catalog")) {
+						answer = context.getBean(Catalog.class).answer(List.of(words).subList(1, words.length));
 					}
 					else {
 						context.getBean(CounterApplication.class).run(words, number);
@@ -108,7 +113,7 @@ class CounterApplication {
 					if (words[0].equals("stop")) {
 						context.close();
 					}
-					reports.println(DONE);
+					reports.println(answer);
 				}
 				catch (Exception ex) {
 					reports.println(ex.toString().lines().collect(Collectors.joining(" ")));
@@ -132,7 +137,11 @@ class CounterApplication {
 		if (Arrays.toString(properties).contains("spring.data.redis")) {
 			configurations.add(DataRedisAutoConfiguration.class);
 		}
-		return new SpringApplicationBuilder(CounterApplication.class)
+		SpringApplicationBuilder application = new SpringApplicationBuilder(CounterApplication.class);
+		if (List.of(properties).contains(Catalog.ARGUMENT)) {
+			application.sources(Catalog.class);
+		}
+		return application
 			.sources(Configurations.getClasses(AutoConfigurations.of(configurations.toArray(Class[]::new)),
 					AutoConfigurations.of(ofThisVersion())))
 			.properties("spring.docker.compose.enabled=false")
@@ -153,7 +162,8 @@ class CounterApplication {
 	private void run(String[] command, RandomAccessFile number) throws IOException, InterruptedException {
 		switch (command[0]) {
 			case "add" -> add(number, Integer.parseInt(command[1]));
-			case "try" -> this.locks.acquire(LeaseRequest.of(LOCK).withWaitTime(Duration.ofSeconds(2))).close();
+			case "try" -> this.locks.acquire(LeaseRequest.of(LOCK).withWaitTime(Duration.ofMillis(100))).close();
+			case "take" -> this.locks.acquire(LeaseRequest.of(LOCK)).close();
 			case "lead" -> lead();
 			case "keep" -> keep();
 			case "stop" -> reportTerm();
@@ -175,6 +185,7 @@ class CounterApplication {
 		}
 	}
 
+	@RealTime
 	private void add(RandomAccessFile number, Lease lease) throws IOException {
 		long token = lease.fencingToken().value();
 		long from = System.nanoTime();
@@ -187,10 +198,13 @@ class CounterApplication {
 		reports.println(new Hold(LOCK, this.instance, token, from, System.nanoTime()).report());
 	}
 
-	/** Calls the job as the scheduler does. */
 	void callJob() {
+		callAsScheduler(this.job, "runHourly");
+	}
+
+	static void callAsScheduler(Object bean, String method) {
 		try {
-			new ScheduledMethodRunnable(this.job, "runHourly").run();
+			new ScheduledMethodRunnable(bean, method).run();
 		}
 		catch (NoSuchMethodException ex) {
 			throw new IllegalStateException(ex);
@@ -214,6 +228,7 @@ class CounterApplication {
 		this.locks.acquire(LeaseRequest.of(HELD));
 	}
 
+	@RealTime
 	private void observeTerm() {
 		long before = System.nanoTime();
 		long number = this.leadership.term().map(FencingToken::value).orElse(0L);

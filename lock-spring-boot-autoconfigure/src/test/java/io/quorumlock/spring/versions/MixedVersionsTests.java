@@ -3,16 +3,25 @@ package io.quorumlock.spring.versions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.versions.Store.Product;
+import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,150 +29,190 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Instances of the last release and of this version side by side, as during a rolling
- * update: on each store they share a lock, a role and the runs of a job.
- * {@code -Dminutes} says how long they are updated again and again.
+ * Instances of a release and of this version side by side, as during a rolling update: on
+ * each store they share a lock, a role and the runs of a job. {@code -Dminutes} says how
+ * long they are updated again and again.
  */
+@RealTime
+@OpenEnded
+@Installed({ "mariadbd", "mysqld" })
 @Tag("once")
-@Tag("slow")
 class MixedVersionsTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
 
+	private static final Map<String, VersionJvm> releases = new HashMap<>();
+
+	private static final Map<Product, Store> stores = new EnumMap<>(Product.class);
+
 	private static Ledger ledger;
-
-	private static final List<AutoCloseable> processes = new ArrayList<>();
-
-	@TempDir
-	private static Path folder;
-
-	private static VersionJvm released;
 
 	private static VersionJvm present;
 
-	private static List<Store> stores;
+	private VersionJvm released;
 
 	private String name;
 
 	private List<String> properties;
 
 	@BeforeAll
-	static void startAll() throws Exception {
+	static void startPresent(@TempDir Path folder) throws IOException {
 		ledger = new Ledger(folder);
-		released = launch("0.2");
 		present = ledger.present();
-		processes.add(present);
-		stores = Store.startAll(3);
-		stores.forEach((store) -> processes.add(store.servers()));
-
-	}
-
-	private static VersionJvm launch(String version) throws IOException, InterruptedException {
-		VersionJvm jvm = ledger.released(version);
-		processes.add(jvm);
-		return jvm;
 	}
 
 	@AfterAll
-	static void stopAll() throws Exception {
-		for (AutoCloseable each : processes) {
-			each.close();
+	static void stopAll() {
+		present.close();
+		releases.values().forEach(VersionJvm::close);
+		stores.values().forEach(Store::close);
+	}
+
+	/** Version 0.2 needs a function that MySQL 9.6 no longer has. */
+	static List<Arguments> pairs() {
+		return Stream.of("0.2", "0.3")
+			.flatMap((release) -> Stream.of(Product.values())
+				.filter((product) -> !(release.equals("0.2") && product == Product.MYSQL))
+				.map((product) -> Arguments.of(release, product)))
+			.toList();
+	}
+
+	@ParameterizedTest
+	@MethodSource("pairs")
+	void presentJoinsReleased(String release, Product product) throws Exception {
+		use(release, product, "present_joins");
+		start(this.released);
+		ledger.add(this.released);
+		start(present);
+		ledger.add(present);
+		updateAndBack();
+		check();
+	}
+
+	@ParameterizedTest
+	@MethodSource("pairs")
+	void releasedJoinsPresent(String release, Product product) throws Exception {
+		use(release, product, "released_joins");
+		start(present);
+		ledger.add(present);
+		start(this.released);
+		ledger.add(this.released);
+		updateAndBack();
+		check();
+	}
+
+	@ParameterizedTest
+	@MethodSource("pairs")
+	void releasedWasIdleUntilThen(String release, Product product) throws Exception {
+		use(release, product, "released_idle");
+		start(this.released);
+		start(present);
+		ledger.add(present);
+		ledger.add(this.released);
+		ledger.add(this.released, present);
+		check();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void version03AndPresentShareItemsPausesHistoryAndPermits(Product product) throws Exception {
+		for (boolean releasedFirst : List.of(true, false)) {
+			use("0.3", product, releasedFirst ? "update" : "downgrade");
+			this.properties.add(Catalog.ARGUMENT);
+			start(this.released);
+			start(present);
+			if (releasedFirst) {
+				assertSecondSeesWhatFirstDid(this.released, present);
+			}
+			else {
+				assertSecondSeesWhatFirstDid(present, this.released);
+			}
+			this.released.run("stop");
+			present.run("stop");
 		}
 	}
 
-	static List<Store> stores() {
-		return stores;
-	}
+	private static void assertSecondSeesWhatFirstDid(VersionJvm first, VersionJvm second) {
+		first.run("catalog refresh 2 apple pear");
+		second.run("catalog refresh 1 apple pear plum");
+		assertThat(first.ask("catalog work")).isEqualTo("[apple, pear]");
+		assertThat(second.ask("catalog work")).isEqualTo("[plum]");
 
-	@ParameterizedTest
-	@MethodSource("stores")
-	void presentJoinsReleased(Store store) throws IOException {
-		use(store, "present_joins");
-		start(released);
-		ledger.add(released);
-		start(present);
-		ledger.add(present);
-		updateAndBack();
-		check();
-	}
+		first.run("catalog export");
+		assertThat(second.ask("catalog last-export")).isEqualTo("FAILED on " + id(first) + " with " + Catalog.ERROR);
 
-	@ParameterizedTest
-	@MethodSource("stores")
-	void releasedJoinsPresent(Store store) throws IOException {
-		use(store, "released_joins");
-		start(present);
-		ledger.add(present);
-		start(released);
-		ledger.add(released);
-		updateAndBack();
-		check();
-	}
+		first.run("catalog pause");
+		assertThat(second.ask("catalog paused-by")).isEqualTo(id(first));
+		second.run("catalog resume");
+		assertThat(first.ask("catalog paused-by")).isEqualTo("nobody");
 
-	@ParameterizedTest
-	@MethodSource("stores")
-	void releasedWasIdleUntilThen(Store store) throws IOException {
-		use(store, "released_idle");
-		start(released);
-		start(present);
-		ledger.add(present);
-		ledger.add(released);
-		ledger.add(released, present);
-		check();
+		assertThat(first.ask("catalog permit")).isEqualTo("granted");
+		assertThat(second.ask("catalog permit")).isEqualTo("granted");
+		assertThat(first.ask("catalog permit")).isEqualTo("refused");
+		assertThat(second.ask("catalog permit")).isEqualTo("refused");
 	}
 
 	/** Version 0.1 keeps its locks elsewhere, so the nodes must not be shared with it. */
 	@Test
 	void version01AndPresentRefuseEachOther() throws Exception {
-		use(stores.get(0), "former");
-		VersionJvm former = launch("0.1");
+		use("0.1", Product.REDIS, "former");
+		VersionJvm former = this.released;
 		start(former);
 		ledger.add(former);
 		start(present);
-		assertThat(present.fail("try"))
-			.contains("not used until instance released is gone: instance released keeps the same locks in format 0.1");
+		present.awaitRefusal(
+				"not used until instance released is gone: instance released keeps the same locks in format 0.1");
 		former.run("stop");
 		ledger.add(present);
 		start(former);
-		assertThat(former.fail("try"))
-			.contains("not used until instance present is gone: instance present keeps the same locks in format 2");
+		former
+			.awaitRefusal("not used until instance present is gone: instance present keeps the same locks in format 2");
 		former.run("stop");
 		present.run("stop");
 	}
 
 	@Test
-	void pauseNamesTheReleasedInstanceWhichDoesNotKnowIt() throws IOException {
-		use(stores.get(0), "pause");
-		start(released);
+	void pauseNamesTheReleasedInstanceWhichDoesNotKnowIt() throws Exception {
+		use("0.2", Product.REDIS, "pause");
+		start(this.released);
 		try (ConfigurableApplicationContext own = CounterApplication.start(this.properties.toArray(String[]::new))) {
 			assertThat(own.getBean(Jobs.class).pause("runHourly", null))
 				.contains("Instances of version 0.2 know no pause, and still run the job: released");
 		}
-		released.run("stop");
+		this.released.run("stop");
 	}
 
 	/** Begins with nothing stored. */
-	private void use(Store store, String name) throws IOException {
-		this.name = store + " " + name;
-		this.properties = new ArrayList<>(store.properties());
-		this.properties.addAll(List.of("--lock.namespace=" + name, "--lock.jdbc.table-prefix=" + name + "_",
-				"--lock.wait-time=20s", "--lock.retry.max-interval=20ms", "--lock.leader.retry-interval=100ms"));
+	private void use(String release, Product product, String test) throws IOException, InterruptedException {
+		if (!releases.containsKey(release)) {
+			releases.put(release, ledger.released(release));
+		}
+		this.released = releases.get(release);
+		this.name = release + " on " + product + ", " + test;
+		String namespace = test + release.replace('.', '_');
+		this.properties = stores.computeIfAbsent(product, (each) -> Store.start(each, 3))
+			.arguments("--lock.namespace=" + namespace, "--lock.jdbc.table-prefix=" + namespace + "_",
+					"--lock.retry.max-interval=20ms", "--lock.leader.retry-interval=100ms");
 		ledger.reset();
 	}
 
 	private void start(VersionJvm version) {
-		version.run("start " + String.join(" ", this.properties) + " --lock.instance-id="
-				+ ((version == present) ? "present" : "released"));
+		version.run("start " + String.join(" ", this.properties) + " --lock.instance-id=" + id(version));
+	}
+
+	private static String id(VersionJvm version) {
+		return (version == present) ? "present" : "released";
 	}
 
 	private void updateAndBack() {
 		long begin = System.nanoTime();
 		do {
-			ledger.add(released, present);
-			restart(released, present);
-			ledger.add(released, present);
-			restart(present, released);
+			ledger.add(this.released, present);
+			restart(this.released, present);
+			ledger.add(this.released, present);
+			restart(present, this.released);
 		}
-		while (System.nanoTime() - begin < LENGTH.dividedBy(2 * stores.size()).toNanos());
+		while (System.nanoTime() - begin < LENGTH.dividedBy(2 * pairs().size()).toNanos());
 	}
 
 	private void restart(VersionJvm version, VersionJvm other) {
@@ -173,7 +222,7 @@ class MixedVersionsTests {
 	}
 
 	private void check() throws IOException {
-		released.run("stop");
+		this.released.run("stop");
 		present.run("stop");
 		ledger.check(this.name);
 	}

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,12 +27,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * for {@code -Dminutes}, and by mistake.
  */
 @Tag("once")
-@Tag("slow")
+@RealTime
+@OpenEnded
 class MovingTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
 
-	private static PostgresServer postgres;
+	private static PostgresDatabase postgres;
 
 	private static RedisServer redis;
 
@@ -42,8 +45,8 @@ class MovingTests {
 
 	@BeforeAll
 	static void startAll(@TempDir Path folder) throws IOException {
-		postgres = PostgresServer.start();
-		redis = RedisServer.start();
+		postgres = PostgresDatabase.create();
+		redis = RedisServer.shared();
 		ledger = new Ledger(folder);
 		instances = Stream.generate(ledger::present).limit(LENGTH.isZero() ? 2 : 4).toArray(VersionJvm[]::new);
 	}
@@ -91,34 +94,34 @@ class MovingTests {
 	@Test
 	void addingOrRemovingRedisStopsTheRollout() {
 		instances[0].run(start());
-		assertThat(instances[1].fail(start(cache()))).contains("set 'lock.nodes=datasource'");
+		assertThat(instances[1].ask(start(cache()))).contains("set 'lock.nodes=datasource'");
 		instances[0].run("stop");
 		instances[1].run(start(cache()));
 		Await.until("the database knows of it",
 				() -> !postgres.query("select 1 from lock_instance where namespace = '" + this.namespace + "'")
 					.isEmpty());
-		assertThat(instances[0].fail(start())).contains("set 'lock.nodes=" + redis.uri() + "'");
+		assertThat(instances[0].ask(start())).contains("set 'lock.nodes=" + redis.uri() + "'");
 		instances[1].run("stop");
 		instances[0].run(start());
-		instances[0].run("try");
+		instances[0].run("take");
 	}
 
 	@Test
-	void lastReleaseIsFoundInEitherStore() throws Exception {
+	void version02IsFoundInEitherStore() throws Exception {
 		String tables = "--lock.jdbc.table-prefix=released_";
 		try (VersionJvm released = ledger.released("0.2")) {
 			released.run(start(tables));
 			ledger.add(released);
 			released.run("lead");
-			assertThat(instances[0].fail(start(tables, cache()))).contains("set 'lock.nodes=datasource'");
+			assertThat(instances[0].ask(start(tables, cache()))).contains("set 'lock.nodes=datasource'");
 			released.run(start(tables, "--lock.nodes=datasource," + redis.uri()));
 			ledger.add(released);
 			released.run("lead");
 			instances[0].run(start(tables, cache()));
-			instances[0].run("try");
+			instances[0].run("take");
 			released.run(start(tables, cache()));
 			instances[0].run(start(tables, cache(), "--lock.nodes=datasource"));
-			assertThat(instances[0].fail("try")).contains("not used until instance");
+			instances[0].awaitRefusal("not used until instance");
 		}
 	}
 
@@ -127,8 +130,9 @@ class MovingTests {
 	}
 
 	private String start(String... properties) {
-		return "start --lock.wait-time=20s --lock.leader.retry-interval=100ms --lock.namespace=" + this.namespace
-				+ " --spring.datasource.url=" + postgres.url() + " " + String.join(" ", properties);
+		return "start " + String.join(" ", Store.patientArguments())
+				+ " --lock.leader.retry-interval=100ms --lock.namespace=" + this.namespace + " --spring.datasource.url="
+				+ postgres.url() + " " + String.join(" ", properties);
 	}
 
 }

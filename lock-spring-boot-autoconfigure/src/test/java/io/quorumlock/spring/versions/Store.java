@@ -6,53 +6,107 @@ import java.util.List;
 
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.PostgresServer;
-import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
 import org.h2.tools.Server;
 
 /**
  * Where instances keep their locks, as real servers.
  *
- * @param name the name of the product
+ * @param product the kind of server
  * @param url the address, of the first server if there are several
- * @param properties lets an instance use it
- * @param servers ends the servers
+ * @param settings the arguments that let an instance use the store
+ * @param stop ends the servers, or gives them back
  */
-record Store(String name, String url, List<String> properties, AutoCloseable servers) {
+record Store(Product product, String url, List<String> settings, Runnable stop) implements AutoCloseable {
 
 	/**
-	 * Starts all that are installed here.
-	 * @param nodes the number of Redis servers
+	 * Provides an empty store.
+	 * @param nodes the number of servers, if the product is Redis
 	 */
-	static List<Store> startAll(int nodes) throws SQLException {
-		List<Store> stores = new ArrayList<>();
-		RedisQuorum redis = RedisQuorum.start(nodes);
-		stores.add(new Store("Redis", redis.uris().get(0), List.of("--lock.nodes=" + redis.nodes()), redis));
-		PostgresServer postgres = PostgresServer.start();
-		stores.add(database("PostgreSQL", postgres.url(), postgres));
-		if (Programs.find("mariadbd").isPresent()) {
-			InstalledServer mariaDb = InstalledServer.mariaDb();
-			stores.add(database("MariaDB", mariaDb.url(), mariaDb));
-		}
-		int port = FreePorts.next();
-		Server h2 = Server.createTcpServer("-tcpPort", "" + port, "-ifNotExists").start();
-		stores.add(database("H2", "jdbc:h2:tcp://127.0.0.1:" + port + "/mem:locks-" + port + ";DB_CLOSE_DELAY=-1",
-				h2::stop));
-		return stores;
+	static Store start(Product product, int nodes) {
+		return switch (product) {
+			case REDIS -> redis(RedisQuorum.shared(nodes));
+			case POSTGRESQL -> {
+				PostgresDatabase database = PostgresDatabase.create();
+				yield database(product, database.url(), database::close);
+			}
+			case H2 -> h2();
+			case MARIADB -> installed(product, InstalledServer.mariaDb());
+			case MYSQL -> installed(product, InstalledServer.mySql());
+		};
 	}
 
-	private static Store database(String name, String url, AutoCloseable server) {
-		return new Store(name, url, List.of("--lock.nodes=datasource", "--spring.datasource.url=" + url), server);
+	private static Store redis(RedisQuorum redis) {
+		return new Store(Product.REDIS, redis.uris().get(0), List.of("--lock.nodes=" + redis.nodes()), redis::close);
+	}
+
+	private static Store h2() {
+		int port = FreePorts.next();
+		try {
+			Server server = Server.createTcpServer("-tcpPort", "" + port, "-ifNotExists").start();
+			return database(Product.H2, "jdbc:h2:tcp://127.0.0.1:" + port + "/mem:locks-" + port + ";DB_CLOSE_DELAY=-1",
+					server::stop);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static Store installed(Product product, InstalledServer server) {
+		return database(product, server.url(), server::close);
+	}
+
+	private static Store database(Product product, String url, Runnable stop) {
+		return new Store(product, url, List.of("--lock.nodes=datasource", "--spring.datasource.url=" + url), stop);
+	}
+
+	/** Returns the arguments for an instance whose times do not matter. */
+	List<String> arguments(String... more) {
+		List<String> arguments = new ArrayList<>(this.settings);
+		arguments.addAll(patientArguments());
+		arguments.addAll(List.of(more));
+		return arguments;
+	}
+
+	static List<String> patientArguments() {
+		return List.of(Patience.properties()).stream().map((property) -> "--" + property).toList();
 	}
 
 	boolean isRedis() {
-		return this.name.equals("Redis");
+		return this.product == Product.REDIS;
 	}
 
 	@Override
-	public String toString() {
-		return this.name;
+	public void close() {
+		this.stop.run();
+	}
+
+	enum Product {
+
+		REDIS("Redis", null), POSTGRESQL("PostgreSQL", "postgresql"), H2("H2", "h2"), MARIADB("MariaDB", "mysql"),
+		MYSQL("MySQL", "mysql");
+
+		private final String title;
+
+		private final String dialect;
+
+		Product(String title, String dialect) {
+			this.title = title;
+			this.dialect = dialect;
+		}
+
+		/** Returns what the names of its SQL scripts end with. */
+		String dialect() {
+			return this.dialect;
+		}
+
+		@Override
+		public String toString() {
+			return this.title;
+		}
+
 	}
 
 }

@@ -23,6 +23,7 @@ import java.util.zip.ZipFile;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.quorumlock.spring.versions.Store.Product;
 
 /**
  * All that a version has stored, as text: commands for Redis, or a script for a database
@@ -37,24 +38,25 @@ final class StoredState {
 	/** Micro- or milliseconds since the epoch, between 2017 and 2033. */
 	private static final Pattern TIME = Pattern.compile("(?<![0-9a-f])1[5-9]\\d{11}(\\d{3})?(?![0-9a-f])");
 
-	/**
-	 * What lets a node go on votes for as long as its server runs, so it names that
-	 * server.
-	 */
-	private static final Map<String, Map<String, String>> SERVER = Map.of("PostgreSQL",
-			Map.of("server", "pg_postmaster_start_time()", "written_by", "pg_current_xact_id()::xid"), "MariaDB",
-			Map.of("server", "@@hostname"), "H2", Map.of());
+	private static final List<String> TABLES = List.of("lock_name", "lock_session", "lock_node", "lock_usage",
+			"lock_fence", "lock_instance");
 
 	private StoredState() {
+	}
+
+	/** Returns where the record of a release is on the class path. */
+	static String resource(String release, Product product) {
+		return "io/quorumlock/spring/versions/" + release + "/" + product + ".txt";
 	}
 
 	/**
 	 * Records all that is in a store.
 	 * @param store the store
-	 * @param version the jar of the version that has written it, with its scripts
+	 * @param release the version that has written it
+	 * @param jar the jar of that version, with its scripts
 	 */
-	static String record(Store store, Path version) throws IOException, SQLException {
-		String state = store.isRedis() ? recordKeys(store) : script(store, version) + recordRows(store);
+	static String record(Store store, String release, Path jar) throws IOException, SQLException {
+		String state = store.isRedis() ? recordKeys(store) : script(scripts(store, release), jar) + recordRows(store);
 		return BEGINNING + micros() + "\n" + state;
 	}
 
@@ -92,10 +94,10 @@ final class StoredState {
 		return ids;
 	}
 
-	private static String script(Store store, Path version) throws IOException {
+	private static String script(List<String> names, Path version) throws IOException {
 		try (ZipFile jar = new ZipFile(version.toFile())) {
 			StringBuilder script = new StringBuilder();
-			for (String name : scripts(store)) {
+			for (String name : names) {
 				byte[] bytes = jar.getInputStream(jar.getEntry(name)).readAllBytes();
 				script.append(new String(bytes, StandardCharsets.UTF_8));
 			}
@@ -104,16 +106,15 @@ final class StoredState {
 	}
 
 	/**
-	 * The scripts with the tables of version 0.2, which administrators run themselves.
-	 * @param store a store
-	 * @return their names in the jar, none for Redis
+	 * Returns the names of the scripts with which an administrator creates the tables of
+	 * a release. Redis has none.
 	 */
-	static List<String> scripts(Store store) {
+	static List<String> scripts(Store store, String release) {
 		if (store.isRedis()) {
 			return List.of();
 		}
-		String dialect = store.name().equals("MariaDB") ? "mysql" : store.name().toLowerCase(Locale.ROOT);
-		return Stream.of("schema", "fence")
+		String dialect = store.product().dialect();
+		return (release.equals("0.2") ? Stream.of("schema", "fence") : Stream.of("schema", "fence", "schema-0.3"))
 			.map((name) -> "io/quorumlock/jdbc/" + name + "-" + dialect + ".sql")
 			.toList();
 	}
@@ -122,8 +123,10 @@ final class StoredState {
 		StringBuilder script = new StringBuilder();
 		try (Connection connection = DriverManager.getConnection(store.url());
 				Statement statement = connection.createStatement()) {
-			for (String table : List.of("lock_name", "lock_session", "lock_node", "lock_usage", "lock_fence")) {
-				try (ResultSet rows = statement.executeQuery("select * from " + table)) {
+			for (String table : TABLES) {
+				// The script has added the row for the tables themselves
+				String others = table.equals("lock_instance") ? " where instance <> 'tables'" : "";
+				try (ResultSet rows = statement.executeQuery("select * from " + table + others)) {
 					while (rows.next()) {
 						script.append(insert(store, table, rows));
 					}
@@ -134,15 +137,17 @@ final class StoredState {
 	}
 
 	private static String insert(Store store, String table, ResultSet row) throws SQLException {
+		Map<String, String> expressions = RecordedMark.expressions(store.product(), table, row.getString(1));
 		List<String> columns = new ArrayList<>();
 		List<String> values = new ArrayList<>();
 		for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
 			String value = row.getString(i);
 			if (value != null) {
 				String column = row.getMetaData().getColumnName(i).toLowerCase(Locale.ROOT);
-				String quoted = "'" + (store.name().equals("MariaDB") ? value.replace("\\", "\\\\") : value) + "'";
+				String quoted = "'" + (store.product().dialect().equals("mysql") ? value.replace("\\", "\\\\") : value)
+						+ "'";
 				columns.add(column);
-				values.add(SERVER.get(store.name()).getOrDefault(column, quoted));
+				values.add(expressions.getOrDefault(column, quoted));
 			}
 		}
 		return "insert into %s (%s)%nvalues (%s);%n".formatted(table, String.join(", ", columns),
@@ -192,6 +197,8 @@ final class StoredState {
 	}
 
 	private static long micros() {
+		// Holds at any speed: the stored times are dates, and the leases last an hour or
+		// more
 		return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
 	}
 

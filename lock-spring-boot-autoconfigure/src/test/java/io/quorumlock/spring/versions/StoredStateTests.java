@@ -1,31 +1,30 @@
 package io.quorumlock.spring.versions;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.NodeHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.schedule.Run;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.versions.Store.Product;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
@@ -34,84 +33,77 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * This version opens what the last release has stored, in tables that an administrator
- * has made for that release. {@code -Dstate.record=true} records it again.
+ * This version opens what the releases have stored, in tables that an administrator has
+ * made for them. {@link StoredStateRecorder} has recorded it.
  */
 @Tag("once")
 class StoredStateTests {
 
-	private static final String RELEASE = "0.2";
-
-	private static final Path RECORDS = Path.of("src/test/resources/io/quorumlock/spring/versions", RELEASE);
-
-	private static List<Store> stores = List.of();
-
-	@BeforeAll
-	static void start(@TempDir Path folder) throws Exception {
-		if (Boolean.getBoolean("state.record")) {
-			stores = Store.startAll(1);
-			Files.createDirectories(RECORDS);
-			for (Store store : stores) {
-				record(store, folder.resolve("number"));
+	@ParameterizedTest
+	@CsvSource({ "0.2, REDIS", "0.2, POSTGRESQL", "0.2, H2", "0.3, REDIS", "0.3, POSTGRESQL", "0.3, H2" })
+	void whatAReleaseStoredIsKnown(String release, Product product) throws Exception {
+		try (Store store = Store.start(product, 1)) {
+			load(store, release);
+			List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
+					"--lock.jdbc.initialize-schema=never", Catalog.ARGUMENT);
+			try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
+				assertMarkLetsTheStoreVote(context);
+				assertLocksAndSavedRuns(context);
+				if (!release.equals("0.2")) {
+					assertJobsAndPermits(context.getBean(Catalog.class));
+				}
 			}
-			stop();
 		}
-		stores = Store.startAll(1);
-	}
-
-	@AfterAll
-	static void stop() throws Exception {
-		for (Store store : stores) {
-			store.servers().close();
-		}
-	}
-
-	static List<Store> stores() {
-		return stores;
-	}
-
-	private static void record(Store store, Path number) throws Exception {
-		VersionJvm release = VersionJvm.released(RELEASE, number, CounterApplication.Job.RUN::equals);
-		release.run("start " + String.join(" ", properties(store, "released")) + " --lock.lease-time=6h");
-		release.run("keep");
-		release.kill();
-		Files.writeString(file(store), StoredState.record(store, VersionJvm.jar(RELEASE)));
-	}
-
-	private static Path file(Store store) {
-		return RECORDS.resolve(store.name() + ".txt");
-	}
-
-	private static List<String> properties(Store store, String instance) {
-		List<String> properties = new ArrayList<>(store.properties());
-		properties.addAll(List.of("--lock.namespace=shop", "--lock.instance-id=" + instance));
-		return properties;
 	}
 
 	@ParameterizedTest
-	@MethodSource("stores")
-	void whatTheLastReleaseStoredIsKnown(Store store) throws Exception {
-		String recorded = Files.readString(file(store));
-		for (String script : StoredState.scripts(store)) {
-			assertThat(recorded).as("a script that has run must not change")
-				.contains(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
+	@CsvSource({ "0.2, MARIADB", "0.3, MARIADB", "0.3, MYSQL" })
+	@Installed({ "mariadbd", "mysqld" })
+	void whatAReleaseStoredOnAnInstalledServerIsKnown(String release, Product product) throws Exception {
+		whatAReleaseStoredIsKnown(release, product);
+	}
+
+	private static void load(Store store, String release) throws Exception {
+		String recorded = read(StoredState.resource(release, store.product()));
+		for (String script : StoredState.scripts(store, release)) {
+			assertThat(recorded).as("a script that has run must not change").contains(read(script));
 		}
 		StoredState.load(store, recorded);
-		List<String> properties = properties(store, "present");
-		properties.add("--lock.jdbc.initialize-schema=never");
-		try (ConfigurableApplicationContext context = CounterApplication.start(properties.toArray(String[]::new))) {
-			LockManager locks = context.getBean(LockManager.class);
-			assertThatExceptionOfType(LockNotAcquiredException.class)
-				.isThrownBy(() -> locks.acquire(LeaseRequest.of(CounterApplication.HELD).withWaitTime(Duration.ZERO)));
-			assertThat(ask(context, CounterApplication.HELD)).isInstanceOfSatisfying(Answer.Taken.class,
-					(taken) -> assertThat(taken.holder()).isEqualTo("released"));
-			assertThat(ask(context, CounterApplication.RELEASED)).isInstanceOfSatisfying(Answer.Free.class,
-					(free) -> assertThat(free.fence()).isPositive());
-			try (Lease lease = locks.acquire(LeaseRequest.of(CounterApplication.RELEASED))) {
-				assertThat(lease.checkpoint("page").read()).map(Checkpoint.Saved::text).hasValue("17");
-			}
-			assertThat(lastRun(context)).extracting(Run::instance).isEqualTo("released");
+	}
+
+	private static String read(String resource) throws IOException {
+		return new ClassPathResource(resource).getContentAsString(StandardCharsets.UTF_8);
+	}
+
+	private static void assertMarkLetsTheStoreVote(ConfigurableApplicationContext context) {
+		LockManager locks = context.getBean(LockManager.class);
+		Supplier<NodeHealth> health = () -> locks.health().toCompletableFuture().join().nodes().get(0);
+		Await.until("the store answers", () -> health.get().up());
+		assertThat(health.get()).matches(NodeHealth::voting);
+	}
+
+	private static void assertLocksAndSavedRuns(ConfigurableApplicationContext context) throws InterruptedException {
+		LockManager locks = context.getBean(LockManager.class);
+		assertThatExceptionOfType(LockNotAcquiredException.class)
+			.isThrownBy(() -> locks.acquire(LeaseRequest.of(CounterApplication.HELD).withWaitTime(Duration.ZERO)));
+		assertThat(ask(context, CounterApplication.HELD)).isInstanceOfSatisfying(Answer.Taken.class,
+				(taken) -> assertThat(taken.holder()).isEqualTo("released"));
+		assertThat(ask(context, CounterApplication.RELEASED)).isInstanceOfSatisfying(Answer.Free.class,
+				(free) -> assertThat(free.fence()).isPositive());
+		try (Lease lease = locks.acquire(LeaseRequest.of(CounterApplication.RELEASED))) {
+			assertThat(lease.checkpoint("page").read()).map(Checkpoint.Saved::text).hasValue("17");
 		}
+		assertThat(lastRun(context)).extracting(Run::instance).isEqualTo("released");
+	}
+
+	private static void assertJobsAndPermits(Catalog catalog) throws InterruptedException {
+		assertThat(catalog.answer(List.of("paused-by"))).isEqualTo("released");
+		assertThat(catalog.answer(List.of("last-export"))).isEqualTo("FAILED on released with " + Catalog.ERROR);
+		CounterApplication.callAsScheduler(catalog, "sendInvoices");
+		catalog.answer(List.of("refresh", "1", "apple", "pear", "plum"));
+		assertThat(catalog.answer(List.of("work"))).as("neither paused nor done by the release").isEqualTo("[plum]");
+		assertThat(catalog.answer(List.of("permit"))).isEqualTo("granted");
+		assertThat(catalog.answer(List.of("permit"))).as("the permit that the release holds").isEqualTo("refused");
 	}
 
 	/** Asks the node itself who has a lock, and for its fence. */
@@ -127,8 +119,9 @@ class StoredStateTests {
 	private static Run lastRun(ConfigurableApplicationContext context) {
 		context.getBean(CounterApplication.class).callJob();
 		ScheduledRuns runs = context.getBean(ScheduledRuns.class);
-		Await.until("the last run was read", () -> runs.status().get(0).last() != null);
-		return runs.status().get(0).last();
+		Supplier<Run> last = () -> runs.readStatus("runHourly").join().last();
+		Await.until("the last run was read", () -> last.get() != null);
+		return last.get();
 	}
 
 }

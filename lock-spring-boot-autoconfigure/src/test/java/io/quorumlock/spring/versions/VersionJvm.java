@@ -14,12 +14,17 @@ import io.quorumlock.LockManager;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Assumptions;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A JVM with {@link CounterApplication} on the present version or on a released one.
  */
+@RealTime
 final class VersionJvm implements AutoCloseable {
 
 	private static final Path SOURCES = Path.of("..");
@@ -62,7 +67,6 @@ final class VersionJvm implements AutoCloseable {
 		int exit = build.waitFor();
 		if (exit == NO_HISTORY) {
 			String reason = String.join(" ", output);
-			System.out.println("Skipped: " + reason);
 			Assumptions.abort(reason);
 		}
 		if (exit != 0) {
@@ -105,9 +109,21 @@ final class VersionJvm implements AutoCloseable {
 		this.jvm.expect(CounterApplication.DONE);
 	}
 
-	/** Tells the instance to do what it cannot do. */
-	String fail(String command) {
+	/** Tells the instance what to do, and returns its answer or its exception. */
+	String ask(String command) {
 		return this.jvm.ask(command);
+	}
+
+	/**
+	 * Waits until the instance gives a certain reason for taking no lock. Until then it
+	 * may give other reasons, such as a connection that is still being opened.
+	 */
+	void awaitRefusal(String reason) {
+		Await.until("the instance says: " + reason, () -> {
+			String answer = ask("try");
+			assertThat(answer).isNotEqualTo(CounterApplication.DONE);
+			return answer.contains(reason);
+		});
 	}
 
 	/** Ends the instance without a chance to release anything. */

@@ -1,0 +1,122 @@
+package io.quorumlock.spring.versions;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.PastRun;
+import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.testkit.Await;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * The part of {@link CounterApplication} that uses what version 0.3 has added: items,
+ * pauses, the history of runs, and permits. The argument {@value #ARGUMENT} adds it. The
+ * schedules are so far apart that only a test calls the methods.
+ */
+class Catalog {
+
+	static final String ARGUMENT = "--catalog";
+
+	static final String REFRESH = "Catalog.refresh";
+
+	static final String INVOICES = "Catalog.sendInvoices";
+
+	static final String EXPORT = "Catalog.export";
+
+	static final String ERROR = "IllegalStateException: The disk is full";
+
+	static final LeaseRequest PRINTERS = LeaseRequest.of("printers").withPermits(2);
+
+	private final ApplicationContext context;
+
+	private final Jobs jobs;
+
+	private final List<String> products = new CopyOnWriteArrayList<>();
+
+	private final List<String> work = new CopyOnWriteArrayList<>();
+
+	Catalog(ApplicationContext context, Jobs jobs) {
+		this.context = context;
+		this.jobs = jobs;
+	}
+
+	@Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.DAYS)
+	public void refresh() {
+		this.jobs.forEach("product", this.products, this.work::add);
+	}
+
+	@Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.DAYS)
+	@DistributedLock("invoices")
+	public void sendInvoices() {
+		this.work.add("invoices");
+	}
+
+	@Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.DAYS)
+	@DistributedLock("export")
+	public void export() {
+		throw new IllegalStateException("The disk is full");
+	}
+
+	/** Carries out a command of a test, and returns the answer. */
+	public String answer(List<String> words) throws InterruptedException {
+		switch (words.get(0)) {
+			case "refresh" -> refreshUntilDone(Integer.parseInt(words.get(1)), words.subList(2, words.size()));
+			case "export" -> {
+				this.jobs.run(EXPORT);
+				Await.until("the export has ended", () -> hasEnded(status(EXPORT).runs()));
+				// The lock is free once the run is saved
+				this.context.getBean(LockManager.class).acquire(LeaseRequest.of("export")).close();
+			}
+			case "pause" -> this.jobs.pause(INVOICES, null);
+			case "resume" -> this.jobs.resume(INVOICES);
+			case "permit" -> {
+				return this.context.getBean(LockManager.class).tryAcquire(PRINTERS).isPresent() ? "granted" : "refused";
+			}
+			case "paused-by" -> {
+				JobStatus status = status(INVOICES);
+				return (status.paused() != null) ? status.paused().instance() : "nobody";
+			}
+			case "last-export" -> {
+				PastRun run = status(EXPORT).runs().get(0);
+				return run.outcome() + " on " + run.instance() + " with " + run.error();
+			}
+			case "work" -> {
+				return this.work.stream().sorted().toList().toString();
+			}
+			default -> throw new IllegalArgumentException(words.get(0));
+		}
+		return CounterApplication.DONE;
+	}
+
+	/**
+	 * Takes part in the round with these items, of which some are new. The history
+	 * changes when this instance has looked at them all.
+	 */
+	private void refreshUntilDone(int newItems, List<String> items) {
+		List<PastRun> before = status(REFRESH).runs();
+		this.products.addAll(items);
+		Await.until("the round has ended", () -> {
+			// A call is dropped while the one that follows the start is still under way
+			CounterApplication.callAsScheduler(this, "refresh");
+			List<PastRun> runs = status(REFRESH).runs();
+			return hasEnded(runs) && !runs.equals(before) && this.work.size() >= newItems;
+		});
+	}
+
+	private static boolean hasEnded(List<PastRun> runs) {
+		return !runs.isEmpty() && runs.get(0).duration() != null;
+	}
+
+	private JobStatus status(String job) {
+		return this.context.getBean(ScheduledRuns.class).readStatus(job).join();
+	}
+
+}

@@ -1,0 +1,43 @@
+package io.quorumlock.spring.versions;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import io.quorumlock.spring.versions.Store.Product;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Records what the last release stores, for {@link StoredStateTests}. It runs only when
+ * it is named with {@code -Dtest}, and needs MariaDB and MySQL on the {@code PATH}.
+ */
+@RealTime
+class StoredStateRecorder {
+
+	private static final String RELEASE = "0.3";
+
+	@ParameterizedTest
+	@EnumSource
+	void record(Product product, @TempDir Path folder) throws Exception {
+		try (Store store = Store.start(product, 1);
+				VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"),
+						CounterApplication.Job.RUN::equals)) {
+			release.run("start " + String.join(" ",
+					store.arguments("--lock.namespace=shop", "--lock.instance-id=released", Catalog.ARGUMENT)));
+			release.run("catalog refresh 2 apple pear");
+			release.run("catalog export");
+			release.run("catalog pause");
+			assertThat(release.ask("catalog permit")).isEqualTo("granted");
+			release.run("keep");
+			release.kill();
+			Path file = Path.of("src/test/resources", StoredState.resource(RELEASE, product));
+			Files.createDirectories(file.getParent());
+			Files.writeString(file, StoredState.record(store, RELEASE, VersionJvm.jar(RELEASE)));
+		}
+	}
+
+}
