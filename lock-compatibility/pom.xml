@@ -108,16 +108,11 @@
 	<build>
 		<plugins>
 			<plugin>
-				<!-- Compares what the last release offers with all modules -->
+				<!-- Compares what the releases offer with all modules -->
 				<groupId>com.github.siom79.japicmp</groupId>
 				<artifactId>japicmp-maven-plugin</artifactId>
 				<version>0.26.5</version>
 				<configuration>
-					<oldVersion>
-						<file>
-							<path>${project.basedir}/src/offered/signatures.jar</path>
-						</file>
-					</oldVersion>
 					<newVersions>
 						<dependency>
 							<groupId>io.quorumlock</groupId>
@@ -175,10 +170,30 @@
 				</configuration>
 				<executions>
 					<execution>
-						<id>compare-signatures</id>
+						<id>compare-with-0.2</id>
 						<goals>
 							<goal>cmp</goal>
 						</goals>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${project.basedir}/src/offered/signatures-0.2.jar</path>
+								</file>
+							</oldVersion>
+						</configuration>
+					</execution>
+					<execution>
+						<id>compare-with-0.3</id>
+						<goals>
+							<goal>cmp</goal>
+						</goals>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${project.basedir}/src/offered/signatures-0.3.jar</path>
+								</file>
+							</oldVersion>
+						</configuration>
 					</execution>
 				</executions>
 			</plugin>

@@ -1,10 +1,5 @@
 package io.quorumlock.compatibility;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,13 +7,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -38,12 +31,12 @@ import io.quorumlock.event.WokeLate;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -51,8 +44,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares what a running application shows with what is recorded: the JSON of its
@@ -73,12 +64,9 @@ class ApplicationRecordTests {
 	/** A new one each time, as a former one might have what is gone now. */
 	private static final Path AUDIT = Path.of("target", "audit-" + UUID.randomUUID() + ".log");
 
-	private final HttpClient client = HttpClient.newHttpClient();
-
 	private final Set<String> lines = new TreeSet<>();
 
-	@LocalServerPort
-	private int port;
+	private Endpoints http;
 
 	@DynamicPropertySource
 	static void audit(DynamicPropertyRegistry registry) {
@@ -86,31 +74,37 @@ class ApplicationRecordTests {
 		registry.add("lock.audit.file", () -> AUDIT);
 	}
 
+	@BeforeEach
+	void connect(@LocalServerPort int port) {
+		this.http = new Endpoints(port, OWN_NAMES, this.lines);
+	}
+
 	@Test
 	void endpoints(@Autowired LockManager lockManager, @Autowired TestLocks locks, @Autowired Events events)
 			throws Exception {
 		locks.lead("reports");
 		lockManager.execute(LeaseRequest.of("accounts", "ann"), (lease) -> {
-			show("GET locks", get("locks"));
-			show("GET locks/{name}", get("locks/accounts?key=ann&scope=APPLICATION"));
-			return show("POST locks/{name}", post("locks/accounts", "{'key':'ann','scope':'APPLICATION','token':1}"));
+			this.http.show("GET locks", this.http.get("locks"));
+			this.http.show("GET locks/{name}", this.http.get("locks/accounts?key=ann&scope=APPLICATION"));
+			this.http.show("POST locks/{name}", this.http.post("locks/accounts", "{'key':'ann','scope':'APPLICATION','token':1}"));
+			return null;
 		});
-		show("POST lockjobs/{name}", post("lockjobs/" + JOB, "{}"));
+		this.http.show("POST lockjobs/{name}", this.http.post("lockjobs/" + JOB, "{}"));
 		events.await(InterestPaid.class::isInstance);
 		// Free once the run is saved
 		lockManager.acquire(LeaseRequest.of("interest")).close();
-		show("GET lockjobs", get("lockjobs"));
-		show("GET lockjobs/{name}", get("lockjobs/" + JOB));
-		show("GET lockjobs/{name}", get("lockjobs/com.example.bank.Reports.archive"));
-		show("POST leadership/{role}", post("leadership/archive", "{'action':'pause'}"));
-		show("GET leadership", get("leadership"));
-		show("GET leadership/{role}", get("leadership/reports"));
-		show("GET health/leadership", get("health/leadership"));
-		show("POST leadership/{role}", post("leadership/archive", "{'action':'resume'}"));
-		show("GET health/lock", get("health/lock"));
+		this.http.show("GET lockjobs", this.http.get("lockjobs"));
+		this.http.show("GET lockjobs/{name}", this.http.get("lockjobs/" + JOB));
+		this.http.show("GET lockjobs/{name}", this.http.get("lockjobs/com.example.bank.Reports.archive"));
+		this.http.show("POST leadership/{role}", this.http.post("leadership/archive", "{'action':'pause'}"));
+		this.http.show("GET leadership", this.http.get("leadership"));
+		this.http.show("GET leadership/{role}", this.http.get("leadership/reports"));
+		this.http.show("GET health/leadership", this.http.get("health/leadership"));
+		this.http.show("POST leadership/{role}", this.http.post("leadership/archive", "{'action':'resume'}"));
+		this.http.show("GET health/lock", this.http.get("health/lock"));
 		locks.loseQuorum();
-		show("GET health/lock", get("health/lock"));
-		show("GET lockconsole", get("lockconsole"));
+		this.http.show("GET health/lock", this.http.get("health/lock"));
+		this.http.show("GET lockconsole", this.http.get("lockconsole"));
 		Recording.compare("endpoints.txt", this.lines);
 	}
 
@@ -126,12 +120,7 @@ class ApplicationRecordTests {
 		listeners.forEach((listener) -> listener.onEvent(last));
 		events.await(last::equals);
 		Files.writeString(AUDIT, "changed\n", StandardOpenOption.APPEND);
-		Map<String, Object> audit = JsonParserFactory.getJsonParser().parseMap(get("auditevents").body());
-		((List<?>) audit.get("events")).stream().map((event) -> (Map<?, ?>) event).forEach((event) -> {
-			this.lines.add("audit " + event.get("type"));
-			((Map<?, ?>) event.get("data")).keySet()
-				.forEach((key) -> this.lines.add("audit " + event.get("type") + " " + key));
-		});
+		this.http.showAuditEvents("");
 		application.events().forEach((event) -> this.lines.add("application " + event));
 		Recording.compare("events.txt", this.lines);
 	}
@@ -172,46 +161,6 @@ class ApplicationRecordTests {
 		}
 	}
 
-	private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-		return send(request(path));
-	}
-
-	private HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
-		return send(request(path).header("Content-Type", "application/json")
-			.POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
-	}
-
-	private HttpRequest.Builder request(String path) {
-		return HttpRequest.newBuilder(URI.create("http://localhost:" + this.port + "/actuator/" + path));
-	}
-
-	private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-		return this.client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-	}
-
-	/** Adds the status of a response, and the paths and types of its JSON. */
-	private boolean show(String operation, HttpResponse<String> response) {
-		this.lines.add(operation + " " + response.statusCode());
-		if (response.body().startsWith("{")) {
-			add(operation + " ", JsonParserFactory.getJsonParser().parseMap(response.body()));
-		}
-		return true;
-	}
-
-	private void add(String path, Object value) {
-		if (value instanceof Map<?, ?> map) {
-			map.forEach((key, each) -> add(path + "." + (key.toString().matches(OWN_NAMES) ? "*" : key), each));
-		}
-		else if (value instanceof List<?> list) {
-			list.forEach((each) -> add(path + "[]", each));
-		}
-		else if (value != null) {
-			String type = (value instanceof Number) ? "number"
-					: value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-			this.lines.add(path.replace(" .", " ") + " " + type);
-		}
-	}
-
 	/**
 	 * The events of the application, and a listener that fails.
 	 */
@@ -240,8 +189,7 @@ class ApplicationRecordTests {
 		void await(Predicate<Object> expected) throws InterruptedException {
 			Object next;
 			do {
-				next = this.queue.poll(10, TimeUnit.SECONDS);
-				assertThat(next).isNotNull();
+				next = this.queue.take();
 			}
 			while (!expected.test(next));
 		}

@@ -43,6 +43,11 @@ final class Offered {
 		}
 	}
 
+	/** Returns the file with the signatures of a release. */
+	static Path signatures(String release) {
+		return FOLDER.resolve("signatures-" + release + ".jar");
+	}
+
 	Stream<String> lines() {
 		return this.lines.keySet().stream();
 	}

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,7 +59,7 @@ class OfferedTests {
 					ClassReader reader = new ClassReader(stream);
 					String name = Type.getObjectType(reader.getClassName()).getClassName();
 					if (((reader.getAccess() & Opcodes.ACC_PUBLIC) != 0 || name.endsWith(PACKAGE))
-							&& !name.contains("$") && !name.startsWith(OfferedTests.class.getPackageName())) {
+							&& !name.contains("$") && !isOfTests(name)) {
 						names.add(name);
 					}
 				}
@@ -68,6 +69,10 @@ class OfferedTests {
 			throw new UncheckedIOException(ex);
 		}
 		return names;
+	}
+
+	private static boolean isOfTests(String name) {
+		return name.startsWith(OfferedTests.class.getPackageName()) || name.startsWith(Await.class.getPackageName());
 	}
 
 	private static Resource[] files() throws IOException {
