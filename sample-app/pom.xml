@@ -37,6 +37,12 @@
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
 			<version>${project.version}</version>
+			<exclusions>
+				<exclusion>
+					<groupId>org.testcontainers</groupId>
+					<artifactId>testcontainers</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

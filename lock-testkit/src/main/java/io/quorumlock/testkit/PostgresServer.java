@@ -64,6 +64,7 @@ public final class PostgresServer implements PostgresDatabase {
 
 	@SuppressWarnings("try")
 	private static PostgresServer start(UnaryOperator<List<String>> wrapper) {
+		Platform.requireProcesses();
 		int port = FreePorts.next();
 		try {
 			Path data = Files.createTempDirectory("postgres").resolve("data");
@@ -76,6 +77,12 @@ public final class PostgresServer implements PostgresDatabase {
 			List<String> command;
 			try (EmbeddedPostgres first = builder.start()) {
 				command = command(postmaster(data));
+			}
+			catch (IllegalStateException ex) {
+				// There are no programs for this platform, or initdb refuses to run as
+				// root
+				Directories.delete(Objects.requireNonNull(data.getParent()));
+				throw new UnsupportedPlatformException("The bundled PostgreSQL does not run here: " + ex.getMessage());
 			}
 			// From now on, it is this class that starts and stops the server
 			return new PostgresServer(data, port, wrapper.apply(command));

@@ -36,10 +36,13 @@ public record RedisBinary(String path) {
 
 	/**
 	 * The one that embedded-redis carries: Redis 6.2.
-	 * @return the program
+	 * @return the program, or one from the PATH if that one does not run here
+	 * @throws UnsupportedPlatformException if there is neither
 	 */
 	public static RedisBinary bundled() {
-		return Bundled.BINARY;
+		Platform.requireProcesses();
+		return Bundled.BINARY.or(() -> installed(NAME))
+			.orElseThrow(() -> new UnsupportedPlatformException("The bundled redis-server does not run here"));
 	}
 
 	/**
@@ -91,17 +94,19 @@ public record RedisBinary(String path) {
 
 	private static final class Bundled {
 
-		private static final RedisBinary BINARY = extract();
+		private static final Optional<RedisBinary> BINARY = extract();
 
-		private static RedisBinary extract() {
+		private static Optional<RedisBinary> extract() {
 			try {
 				File extracted = ExecutableProvider.newJarResourceProvider().get();
 				extracted.deleteOnExit();
 				extracted.getParentFile().deleteOnExit();
-				return new RedisBinary(extracted.getAbsolutePath());
+				return Optional.of(new RedisBinary(extracted.getAbsolutePath()))
+					.filter((binary) -> binary.majorVersion() > 0);
 			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
+			catch (IOException | RuntimeException ex) {
+				// There is none for this processor, or it needs another C library
+				return Optional.empty();
 			}
 		}
 

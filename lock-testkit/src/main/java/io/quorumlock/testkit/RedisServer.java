@@ -16,10 +16,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A real redis-server process on the loopback interface, without persistence. It ends
@@ -32,7 +35,8 @@ public final class RedisServer implements AutoCloseable {
 
 	private static final Deque<RedisServer> idle = new ConcurrentLinkedDeque<>();
 
-	private final RedisBinary binary;
+	/** {@code null} for a server in a container, as is the process. */
+	private final @Nullable RedisBinary binary;
 
 	private final int port;
 
@@ -40,17 +44,17 @@ public final class RedisServer implements AutoCloseable {
 
 	private final List<String> options;
 
-	private Process process;
+	private @Nullable Process process;
 
 	/** Whether this is a shared server that has been neither paused nor killed. */
 	private volatile boolean reusable;
 
-	private RedisServer(RedisBinary binary, int port, List<String> options) throws IOException {
+	private RedisServer(@Nullable RedisBinary binary, int port, List<String> options) throws IOException {
 		this.binary = binary;
 		this.port = port;
 		this.directory = Files.createTempDirectory("redis");
 		this.options = options;
-		this.process = launch();
+		this.process = (binary != null) ? launch(binary) : null;
 		letVote();
 	}
 
@@ -117,7 +121,7 @@ public final class RedisServer implements AutoCloseable {
 	public static RedisServer shared() {
 		RedisServer server = idle.poll();
 		if (server == null) {
-			server = start();
+			server = startProcessOrContainer();
 			Runtime.getRuntime().addShutdownHook(new Thread(server::destroy));
 			server.reusable = true;
 		}
@@ -128,6 +132,22 @@ public final class RedisServer implements AutoCloseable {
 			server.execute("CONFIG RESETSTAT");
 		}
 		return server;
+	}
+
+	private static RedisServer startProcessOrContainer() {
+		try {
+			return start();
+		}
+		catch (UnsupportedPlatformException ex) {
+			return start(null, Containers.startRedis(ex), List.of());
+		}
+	}
+
+	private Process process() {
+		if (this.process == null) {
+			throw new UnsupportedPlatformException("A Redis server in a container cannot be paused or killed");
+		}
+		return this.process;
 	}
 
 	/**
@@ -179,7 +199,7 @@ public final class RedisServer implements AutoCloseable {
 				+ IntStream.range(from, to).mapToObj(Integer::toString).collect(Collectors.joining(" ")));
 	}
 
-	private static RedisServer start(RedisBinary binary, int port, List<String> options) {
+	private static RedisServer start(@Nullable RedisBinary binary, int port, List<String> options) {
 		try {
 			return new RedisServer(binary, port, options);
 		}
@@ -188,9 +208,9 @@ public final class RedisServer implements AutoCloseable {
 		}
 	}
 
-	private Process launch() throws IOException {
+	private Process launch(RedisBinary program) throws IOException {
 		List<String> command = new ArrayList<>(
-				List.of(this.binary.path(), "--port", Integer.toString(this.port), "--bind", "127.0.0.1", "--save", "",
+				List.of(program.path(), "--port", Integer.toString(this.port), "--bind", "127.0.0.1", "--save", "",
 						"--appendonly", "no", "--maxmemory-policy", "noeviction", "--dir", this.directory.toString()));
 		command.addAll(this.options);
 		Process launched = new ProcessBuilder(Lifeline.tie(command)).redirectErrorStream(true)
@@ -275,7 +295,7 @@ public final class RedisServer implements AutoCloseable {
 	 * @return the ID
 	 */
 	public long pid() {
-		return this.process.pid();
+		return process().pid();
 	}
 
 	/**
@@ -283,7 +303,7 @@ public final class RedisServer implements AutoCloseable {
 	 * @return completed when it has ended, for whatever reason
 	 */
 	public CompletableFuture<?> onExit() {
-		return this.process.onExit();
+		return process().onExit();
 	}
 
 	/**
@@ -291,14 +311,14 @@ public final class RedisServer implements AutoCloseable {
 	 */
 	public void pause() {
 		this.reusable = false;
-		Signals.pause(this.process);
+		Signals.pause(process());
 	}
 
 	/**
 	 * Lets a paused process continue.
 	 */
 	public void resume() {
-		Signals.resume(this.process);
+		Signals.resume(process());
 	}
 
 	/**
@@ -307,7 +327,7 @@ public final class RedisServer implements AutoCloseable {
 	 */
 	public void kill() {
 		this.reusable = false;
-		Signals.kill(this.process);
+		Signals.kill(process());
 	}
 
 	/**
@@ -317,7 +337,7 @@ public final class RedisServer implements AutoCloseable {
 	public void restart() {
 		kill();
 		try {
-			this.process = launch();
+			this.process = launch(Objects.requireNonNull(this.binary));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -354,7 +374,7 @@ public final class RedisServer implements AutoCloseable {
 	 * @return {@code true} if so, also if it is paused
 	 */
 	public boolean isRunning() {
-		return this.process.isAlive();
+		return this.process == null || this.process.isAlive();
 	}
 
 	@Override
@@ -369,7 +389,9 @@ public final class RedisServer implements AutoCloseable {
 	}
 
 	private void destroy() {
-		kill();
+		if (this.process != null) {
+			kill();
+		}
 		Directories.delete(this.directory);
 	}
 

@@ -17,8 +17,7 @@ final class SharedPostgres {
 
 	static synchronized PostgresDatabase createDatabase() {
 		if (server == null) {
-			server = PostgresServer.start();
-			Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+			server = startProcessOrContainer();
 			// This server never crashes, and creating a database writes hundreds of files
 			server.execute("alter system set fsync = off");
 			server.execute("select pg_reload_conf()");
@@ -26,6 +25,26 @@ final class SharedPostgres {
 		String name = "test_" + ++databases;
 		server.execute("create database " + name);
 		return new Database(server, name);
+	}
+
+	private static PostgresDatabase startProcessOrContainer() {
+		try {
+			PostgresServer process = PostgresServer.start();
+			Runtime.getRuntime().addShutdownHook(new Thread(process::close));
+			return process;
+		}
+		catch (UnsupportedPlatformException ex) {
+			return new Container(Containers.startPostgres(ex), "postgres");
+		}
+	}
+
+	private record Container(int port, String name) implements PostgresDatabase {
+
+		@Override
+		public void close() {
+			// Testcontainers removes it when this JVM has ended
+		}
+
 	}
 
 	private record Database(PostgresDatabase server, String name) implements PostgresDatabase {

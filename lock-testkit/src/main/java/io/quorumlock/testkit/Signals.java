@@ -20,6 +20,7 @@ final class Signals {
 	}
 
 	static long pause(Process process) {
+		Platform.requireProcesses();
 		ResumeAtExit.install();
 		paused.add(process);
 		return send("STOP", process);
@@ -66,6 +67,7 @@ final class Signals {
 	}
 
 	private static long send(String signal, Process process) {
+		Platform.requireProcesses();
 		long sentAt = System.nanoTime();
 		try {
 			// The shell's own command, because a minimal system has no program of that
