@@ -8,10 +8,13 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Cause {
 
 	/**
-	 * Tasks that still run then will not end by themselves, such as the work of a leader
-	 * that continues until it no longer leads.
+	 * Tasks that still run after two seconds will not end by themselves, such as the work
+	 * of a leader that continues until it no longer leads. The two seconds are counted in
+	 * short waits, so that a pause of the whole JVM does not use them up.
 	 */
-	private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(2);
+	private static final int WAITS = 200;
+
+	private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -30,9 +33,8 @@ final class Cause {
 	void await() {
 		this.lock.lock();
 		try {
-			long left = TIMEOUT;
-			while (this.underWay > 0 && left > 0) {
-				left = this.over.awaitNanos(left);
+			for (int i = 0; this.underWay > 0 && i < WAITS; i++) {
+				this.over.awaitNanos(WAIT_NANOS);
 			}
 		}
 		catch (InterruptedException ex) {
