@@ -2,6 +2,5 @@ spring:
   application:
     name: shop
 lock:
-  lease-time: 10s
   retry:
     initial-interval: 5ms

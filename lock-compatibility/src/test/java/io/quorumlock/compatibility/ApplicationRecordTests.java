@@ -86,7 +86,8 @@ class ApplicationRecordTests {
 		lockManager.execute(LeaseRequest.of("accounts", "ann"), (lease) -> {
 			this.http.show("GET locks", this.http.get("locks"));
 			this.http.show("GET locks/{name}", this.http.get("locks/accounts?key=ann&scope=APPLICATION"));
-			this.http.show("POST locks/{name}", this.http.post("locks/accounts", "{'key':'ann','scope':'APPLICATION','token':1}"));
+			this.http.show("POST locks/{name}",
+					this.http.post("locks/accounts", "{'key':'ann','scope':'APPLICATION','token':1}"));
 			return null;
 		});
 		this.http.show("POST lockjobs/{name}", this.http.post("lockjobs/" + JOB, "{}"));

@@ -14,7 +14,8 @@ import java.util.Set;
 import org.springframework.boot.json.JsonParserFactory;
 
 /**
- * Calls the actuator endpoints of an application, and writes down the form of the answers.
+ * Calls the actuator endpoints of an application, and writes down the form of the
+ * answers.
  *
  * @param port the port of the application
  * @param ownNames matches the names of the application, which are keys in JSON

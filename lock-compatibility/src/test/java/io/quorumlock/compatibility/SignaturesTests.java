@@ -10,8 +10,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The signatures that the releases offer are recorded without code, and the build compares
- * them with today's classes. This test keeps their types on the list of what is offered.
+ * The signatures that the releases offer are recorded without code, and the build
+ * compares them with today's classes. This test keeps their types on the list of what is
+ * offered.
  */
 class SignaturesTests {
 

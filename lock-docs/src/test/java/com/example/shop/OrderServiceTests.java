@@ -1,7 +1,5 @@
 package com.example.shop;
 
-import java.util.concurrent.TimeUnit;
-
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
@@ -15,6 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests that what the pages show does what they say.
@@ -106,12 +105,14 @@ class OrderServiceTests {
 		this.locks.follow("outbox");
 		this.locks.lead("outbox");
 		this.mailbox.send("hello");
-		assertThat(this.mailbox.sent().poll(10, TimeUnit.SECONDS)).isEqualTo("hello");
+		assertThat(this.mailbox.sent().take()).isEqualTo("hello");
 	}
 
 	@Test
-	void importOfSeveralLinesAsksItsLease() {
-		this.imports.importAll("acme");
+	void longImportRunsOnlyUnderItsLock() {
+		assertThatNoException().isThrownBy(() -> this.imports.importAll("acme"));
+		this.locks.holdElsewhere("imports/acme");
+		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> this.imports.importAll("acme"));
 	}
 
 }

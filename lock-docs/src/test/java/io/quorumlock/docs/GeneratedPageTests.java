@@ -2,11 +2,8 @@ package io.quorumlock.docs;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,18 +26,12 @@ class GeneratedPageTests {
 
 	@ParameterizedTest
 	@MethodSource("pages")
-	@DisabledIfSystemProperty(named = RECORD, matches = "true")
-	void pageIsWhatTheCodeSays(Page page) {
+	void pageIsWhatTheCodeSays(Page page) throws IOException {
+		if (Boolean.getBoolean(RECORD)) {
+			Files.writeString(page.path(), page.text());
+		}
 		assertThat(page.path()).as(ADVICE).exists();
 		assertThat(Page.read(page.path()).text()).as(ADVICE).isEqualTo(page.text());
-	}
-
-	@ParameterizedTest
-	@MethodSource("pages")
-	@EnabledIfSystemProperty(named = RECORD, matches = "true")
-	void record(Page page) throws IOException {
-		Path written = Files.writeString(page.path(), page.text());
-		assertThat(written).exists();
 	}
 
 }

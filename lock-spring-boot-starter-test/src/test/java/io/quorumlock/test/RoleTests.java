@@ -3,17 +3,16 @@ package io.quorumlock.test;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipRevoked;
+import io.quorumlock.election.RoleSettings;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for the roles of {@link TestLocks}.
  */
-@Timeout(20)
 class RoleTests {
 
 	private final List<LeadershipEvent> events = new CopyOnWriteArrayList<>();

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.Lease;
@@ -18,18 +17,17 @@ import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.testing.Spin;
+import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for {@link TestLocks}. All waits are virtual, so the timeout is for mistakes.
+ * Tests for {@link TestLocks}.
  */
-@Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TestLocksTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -264,14 +262,14 @@ class TestLocksTests {
 		for (int i = 0; i < 4; i++) {
 			threads.add(CompletableFuture.runAsync(() -> repeat(inside), (task) -> new Thread(task).start()));
 		}
-		assertThat(CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new))).succeedsWithin(15,
-				TimeUnit.SECONDS);
+		assertThat(CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new)))
+			.succeedsWithin(Patience.LIMIT);
 	}
 
 	private void repeat(AtomicInteger inside) {
 		for (int i = 0; i < 50; i++) {
 			try {
-				this.manager.execute(ORDER, (lease) -> {
+				this.manager.execute(ORDER.withWaitTime(Patience.LIMIT), (lease) -> {
 					assertThat(inside.incrementAndGet()).isOne();
 					Spin.aMoment();
 					return inside.decrementAndGet();

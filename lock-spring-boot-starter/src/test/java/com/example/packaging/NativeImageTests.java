@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import com.example.shop.OrderService;
 import com.example.shop.OrderService.Order;
 import com.example.shop.ShopApplication;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.aot.AotServices;
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +44,7 @@ class NativeImageTests {
 
 	@Test
 	void locksAreTakenWithTheResourcesThatHintsKeep() throws Exception {
-		try (RedisServer redis = RedisServer.start()) {
+		try (RedisServer redis = RedisServer.shared()) {
 			System.setProperty(NODES, redis.uri());
 			List<Path> ours = OwnClassPath.ofTest().filter(NativeImageTests::isOurs).toList();
 			assertThat(ours).hasSize(2);
@@ -61,9 +62,11 @@ class NativeImageTests {
 
 	/** Called on the other class path. */
 	static int pay() {
-		String[] settings = { "--lock.restart-guard=0", "--lock.startup-check=fail",
+		String[] settings = { "--lock.restart-guard=0", "--lock.startup-check=none",
 				"--spring.main.web-application-type=none" };
-		try (ConfigurableApplicationContext context = SpringApplication.run(ShopApplication.class, settings)) {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(ShopApplication.class)
+			.properties(Patience.properties())
+			.run(settings)) {
 			OrderService orders = context.getBean(OrderService.class);
 			orders.pay(new Order(42));
 			return orders.getMostInside();

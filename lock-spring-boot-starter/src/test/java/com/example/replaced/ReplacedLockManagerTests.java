@@ -1,5 +1,6 @@
 package com.example.replaced;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import io.quorumlock.LeaseRequest;
@@ -7,8 +8,12 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.ClockDrift;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +41,9 @@ import static org.mockito.Mockito.verify;
 @SpringBootTest(classes = ReplacedLockManagerTests.Application.class, properties = "lock.nodes=datasource")
 class ReplacedLockManagerTests {
 
+	private static final QuorumSettings SETTINGS = new QuorumSettings("application", "own", 1, Patience.LEASE_TIME,
+			Patience.LIMIT, null, Patience.NODE_TIMEOUT, new ClockDrift(0.01, Duration.ZERO), RetrySettings.DEFAULTS);
+
 	@MockitoBean
 	private LockManager locks;
 
@@ -49,11 +57,12 @@ class ReplacedLockManagerTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void rolesAreLedBesideALockManagerOfTheApplication(boolean wrapped) {
-		try (RedisServer server = RedisServer.start();
-				QuorumLockManager own = RedisLocks.connect(server.uri());
+		try (RedisServer server = RedisServer.shared();
+				QuorumLockManager own = RedisLocks.builder().nodes(server.uri()).settings(SETTINGS).connect();
 				ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 					.initializers((GenericApplicationContext beans) -> beans.registerBean("own", LockManager.class,
 							() -> wrapped ? mock(LockManager.class, delegatesTo(own)) : own))
+					.properties(Patience.properties())
 					.run("--lock.nodes=" + (wrapped ? server.uri() : "redis://127.0.0.1:1"))) {
 			Reports reports = context.getBean(Reports.class);
 			assertThat(context.getBean(LockManager.class)).isSameAs(context.getBean("own"));

@@ -6,12 +6,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.example.shop.OrderService.Order;
 import io.quorumlock.LockManager;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest
 class ShopApplicationTests {
 
+	@AutoClose
 	private static RedisQuorum quorum;
 
 	@Autowired
@@ -38,22 +42,20 @@ class ShopApplicationTests {
 
 	@BeforeAll
 	static void startRedis() {
-		quorum = RedisQuorum.start(3);
-	}
-
-	@AfterAll
-	static void stopRedis() {
-		quorum.close();
+		quorum = RedisQuorum.shared(3);
 	}
 
 	@DynamicPropertySource
 	static void nodes(DynamicPropertyRegistry registry) {
 		registry.add("lock.nodes", () -> String.join(",", quorum.uris()));
+		Stream.of(Patience.properties())
+			.map((property) -> property.split("="))
+			.forEach((property) -> registry.add(property[0], () -> property[1]));
 	}
 
 	@Test
 	void oneThreadAtATimePaysAnOrder() throws Exception {
-		Await.until("the nodes vote", () -> this.lockManager.health().toCompletableFuture().join().voting() == 3);
+		Voters.awaitAll(this.lockManager);
 		ExecutorService executor = Executors.newFixedThreadPool(4);
 		try {
 			List<Callable<Object>> calls = IntStream.range(0, 20)

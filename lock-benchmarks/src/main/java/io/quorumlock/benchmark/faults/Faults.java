@@ -71,7 +71,8 @@ public final class Faults {
 			for (Fault fault : Fault.values()) {
 				if (fault.name().matches(System.getProperty("fault", ".*"))) {
 					LoggerFactory.getLogger(Report.class).info("{} …", fault.title);
-					outcomes.put(fault, new Trial(fault, List.of(Contestant.values()), LEASE).run(money, SEED));
+					outcomes.put(fault, new Trial(fault, List.of(Contestant.values()), LEASE, Duration.ofSeconds(10))
+						.run(money, SEED));
 				}
 			}
 		}

@@ -36,6 +36,9 @@ final class Trial {
 
 	private final Duration lease;
 
+	/** How long the rivals have after the fault, before they count as locked out. */
+	private final Duration rivalsWait;
+
 	private long begunAt;
 
 	private long struckAt;
@@ -44,7 +47,8 @@ final class Trial {
 
 	private long endedAt;
 
-	Trial(Fault fault, List<Contestant> contestants, Duration lease) {
+	Trial(Fault fault, List<Contestant> contestants, Duration lease, Duration rivalsWait) {
+		this.rivalsWait = rivalsWait;
 		this.fault = fault;
 		this.contestants = contestants.stream().filter(fault::appliesTo).toList();
 		this.accounts = this.contestants.stream().map(Instance::accounts).flatMap(List::stream).toList();
@@ -106,14 +110,14 @@ final class Trial {
 			awaitAll("have finished", (account) -> this.events.has(Kind.RELEASED, account));
 			stores.heal();
 		}
-		long limit = System.currentTimeMillis() + 10_000;
+		long limit = System.currentTimeMillis() + this.rivalsWait.toMillis();
 		awaitAll("have deposited",
 				(account) -> this.events.has(Kind.RIVAL_DEPOSITED, account) || System.currentTimeMillis() > limit);
 		this.endedAt = System.currentTimeMillis();
 	}
 
 	private void awaitAll(String what, Predicate<String> condition) {
-		Await.until("all " + what, Duration.ofMinutes(2), () -> this.accounts.stream().allMatch(condition));
+		Await.until("all " + what, () -> this.accounts.stream().allMatch(condition));
 	}
 
 	private Outcome judge(Contestant contestant, Bank bank) {

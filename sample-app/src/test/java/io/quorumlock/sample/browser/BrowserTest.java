@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("once")
-@Tag("slow")
+@RealTime
 @EnabledIf(value = "io.quorumlock.sample.browser.Chromium#isInstalled",
 		disabledReason = "no chromium and chromedriver on the PATH")
 @interface BrowserTest {

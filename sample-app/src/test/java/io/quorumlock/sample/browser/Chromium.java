@@ -1,14 +1,12 @@
 package io.quorumlock.sample.browser;
 
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 
+import io.quorumlock.testkit.Programs;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -38,11 +36,7 @@ record Chromium(Path browser, Path driver) {
 	}
 
 	private static Optional<Path> executable(String... names) {
-		List<String> directories = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
-		return Arrays.stream(names)
-			.flatMap((name) -> directories.stream().map((directory) -> Path.of(directory, name)))
-			.filter(Files::isExecutable)
-			.findFirst();
+		return Arrays.stream(names).flatMap((name) -> Programs.find(name).stream()).findFirst();
 	}
 
 	private ChromeDriver start() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
+import io.quorumlock.testkit.Patience;
 import org.openqa.selenium.By;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
@@ -17,12 +18,6 @@ import org.openqa.selenium.support.ui.WebDriverWait;
  * The page in the browser, as tests see it.
  */
 final class Page {
-
-	/** For what happens at once, on a machine that may be busy. */
-	static final Duration SOON = Duration.ofSeconds(15);
-
-	/** For an instance that is to start again. */
-	static final Duration RESTART = Duration.ofSeconds(120);
 
 	private final ChromeDriver driver;
 
@@ -38,9 +33,9 @@ final class Page {
 	 */
 	void open() {
 		load("");
-		await("all nodes vote", RESTART, () -> text("#lock-console").contains("3 of 3 vote"));
-		await("all processes run", RESTART, () -> all("#processes [data-state=running]").size() == 6);
-		await("somebody leads", RESTART, () -> all("[data-role] td .instance").size() >= 2);
+		await("all nodes vote", () -> text("#lock-console").contains("3 of 3 vote"));
+		await("all processes run", () -> all("#processes [data-state=running]").size() == 6);
+		await("somebody leads", () -> all("[data-role] td .instance").size() >= 2);
 	}
 
 	void load(String path) {
@@ -75,16 +70,13 @@ final class Page {
 	}
 
 	Object asyncScript(String script, Object... arguments) {
-		this.driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(30));
+		this.driver.manage().timeouts().scriptTimeout(Patience.LIMIT);
 		return this.driver.executeAsyncScript(script, arguments);
 	}
 
 	void await(String what, BooleanSupplier condition) {
-		await(what, SOON, condition);
-	}
-
-	void await(String what, Duration atMost, BooleanSupplier condition) {
-		new WebDriverWait(this.driver, atMost, Duration.ofMillis(100)).ignoring(StaleElementReferenceException.class)
+		new WebDriverWait(this.driver, Patience.LIMIT, Duration.ofMillis(100))
+			.ignoring(StaleElementReferenceException.class)
 			.withMessage(what)
 			.until((ignored) -> condition.getAsBoolean());
 	}

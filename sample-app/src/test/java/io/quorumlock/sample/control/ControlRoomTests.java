@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.sample.launcher.LauncherProcess;
 import io.quorumlock.testkit.FreePorts;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * for them: {@code once}.
  */
 @Tag("once")
-@Tag("slow")
+@RealTime
 @DisabledOnOs(OS.WINDOWS)
 class ControlRoomTests {
 
@@ -146,8 +146,7 @@ class ControlRoomTests {
 		List<ProcessHandle> processes = launcher.process().descendants().toList();
 		assertThat(processes).hasSizeGreaterThan(6);
 		launcher.process().destroyForcibly();
-		CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-			.get(20, TimeUnit.SECONDS);
+		CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new)).get();
 	}
 
 }

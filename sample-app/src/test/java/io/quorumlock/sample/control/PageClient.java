@@ -8,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,9 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
  * Asks the control room what the page asks, without a browser.
  */
 final class PageClient {
-
-	/** For an instance that is to start again, on a machine that may be busy. */
-	private static final Duration LIMIT = Duration.ofSeconds(120);
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
@@ -45,7 +41,7 @@ final class PageClient {
 
 	HttpResponse<String> send(HttpRequest.Builder request) {
 		try {
-			return this.http.send(request.timeout(LIMIT).build(), BodyHandlers.ofString());
+			return this.http.send(request.build(), BodyHandlers.ofString());
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -90,7 +86,7 @@ final class PageClient {
 	}
 
 	void await(String what, Predicate<PageClient> condition) {
-		Await.until(what, LIMIT, () -> condition.test(this));
+		Await.until(what, () -> condition.test(this));
 	}
 
 	void awaitCalm() {

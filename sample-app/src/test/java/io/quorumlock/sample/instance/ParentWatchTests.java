@@ -2,8 +2,9 @@ package io.quorumlock.sample.instance;
 
 import java.io.BufferedReader;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link ParentWatch}.
  */
+@RealTime
+@Tag("once")
 class ParentWatchTests {
 
 	@Test
@@ -23,8 +26,7 @@ class ParentWatchTests {
 			assertThat(output.readLine()).isEqualTo("watching");
 			child.getOutputStream().close();
 			assertThat(output.readLine()).isEqualTo("in good order");
-			assertThat(child.waitFor(10, TimeUnit.SECONDS)).isTrue();
-			assertThat(child.exitValue()).isZero();
+			assertThat(child.waitFor()).isZero();
 		}
 		finally {
 			child.destroyForcibly();

@@ -3,14 +3,15 @@ package io.quorumlock.sample.launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * A launcher in a process of its own, as a user starts it.
  */
+@RealTime
 public final class LauncherProcess implements AutoCloseable {
 
 	private final ChildJvm jvm;
@@ -63,7 +64,7 @@ public final class LauncherProcess implements AutoCloseable {
 	 * @return its exit code
 	 */
 	public int exitCode() {
-		return this.jvm.onExit().orTimeout(10, TimeUnit.SECONDS).join();
+		return this.jvm.onExit().join();
 	}
 
 	@Override

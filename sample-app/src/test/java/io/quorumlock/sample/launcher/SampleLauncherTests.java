@@ -5,12 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quorumlock.testkit.FreePorts;
-import org.junit.jupiter.api.Tag;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SampleLauncher}, on real processes.
  */
-@Tag("slow")
+@RealTime
 class SampleLauncherTests {
 
 	private static final Pattern LEADS = Pattern.compile("([ABC]) │ .* leader +leads +term +(\\d+) .*");
@@ -98,8 +97,7 @@ class SampleLauncherTests {
 
 	private static void assertEnded(List<ProcessHandle> processes) throws Exception {
 		assertThat(processes).isNotEmpty();
-		CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-			.get(15, TimeUnit.SECONDS);
+		CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new)).get();
 	}
 
 }
