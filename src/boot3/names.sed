@@ -30,15 +30,12 @@ s/"masterreplica\.nodes=127.0.0.1:" \+ gone \+ ",/"url=redis:\/\//
 s/redis\.masterreplica/redis.cluster/g
 /assertShown\(context, "curl .localhost:8080.actuator.auditevents/,/;$/d
 
-# The first build has run these checks
-/<arg>-Xplugin:ErrorProne/d
-
 # Lettuce 6 lacks this class, and NodeOptions does without it at run time
 /[mM]aintNotificationsConfig/d
 
 # Programs for Spring Boot 4, and the module for Spring Integration 7
-/<module>(sample-app|lock-benchmarks|lock-compatibility|lock-spring-integration)</d
-s/<artifactId>lock-spring-integration</<artifactId>lock-testkit</
+/<module>(sample-app|lock-compatibility|lock-spring-integration)</d
+s/<artifactId>lock-spring-integration</<artifactId>lock-core</
 
 # What Lettuce brings has configurations in the one jar of Spring Boot 3.5: for its meters, for Netty and for Reactor
 s/\|eactiveHealthContributorRegistry"/|eactiveHealth|ettuceMetrics|MicrometerOptions|etty(Auto|Prop)|eactor(Auto|Prop)"/
