@@ -183,11 +183,13 @@ class ConnectTests {
 	@Tag("slow")
 	@Tag("once")
 	void standbyIsAReplica() {
-		try (PostgresServer primary = PostgresServer.start();
-				PostgresServer standby = primary.standby();
-				DatabaseClient client = new DatabaseClient(standby.dataSource())) {
-			start(client);
-			assertThat(client.node.problem()).map(NodeProblem::kind).hasValue(NodeProblem.Kind.REPLICA);
+		try (PostgresServer primary = PostgresServer.start()) {
+			new DatabaseClient(primary.dataSource()).connected().close();
+			try (PostgresServer standby = primary.standby();
+					DatabaseClient client = new DatabaseClient(standby.dataSource())) {
+				start(client);
+				assertThat(client.node.problem()).map(NodeProblem::kind).hasValue(NodeProblem.Kind.REPLICA);
+			}
 		}
 	}
 

@@ -1,89 +1,95 @@
 package io.quorumlock.jdbc;
 
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-import io.quorumlock.Lease;
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.Leadership;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How many statements instances send while nothing happens. Only with {@code -Dload}, as
- * it takes its time.
+ * How many statements instances send while nothing happens.
  */
-@EnabledIfSystemProperty(named = "load", matches = ".*")
+@Tag("once")
 class IdleStatementsTests {
 
-	private static final Duration THIRD_OF_A_LEASE = Duration.ofSeconds(10);
+	private static final SessionId SESSION = new SessionId("session-of-a-holder");
 
-	/** As the starter sets it for a database. */
-	private static final RoleSettings FOLLOWER = RoleSettings.defaults().withLease(null, Duration.ofSeconds(5));
+	private static final long LEASE_MILLIS = Patience.LEASE_TIME.toMillis();
 
+	private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+	private final RecordedStatements statements = new RecordedStatements();
+
+	/** That the engine renews sessions and not leases is part of its own tests. */
 	@Test
-	void manyLeasesAreRenewedTogether() throws Exception {
-		try (PostgresServer server = PostgresServer.start();
-				QuorumLockManager manager = JdbcLocks.connect("shop", server.dataSource())) {
-			List<Lease> held = new ArrayList<>();
-			for (int i = 0; i < 10_000; i++) {
-				held.add(manager.acquire(LeaseRequest.of("report", "" + i)));
-			}
-			System.out.printf("%d statements in %s with 10,000 leases%n", statements(server), THIRD_OF_A_LEASE);
-			held.get(0).ensureHeld();
+	void manyLeasesAreRenewedTogether() {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				DatabaseClient client = new DatabaseClient(this.statements.of(database.dataSource())).connected()) {
+			client.answers(new Operation.Open(SESSION, LEASE_MILLIS, "holder", "replies"));
+			long token = Tokens.now();
+			Operation[] leases = IntStream.range(0, Cases.count(1000, 10_000))
+				.mapToObj((i) -> new Operation.Acquire(SESSION, i, "shop/report/" + i, token, 1, false))
+				.toArray(Operation[]::new);
+			assertThat(client.answers(leases)).containsOnly(new Answer.Granted());
+			String versions = "select md5(string_agg(xmin::text, ',' order by name)) from lock_name";
+			List<String> before = database.query(versions);
+
+			this.statements.clear();
+			assertThat(client.answers(new Operation.Renew(SESSION, 2 * LEASE_MILLIS))).containsExactly(new Answer.Ok());
+
+			assertThat(this.statements.executed()).filteredOn((statement) -> statement.contains(SESSION.reveal()))
+				.as("one statement reads the session, and one prolongs it")
+				.hasSize(2);
+			assertThat(database.query(versions)).as("no row of a lock is written").isEqualTo(before);
 		}
 	}
 
+	/** A slow machine only spreads the same statements over more intervals. */
 	@Test
-	void followersDoNotAskAllTheTime() throws Exception {
-		try (PostgresServer server = PostgresServer.start();
-				QuorumLockManager one = JdbcLocks.connect("shop", server.dataSource());
-				QuorumLockManager two = JdbcLocks.connect("shop", server.dataSource())) {
-			LeaderElection first = new QuorumLeaderElection(one, (role) -> FOLLOWER, (event) -> {
-			});
-			LeaderElection second = new QuorumLeaderElection(two, (role) -> FOLLOWER, (event) -> {
-			});
-			first.campaign("jobs");
-			second.campaign("jobs");
-			System.out.printf("%d statements in %s with a leader and a follower%n", statements(server),
-					THIRD_OF_A_LEASE);
+	@RealTime
+	void followersDoNotAskAllTheTime() throws InterruptedException {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				QuorumLockManager one = Managers.connect(this.statements.of(database.dataSource()));
+				QuorumLockManager two = Managers.connect(this.statements.of(database.dataSource()));
+				QuorumLeaderElection first = election(one);
+				QuorumLeaderElection second = election(two)) {
+			Leadership leader = first.campaign("jobs");
+			Await.until("the first instance leads", leader::isLeader);
+			Leadership follower = second.campaign("jobs");
+			Await.until("the second instance knows the leader", () -> follower.leader().isPresent());
+
+			long start = System.nanoTime();
+			this.statements.clear();
+			Await.until("the follower has asked often", () -> this.statements.executed().size() >= 20);
+			List<String> executed = this.statements.executed();
+			long intervals = Duration.ofNanos(System.nanoTime() - start).dividedBy(RETRY_INTERVAL) + 1;
+
+			// The follower asks once in an interval, and the rest is room for its start
+			assertThat(executed).hasSizeLessThanOrEqualTo(Math.toIntExact(4 * intervals));
+			assertThat(follower.isLeader()).isFalse();
 		}
 	}
 
-	private static long statements(PostgresServer server) {
-		// The server counts with a delay
-		pass(Duration.ofSeconds(3));
-		long before = count(server);
-		pass(THIRD_OF_A_LEASE);
-		return count(server) - before;
-	}
-
-	private static void pass(Duration duration) {
-		long end = System.nanoTime() + duration.toNanos();
-		Await.until("the time has passed", Duration.ofMinutes(1), () -> System.nanoTime() - end > 0);
-	}
-
-	private static long count(PostgresServer server) {
-		try (Connection connection = server.dataSource().getConnection();
-				Statement statement = connection.createStatement();
-				ResultSet rows = statement
-					.executeQuery("select xact_commit from pg_stat_database where datname = 'postgres'")) {
-			rows.next();
-			return rows.getLong(1);
-		}
-		catch (SQLException ex) {
-			throw new IllegalStateException(ex);
-		}
+	private static QuorumLeaderElection election(QuorumLockManager manager) {
+		return new QuorumLeaderElection(manager, (role) -> RoleSettings.defaults().withLease(null, RETRY_INTERVAL),
+				(event) -> {
+				});
 	}
 
 }

@@ -25,4 +25,10 @@ class MySqlContractTests extends DatabaseNodeContract {
 		return dataSource(SharedDatabases.mySql());
 	}
 
+	/** MySQL takes three times as long for a sequence as the other servers. */
+	@Override
+	int percentOfSequences() {
+		return 2;
+	}
+
 }
