@@ -15,6 +15,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.testkit.junit.RealTime;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.dao.DataAccessException;
@@ -26,6 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * A process that adds to accounts, again and again, each time under a lock.
  */
+@RealTime
 final class Depositor {
 
 	static final Duration LEASE = Duration.ofMillis(600);

@@ -2,15 +2,16 @@ package io.quorumlock.spring.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,41 +26,52 @@ import static org.assertj.core.api.Assertions.assertThat;
  * more holders.
  */
 @Tag("once")
-@Tag("slow")
+@RealTime
+@OpenEnded
 class PausedHolderTests {
 
 	private static final int PAUSES = Integer.getInteger("pauses", 3);
 
 	private static final int INSTANCES = 3;
 
+	private static final int MOST_ROUNDS = 50;
+
 	@ParameterizedTest
 	@CsvSource({ "true, 0", "true, 3", "false, 0" })
 	void noUpdateIsLostIfTransactionsAreFenced(boolean fenced, int redisNodes) throws SQLException {
 		List<ChildJvm> instances = new ArrayList<>();
-		try (PostgresServer server = PostgresServer.start();
+		try (PostgresDatabase database = PostgresDatabase.create();
 				RedisQuorum redis = (redisNodes > 0) ? RedisQuorum.start(redisNodes) : null) {
-			JdbcTemplate jdbc = new JdbcTemplate(server.dataSource());
+			JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
 			jdbc.execute("create table account (id int primary key, balance int)");
 			jdbc.execute("insert into account select id, 0 from generate_series(0, " + Depositor.ACCOUNTS + ") id");
 			jdbc.execute("create table deposit (id serial primary key, account int, instance text)");
-			try (Connection connection = server.dataSource().getConnection()) {
+			try (Connection connection = database.dataSource().getConnection()) {
 				new Fence("lock_").createTable(connection);
 			}
 			for (int i = 0; i < INSTANCES; i++) {
 				ProcessBuilder command = ChildJvm.command(Depositor.class, ChildJvm.SMALL);
-				command.command().addAll(List.of(server.url(), "" + i, "" + fenced));
+				command.command().addAll(List.of(database.url(), "" + i, "" + fenced));
 				command.command().addAll((redis != null) ? redis.uris() : List.of());
 				instances.add(ChildJvm.start("instance-" + i, command));
 			}
 			instances.forEach(ChildJvm::reply);
 			int paused = 0;
-			for (int i = 0; paused < PAUSES; i++) {
+			// Without the fence, it may take more pauses until one falls between a read
+			// and a write
+			for (int i = 0; paused < PAUSES || (!fenced && i < MOST_ROUNDS && !hasLostAnUpdate(jdbc)); i++) {
 				paused += pause(instances.get(i % INSTANCES), "" + i % INSTANCES, jdbc);
 				if (redis != null) {
 					redis.server(i % redisNodes).restart();
 				}
 			}
 			instances.forEach(ChildJvm::kill);
+			// A commit that was on its way must not fall between the two queries
+			Await.until("their connections have ended",
+					() -> database
+						.query("select pid from pg_stat_activity "
+								+ "where datname = current_database() and backend_type = 'client backend'")
+						.size() == 1);
 			int balance = jdbc.queryForObject("select sum(balance) from account", Integer.class);
 			int deposits = jdbc.queryForObject("select count(*) from deposit", Integer.class);
 			System.out.printf("%d deposits, %d of them lost, after %d pauses of holders%s, locks in %s%n", deposits,
@@ -83,10 +95,10 @@ class PausedHolderTests {
 	 */
 	private static int pause(ChildJvm instance, String name, JdbcTemplate jdbc) {
 		int before = deposits(name, jdbc);
-		Await.until("the instance works", Duration.ofSeconds(60), () -> deposits(name, jdbc) > before);
+		Await.until("the instance works", () -> deposits(name, jdbc) > before);
 		instance.pause();
 		int open = jdbc.queryForObject("select count(*) from pg_stat_activity where state = 'idle in transaction' "
-				+ "and application_name = ?", Integer.class, name);
+				+ "and datname = current_database() and application_name = ?", Integer.class, name);
 		long end = System.nanoTime() + Depositor.LEASE.multipliedBy(2).toNanos();
 		Await.until("its leases are over", () -> System.nanoTime() - end > 0);
 		instance.resume();
@@ -95,6 +107,10 @@ class PausedHolderTests {
 
 	private static int deposits(String instance, JdbcTemplate jdbc) {
 		return jdbc.queryForObject("select count(*) from deposit where instance = ?", Integer.class, instance);
+	}
+
+	private static boolean hasLostAnUpdate(JdbcTemplate jdbc) {
+		return jdbc.queryForObject("select (select sum(balance) from account) < count(*) from deposit", Boolean.class);
 	}
 
 }

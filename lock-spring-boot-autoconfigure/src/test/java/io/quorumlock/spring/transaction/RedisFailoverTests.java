@@ -24,7 +24,9 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * worst that a failover can do. Both work all the time.
  */
 @Tag("once")
-@Tag("slow")
+@RealTime
 class RedisFailoverTests {
 
 	private static final Duration LEASE_TIME = Duration.ofMillis(600);
@@ -68,7 +70,8 @@ class RedisFailoverTests {
 	@CsvSource({ "0, false", "0, true", "1, false" })
 	void twoMastersGrantTheSameLocksUnlessReplicasConfirmThem(int replicas, boolean fenced) throws Exception {
 		JdbcDataSource database = new JdbcDataSource();
-		database.setURL("jdbc:h2:mem:failover-" + replicas + fenced + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
+		database
+			.setURL("jdbc:h2:mem:failover-" + replicas + fenced + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + Patience.MILLIS);
 		JdbcTemplate jdbc = new JdbcTemplate(database);
 		jdbc.execute("create table account (id int primary key, balance int)");
 		jdbc.execute("insert into account select x, 0 from system_range(0, " + (ACCOUNTS - 1) + ")");
@@ -90,15 +93,19 @@ class RedisFailoverTests {
 				replica.execute("REPLICAOF NO ONE");
 				proxy.close();
 				pass(TWO_MASTERS);
+				// A slow machine needs longer to show what two masters do
+				Await.until("a lock is held twice", () -> replicas > 0 || !this.heldTwice.isEmpty());
 				master.execute("REPLICAOF 127.0.0.1 " + replica.port());
 				int before = this.deposits.get();
-				Await.until("they work on the new master", Duration.ofSeconds(20),
-						() -> this.deposits.get() > before + 10 * ACCOUNTS);
+				Await.until("they work on the new master", () -> this.deposits.get() > before + 10 * ACCOUNTS);
 				this.ended.set(true);
 				for (Thread thread : threads) {
 					thread.join();
 				}
 			}
+		}
+		finally {
+			this.ended.set(true);
 		}
 		int balance = jdbc.queryForObject("select sum(balance) from account", Integer.class);
 		System.out.printf(

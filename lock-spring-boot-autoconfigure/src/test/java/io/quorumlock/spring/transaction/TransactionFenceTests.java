@@ -5,15 +5,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -26,17 +27,19 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.SharedDatabases;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -58,11 +61,15 @@ class TransactionFenceTests {
 
 	private static final LockName LOCK = LockName.of("account");
 
-	private static PostgresServer postgres;
+	private static PostgresDatabase postgres;
 
-	private static final Map<String, InstalledServer> installed = new HashMap<>();
+	/** The URLs of the databases on installed servers. */
+	private static final Map<String, String> installed = new HashMap<>();
 
 	private final Executor threads = (task) -> new Thread(task).start();
+
+	/** What the fence wants to do later. It is run only when a test says so. */
+	private final Set<Runnable> delayed = ConcurrentHashMap.newKeySet();
 
 	private DataSource dataSource;
 
@@ -80,15 +87,31 @@ class TransactionFenceTests {
 
 	@BeforeAll
 	static void start() {
-		postgres = PostgresServer.start();
-		Programs.find("mariadbd").ifPresent((found) -> installed.put("mariadb", InstalledServer.mariaDb()));
-		Programs.find("mysqld").ifPresent((found) -> installed.put("mysql", InstalledServer.mySql()));
+		postgres = PostgresDatabase.create();
+		Programs.find("mariadbd").ifPresent((found) -> installed.put("mariadb", SharedDatabases.mariaDb()));
+		Programs.find("mysqld").ifPresent((found) -> installed.put("mysql", SharedDatabases.mySql()));
 	}
 
 	@AfterAll
 	static void stop() {
-		postgres.close();
-		installed.values().forEach(InstalledServer::close);
+		if (postgres != null) {
+			postgres.close();
+		}
+	}
+
+	/** MariaDB and MySQL have to be installed, so only CI uses them. */
+	static Stream<String> servers() {
+		return Programs.mayBeUsed() ? Stream.of("postgresql", "mariadb", "mysql") : Stream.of("postgresql");
+	}
+
+	static Stream<String> databases() {
+		return Stream.concat(servers(), Stream.of("h2"));
+	}
+
+	static Stream<Arguments> isolationLevels() {
+		return databases().flatMap((database) -> Stream.of("READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE")
+			.limit(List.of("postgresql", "mariadb").contains(database) ? 3 : 2)
+			.map((isolation) -> Arguments.of(database, isolation)));
 	}
 
 	private static DataSource dataSource(String database) throws SQLException {
@@ -97,17 +120,18 @@ class TransactionFenceTests {
 		}
 		if (!database.equals("h2")) {
 			Assumptions.assumeTrue(installed.containsKey(database), database + " is not installed");
-			return new DriverManagerDataSource(installed.get(database).url());
+			return new DriverManagerDataSource(installed.get(database));
 		}
 		JdbcDataSource h2 = new JdbcDataSource();
-		h2.setURL("jdbc:h2:mem:fence;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
+		h2.setURL("jdbc:h2:mem:fence;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + Patience.MILLIS);
 		return h2;
 	}
 
 	private void use(String database, String isolation, boolean fenced) throws SQLException {
 		this.dataSource = dataSource(database);
 		this.waiting = switch (database) {
-			case "postgresql" -> "select count(*) from pg_stat_activity where wait_event_type = 'Lock'";
+			case "postgresql" -> "select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
+					+ "and datname = current_database()";
 			case "mariadb" -> "select variable_value from information_schema.global_status "
 					+ "where variable_name = 'innodb_row_lock_current_waits'";
 			case "mysql" -> "select count(*) from performance_schema.data_lock_waits";
@@ -131,9 +155,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "postgresql, READ_COMMITTED", "postgresql, REPEATABLE_READ", "postgresql, SERIALIZABLE",
-			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "mysql, READ_COMMITTED",
-			"mysql, REPEATABLE_READ", "h2, READ_COMMITTED", "h2, REPEATABLE_READ" })
+	@MethodSource("isolationLevels")
 	void holderThatWasPausedBeforeItsTransactionCannotCommit(String database, String isolation) throws Exception {
 		use(database, isolation, true);
 		deposit(1, () -> {
@@ -148,9 +170,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "postgresql, READ_COMMITTED", "postgresql, REPEATABLE_READ", "postgresql, SERIALIZABLE",
-			"mariadb, READ_COMMITTED", "mariadb, REPEATABLE_READ", "mariadb, SERIALIZABLE", "mysql, READ_COMMITTED",
-			"mysql, REPEATABLE_READ", "h2, READ_COMMITTED", "h2, REPEATABLE_READ" })
+	@MethodSource("isolationLevels")
 	void nextHolderWaitsForAnOpenTransactionAndSeesWhatItCommits(String database, String isolation) throws Exception {
 		use(database, isolation, true);
 		paused(this::isWaiting);
@@ -158,12 +178,12 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
+	@MethodSource("databases")
 	void transactionsOfALeaderDoNotWaitForEachOther(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		LockName role = LockName.ofRole("accountant");
 		inTransaction(role, 1, () -> {
-			inOtherThread(() -> inTransaction(role, 1, this::deposit)).orTimeout(10, TimeUnit.SECONDS).join();
+			inOtherThread(() -> inTransaction(role, 1, this::deposit)).join();
 			assertThat(balance()).isOne();
 		});
 		inTransaction(role, 2, this::deposit);
@@ -172,7 +192,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "mysql" })
+	@MethodSource("servers")
 	void nextLeaderWaitsForAllTransactionsOfTheFormerOne(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		LockName role = LockName.ofRole("accountant");
@@ -183,12 +203,12 @@ class TransactionFenceTests {
 			Await.until("the next leader waits", this::isWaiting);
 			assertThat(next).isNotDone();
 		});
-		next.get(10, TimeUnit.SECONDS);
+		next.get();
 		assertThat(balance()).isEqualTo(2);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
+	@MethodSource("databases")
 	void transactionWithinASuspendedOneDoesNotWaitForIt(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		TransactionTemplate own = within(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -202,7 +222,7 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
+	@MethodSource("databases")
 	void formerHolderIsRefusedAfterALaterOneHasRolledBack(String database) throws Exception {
 		use(database, "READ_COMMITTED", true);
 		TransactionTemplate own = within(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -216,20 +236,21 @@ class TransactionFenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb", "mysql", "h2" })
+	@MethodSource("databases")
 	void newLocksDoNotWaitForEachOther(String database) throws Exception {
 		use(database, "REPEATABLE_READ", true);
 		CyclicBarrier begun = new CyclicBarrier(4);
 		CompletableFuture.allOf(IntStream.range(0, 4)
 			.mapToObj((order) -> inOtherThread(() -> inTransaction(LockName.of("order", "" + order), 1, () -> {
 				try {
-					begun.await(10, TimeUnit.SECONDS);
+					begun.await();
 				}
 				catch (Exception ex) {
 					throw new IllegalStateException(ex);
 				}
 			})))
 			.toArray(CompletableFuture[]::new)).join();
+		assertThat(this.jdbc.queryForList("select name from lock_fence", String.class)).contains("0", "1", "2", "3");
 	}
 
 	@Test
@@ -357,7 +378,12 @@ class TransactionFenceTests {
 	void waitForAnOpenTransactionIsExplained() throws Exception {
 		use("postgresql", "READ_COMMITTED", true);
 		try (Warnings warnings = new Warnings(TransactionFence.class)) {
-			paused(() -> !warnings.messages().isEmpty());
+			paused(() -> {
+				if (isWaiting()) {
+					this.delayed.forEach(Runnable::run);
+				}
+				return !warnings.messages().isEmpty();
+			});
 			assertThat(warnings.messages()).singleElement()
 				.asString()
 				.containsPattern("under lock 'account' is blocked by an open transaction of a former holder: session "
@@ -366,19 +392,14 @@ class TransactionFenceTests {
 	}
 
 	private Runnable later(Runnable task) {
-		AtomicBoolean cancelled = new AtomicBoolean();
-		CompletableFuture.runAsync(() -> {
-			if (!cancelled.get()) {
-				task.run();
-			}
-		}, CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, this.threads));
-		return () -> cancelled.set(true);
+		this.delayed.add(task);
+		return () -> this.delayed.remove(task);
 	}
 
 	@Test
 	void severalInstancesPrepareTheTableAtTheSameMoment() throws Exception {
 		use("postgresql", "READ_COMMITTED", true);
-		for (int i = 0; i < 20; i++) {
+		for (int i = 0; i < Cases.count(5, 20); i++) {
 			this.jdbc.execute("drop table lock_fence");
 			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of(), this::later);
 			CompletableFuture.allOf(IntStream.range(0, 4).mapToObj((instance) -> CompletableFuture.runAsync(() -> {
@@ -389,6 +410,7 @@ class TransactionFenceTests {
 					throw new IllegalStateException(ex);
 				}
 			}, this.threads)).toArray(CompletableFuture[]::new)).join();
+			assertThat(postgres.query("select to_regclass('lock_fence')")).containsExactly("lock_fence");
 		}
 	}
 

@@ -15,9 +15,10 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.SharedDatabases;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.junit.jupiter.api.AfterAll;
@@ -50,32 +51,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class MigrationTests {
 
-	private static PostgresServer postgres;
-
-	private static InstalledServer mariaDb;
+	private static PostgresDatabase postgres;
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcTemplateAutoConfiguration.class,
 				FlywayAutoConfiguration.class, LockFlywayAutoConfiguration.class, JdbcLockAutoConfiguration.class,
-				RedisLockAutoConfiguration.class, LockAutoConfiguration.class));
+				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
+		.withPropertyValues(Patience.properties());
 
 	@BeforeAll
 	static void start() {
-		postgres = PostgresServer.start();
-		mariaDb = Programs.find("mariadbd").isPresent() ? InstalledServer.mariaDb() : null;
+		postgres = PostgresDatabase.create();
 	}
 
 	@AfterAll
 	static void stop() {
-		postgres.close();
-		if (mariaDb != null) {
-			mariaDb.close();
+		if (postgres != null) {
+			postgres.close();
 		}
 	}
 
 	static Stream<String> databases() {
-		return Stream.of("jdbc:h2:mem:migrated;DB_CLOSE_DELAY=-1", postgres.url(),
-				(mariaDb != null) ? mariaDb.url() : "jdbc:h2:mem:another;DB_CLOSE_DELAY=-1");
+		return Stream.concat(Stream.of("jdbc:h2:mem:migrated;DB_CLOSE_DELAY=-1", postgres.url()),
+				Programs.find("mariadbd").map((found) -> SharedDatabases.mariaDb()).stream());
 	}
 
 	/**

@@ -1,7 +1,14 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 import javax.sql.DataSource;
 
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
@@ -18,7 +25,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +63,12 @@ class OtherStoreTests {
 
 	private static final String IN_REDIS = "lock.nodes=redis://127.0.0.1:${spring.data.redis.port}";
 
-	private static PostgresServer postgres;
+	private static final Pattern LOOKS = Pattern.compile("cmdstat_hgetall:calls=(\\d+)");
+
+	/** When the entries of other instances expire, in milliseconds. */
+	private static final long FAR_FUTURE = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+
+	private static PostgresDatabase postgres;
 
 	private static RedisServer redis;
 
@@ -63,7 +76,8 @@ class OtherStoreTests {
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 				OtherDatabaseAutoConfiguration.class, OtherRedisAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
-		.withPropertyValues("spring.application.name=shop", "spring.datasource.url=" + postgres.url());
+		.withPropertyValues("spring.application.name=shop", "spring.datasource.url=" + postgres.url())
+		.withPropertyValues(Patience.properties());
 
 	private final ApplicationContextRunner both = this.database
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
@@ -71,14 +85,18 @@ class OtherStoreTests {
 
 	@BeforeAll
 	static void start() {
-		postgres = PostgresServer.start();
-		redis = RedisServer.start();
+		postgres = PostgresDatabase.create();
+		redis = RedisServer.shared();
 	}
 
 	@AfterAll
 	static void stop() {
-		postgres.close();
-		redis.close();
+		if (postgres != null) {
+			postgres.close();
+		}
+		if (redis != null) {
+			redis.close();
+		}
 	}
 
 	/** The contexts of this process do not count for each other. */
@@ -119,8 +137,12 @@ class OtherStoreTests {
 		redis.execute("SET lock:{0}:node a1");
 		this.both.withPropertyValues("lock.nodes=datasource").run((context) -> {
 			redis.execute("DEL lock:{0}:node " + MEMBERS);
+			redis.execute("CONFIG RESETSTAT");
+			// The instance has acted on its first look before it takes the second one
+			awaitLooksAtRedis(2);
 			assertThatExceptionOfType(QuorumUnavailableException.class)
-				.isThrownBy(() -> context.getBean(LockManager.class).acquire(LeaseRequest.of("report")));
+				.isThrownBy(() -> context.getBean(LockManager.class).tryAcquire(LeaseRequest.of("report")))
+				.withMessageContaining("not used until instance shop-7 is gone");
 		});
 	}
 
@@ -144,8 +166,9 @@ class OtherStoreTests {
 					requireLock(context);
 				});
 		}
-		assertThat(postgres.query("select instance from lock_instance where namespace = 'shop'"))
-			.containsExactly("shop-7");
+		Await.until("the instance has removed its entry",
+				() -> postgres.query("select instance from lock_instance where namespace = 'shop'")
+					.equals(List.of("shop-7")));
 	}
 
 	@ParameterizedTest
@@ -216,9 +239,10 @@ class OtherStoreTests {
 	void oneLineSaysWhereLocksAreAndWhy() {
 		try (RecordedLog log = new RecordedLog(ConnectedNodes.class.getName())) {
 			this.database.run(OtherStoreTests::requireLock);
-			assertThat(log.lines()).containsExactly("INFO Locks: postgresql://127.0.0.1:" + postgres.port()
-					+ "/postgres, because the application has a DataSource and no Redis. To keep them elsewhere, "
-					+ "set 'lock.nodes'. Namespace: shop");
+			assertThat(log.lines())
+				.containsExactly("INFO Locks: postgresql://127.0.0.1:" + postgres.port() + "/" + postgres.name()
+						+ ", because the application has a DataSource and no Redis. To keep them elsewhere, "
+						+ "set 'lock.nodes'. Namespace: shop");
 		}
 	}
 
@@ -244,7 +268,7 @@ class OtherStoreTests {
 	void storeThatCannotBeReadIsLeftOutWithOneLine() {
 		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName());
 				RedisServer closed = RedisServer.start("--requirepass", "p1anted-secret")) {
-			this.both.withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:1/none")
+			this.both.withPropertyValues("spring.datasource.url=" + postgres.url().replace(postgres.name(), "none"))
 				.run(OtherStoreTests::requireLock);
 			this.both.withPropertyValues("lock.nodes=datasource", "spring.data.redis.port=" + closed.port())
 				.run(OtherStoreTests::requireLock);
@@ -263,12 +287,22 @@ class OtherStoreTests {
 		requireLock(context);
 	}
 
+	private static void awaitLooksAtRedis(int looks) {
+		try (RedisClient client = RedisClient.create(redis.uri());
+				StatefulRedisConnection<String, String> connection = client.connect()) {
+			Await.until("the instance has looked " + looks + " times", () -> {
+				Matcher calls = LOOKS.matcher(connection.sync().info("commandstats"));
+				return calls.find() && Integer.parseInt(calls.group(1)) >= looks;
+			});
+		}
+	}
+
 	private static String identity() {
 		return postgres.query("select split_part(format, ' ', 2) from lock_instance where namespace = ''").get(0);
 	}
 
 	private static void registerInRedis(String entry) {
-		redis.execute("HSET " + MEMBERS + " shop-7 \"" + (System.currentTimeMillis() + 60_000) + " " + entry + "\"");
+		redis.execute("HSET " + MEMBERS + " shop-7 \"" + FAR_FUTURE + " " + entry + "\"");
 	}
 
 	private static void requireLock(AssertableApplicationContext context) {
@@ -278,7 +312,7 @@ class OtherStoreTests {
 
 	private static void register(String namespace, String format) {
 		postgres.execute("insert into lock_instance (namespace, instance, format, expires_at) values ('" + namespace
-				+ "', 'shop-7', '" + format + "', extract(epoch from now()) * 1000 + 60000)");
+				+ "', 'shop-7', '" + format + "', " + FAR_FUTURE + ")");
 	}
 
 	@Configuration(proxyBeanMethods = false)
