@@ -57,6 +57,8 @@ public final class FaultProxy implements AutoCloseable {
 
 	private boolean halfOpen;
 
+	private boolean refusing;
+
 	private FaultProxy(InetAddress address, int serverPort) throws IOException {
 		this.serverPort = serverPort;
 		this.listener = ServerSocketChannel.open().bind(new InetSocketAddress(address, 0));
@@ -111,6 +113,14 @@ public final class FaultProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the address for a client of Redis.
+	 * @return the URI to connect to instead of the server's
+	 */
+	public String redisUri() {
+		return "redis://127.0.0.1:" + port();
+	}
+
+	/**
 	 * Delays everything in both directions, to within about a tenth of a millisecond.
 	 * @param delay the delay of each direction
 	 */
@@ -149,6 +159,17 @@ public final class FaultProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Resets all connections, and every new one until it is healed. Clients notice this
+	 * at once, without a timeout.
+	 */
+	public void refuse() {
+		call(() -> {
+			this.refusing = true;
+			this.links.forEach(ProxyLink::reset);
+		});
+	}
+
+	/**
 	 * Still accepts connections, but loses all bytes of these and of those that are open.
 	 */
 	public void halfOpen() {
@@ -175,6 +196,7 @@ public final class FaultProxy implements AutoCloseable {
 			this.dropped.clear();
 			this.stalled = false;
 			this.halfOpen = false;
+			this.refusing = false;
 			this.links.stream().filter(ProxyLink::isSpoiled).forEach(ProxyLink::reset);
 		});
 	}
@@ -186,7 +208,7 @@ public final class FaultProxy implements AutoCloseable {
 			done.complete(null);
 		});
 		this.selector.wakeup();
-		done.orTimeout(10, TimeUnit.SECONDS).join();
+		done.orTimeout(Patience.MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
 	private void run() {
@@ -241,7 +263,10 @@ public final class FaultProxy implements AutoCloseable {
 	private void accept() {
 		try {
 			SocketChannel client = this.listener.accept();
-			if (client != null) {
+			if (client != null && this.refusing) {
+				ProxyLink.reset(client);
+			}
+			else if (client != null) {
 				this.links.add(ProxyLink.open(this.selector, client, this.serverPort, this.halfOpen));
 			}
 		}
@@ -262,7 +287,7 @@ public final class FaultProxy implements AutoCloseable {
 		try {
 			this.listener.close();
 			this.selector.close();
-			this.thread.join(TimeUnit.SECONDS.toMillis(10));
+			this.thread.join(Patience.MILLIS);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * One run of a chaos test on real processes. {@code -Dminutes} says how long it lasts,
@@ -59,8 +60,11 @@ public final class Nemesis {
 			this.over.await(this.length.toMillis(), TimeUnit.MILLISECONDS);
 			this.over.countDown();
 			for (Future<Void> end : ends) {
-				end.get();
+				end.get(Patience.MILLIS, TimeUnit.MILLISECONDS);
 			}
+		}
+		catch (TimeoutException ex) {
+			throw new AssertionError("A cause of faults did not end, with " + this, ex);
 		}
 		finally {
 			executor.shutdownNow();

@@ -99,7 +99,7 @@ final class ProxyLink {
 		}
 	}
 
-	private static void reset(SocketChannel channel) {
+	static void reset(SocketChannel channel) {
 		try {
 			channel.setOption(StandardSocketOptions.SO_LINGER, 0);
 		}

@@ -103,6 +103,24 @@ class FaultProxyTests {
 	}
 
 	@Test
+	void refusesUntilHealed() throws IOException {
+		try (Socket before = connect()) {
+			assertThat(ping(before)).isTrue();
+			this.proxy.refuse();
+			assertThatExceptionOfType(SocketException.class).isThrownBy(() -> ping(before));
+		}
+		assertThatExceptionOfType(IOException.class).isThrownBy(() -> {
+			try (Socket during = connect()) {
+				ping(during);
+			}
+		});
+		this.proxy.heal();
+		try (Socket after = connect()) {
+			assertThat(ping(after)).isTrue();
+		}
+	}
+
+	@Test
 	void acceptsAndKeepsSilent() throws IOException {
 		try (Socket before = connect()) {
 			assertThat(ping(before)).isTrue();
