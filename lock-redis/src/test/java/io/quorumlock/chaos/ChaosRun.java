@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * Some nodes, some clients, the register they write to, and all that happens to them.
  */
+@RealTime
 final class ChaosRun implements AutoCloseable {
 
 	/** What remains to be done when no more faults happen. */
@@ -44,7 +46,7 @@ final class ChaosRun implements AutoCloseable {
 	ChaosRun(long seed, int nodes, boolean ownNetwork, Path logs) {
 		this.seed = seed;
 		this.logs = logs;
-		this.cluster = new WellBeing(nodes);
+		this.cluster = new WellBeing(nodes, System::nanoTime);
 		InetAddress address = ownNetwork ? new InetSocketAddress(0).getAddress() : InetAddress.getLoopbackAddress();
 		this.register = new GuardedRegister(address, this.cluster);
 		try {
@@ -69,7 +71,7 @@ final class ChaosRun implements AutoCloseable {
 	 */
 	ChaosFigures suffer(Duration length, Set<FaultKind> kinds) throws InterruptedException {
 		// Their processes have yet to start
-		awaitProgress("at first", Duration.ofMinutes(1));
+		awaitProgress("at first");
 		long left = length.minusNanos(System.nanoTime() - this.startedAt).minus(EPILOGUE).toMillis();
 		List<PlannedFault> plan = FaultPlan.of(this.seed, this.nodes.size(), left, kinds);
 		Map<FaultKind, Integer> faults;
@@ -77,38 +79,27 @@ final class ChaosRun implements AutoCloseable {
 				new ClientFaults(this.seats, this.register))) {
 			faults = nemesis.carryOut(plan);
 		}
-		awaitProgress("after all faults", Duration.ofSeconds(15));
+		awaitProgress("after all faults");
 		if (orphans() == 0) {
 			throw new AssertionError("Whoever works has a session, so orphan keys could not be seen either");
 		}
 		this.seats.forEach(ClientSeat::stop);
-		long orphans = awaitNoOrphans();
+		Await.until("the sessions of killed clients have ended", () -> orphans() == 0);
 		Duration taken = Duration.ofNanos(System.nanoTime() - this.startedAt);
-		return ChaosFigures.of(taken, faults, this.register, orphans);
+		return ChaosFigures.of(taken, faults, this.register, orphans());
 	}
 
 	/**
 	 * Waits until each client has got a lock that it had not before, and the role has a
 	 * new leader.
 	 */
-	private void awaitProgress(String when, Duration limit) {
+	private void awaitProgress(String when) {
 		long terms = this.register.terms();
-		Await.until("a client becomes the leader " + when, limit, () -> this.register.terms() > terms);
+		Await.until("a client becomes the leader " + when, () -> this.register.terms() > terms);
 		for (ClientSeat seat : this.seats) {
 			long before = this.register.acquisitionsOf(seat.id());
-			Await.until(seat.id() + " gets a lock " + when, limit,
-					() -> this.register.acquisitionsOf(seat.id()) > before);
+			Await.until(seat.id() + " gets a lock " + when, () -> this.register.acquisitionsOf(seat.id()) > before);
 		}
-	}
-
-	/**
-	 * Waits until the sessions of clients that were killed have ended.
-	 * @return how much is left nevertheless
-	 */
-	private long awaitNoOrphans() {
-		long end = System.nanoTime() + ChaosSettings.LEASE_TIME.plus(ChaosSettings.SLACK).toNanos();
-		Await.until("sessions have ended", () -> orphans() == 0 || System.nanoTime() - end > 0);
-		return orphans();
 	}
 
 	private long orphans() {

@@ -33,9 +33,6 @@ final class ChaosSettings {
 	/** As long as the lease time. */
 	static final Duration RESTART_GUARD = LEASE_TIME;
 
-	/** What a busy machine may add to any time. */
-	static final Duration SLACK = Duration.ofMillis(500);
-
 	private ChaosSettings() {
 	}
 

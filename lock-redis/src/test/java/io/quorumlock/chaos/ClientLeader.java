@@ -10,11 +10,13 @@ import io.quorumlock.Lease;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * Campaigns for a role, and writes to the register for as long as it leads. Steps down
  * after a while, if its term has not ended by then.
  */
+@RealTime
 final class ClientLeader {
 
 	private static final int MAX_TERM_MILLIS = (int) ChaosSettings.LEASE_TIME.multipliedBy(4).toMillis();

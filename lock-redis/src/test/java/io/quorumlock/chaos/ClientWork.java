@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.testkit.Patience;
 
 /**
  * A lock manager and an election, connected as in production, and what uses them.
@@ -68,7 +68,7 @@ final class ClientWork {
 	void stop() throws InterruptedException {
 		this.stop.countDown();
 		for (Thread worker : this.workers) {
-			worker.join(TimeUnit.SECONDS.toMillis(10));
+			worker.join(Patience.MILLIS);
 			if (worker.isAlive()) {
 				throw new IllegalStateException(
 						worker.getName() + " hangs in " + Arrays.toString(worker.getStackTrace()));

@@ -11,11 +11,13 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * Works as users do: takes a lock, writes to the register for as long as the lease says
  * that it is held, releases the lock, and starts again.
  */
+@RealTime
 final class ClientWorker {
 
 	private static final int MAX_HOLD_MILLIS = 60;

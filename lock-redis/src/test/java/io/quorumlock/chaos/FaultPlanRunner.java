@@ -1,6 +1,5 @@
 package io.quorumlock.chaos;
 
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,16 +11,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.junit.RealTime;
+
 /**
  * Lets the faults of a plan happen. Each sort of target has a thread of its own, so that
  * nodes need not wait until a client is launched.
  */
+@RealTime
 final class FaultPlanRunner implements AutoCloseable {
 
 	private static final long POSTPONED_MILLIS = 50;
-
-	/** How far a busy machine may fall behind the plan. */
-	private static final Duration BEHIND = Duration.ofSeconds(60);
 
 	private final ScheduledExecutorService forNodes = Executors.newSingleThreadScheduledExecutor();
 
@@ -51,7 +51,7 @@ final class FaultPlanRunner implements AutoCloseable {
 			schedule(fault, fault.at(), () -> begin(fault, open), open);
 		}
 		long length = plan.stream().mapToLong((fault) -> fault.at() + fault.duration()).max().orElse(0);
-		boolean done = open.await(length + BEHIND.toMillis(), TimeUnit.MILLISECONDS);
+		boolean done = open.await(length + Patience.MILLIS, TimeUnit.MILLISECONDS);
 		if (!done || !this.problems.isEmpty()) {
 			AssertionError error = new AssertionError("Faults that did not happen as planned: " + open.getCount());
 			this.problems.forEach(error::addSuppressed);
@@ -100,7 +100,7 @@ final class FaultPlanRunner implements AutoCloseable {
 		for (ScheduledExecutorService executor : List.of(this.forNodes, this.forClients)) {
 			executor.shutdownNow();
 			try {
-				executor.awaitTermination(10, TimeUnit.SECONDS);
+				executor.awaitTermination(Patience.MILLIS, TimeUnit.MILLISECONDS);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
+import io.quorumlock.testkit.Patience;
+
 /**
  * What the locks protect: a server that takes writes with a fencing token, one entry for
  * each name. A visitor has a connection of its own and is answered line by line.
@@ -139,7 +141,7 @@ final class GuardedRegister implements AutoCloseable {
 				socket.close();
 			}
 			for (Thread thread : this.threads) {
-				thread.join(5000);
+				thread.join(Patience.MILLIS);
 			}
 		}
 		catch (IOException ex) {

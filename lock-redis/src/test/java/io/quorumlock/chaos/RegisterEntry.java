@@ -66,7 +66,7 @@ final class RegisterEntry {
 	 */
 	synchronized long ask() {
 		if (this.asking++ == 0) {
-			this.askedSince = System.nanoTime();
+			this.askedSince = this.cluster.now();
 		}
 		return this.highestGranted;
 	}

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RegisterEntryTests {
 
-	private final RegisterEntry entry = new RegisterEntry("orders", new WellBeing(3));
+	private final RegisterEntry entry = new RegisterEntry("orders", new WellBeing(3, () -> 0));
 
 	@Test
 	void refusesStaleWrites() {

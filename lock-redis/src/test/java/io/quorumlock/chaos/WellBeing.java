@@ -3,6 +3,7 @@ package io.quorumlock.chaos;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * When which node was not well, by what the nemesis did to it.
@@ -15,18 +16,26 @@ final class WellBeing {
 
 	private final List<Illness> illnesses = new ArrayList<>();
 
-	WellBeing(int nodes) {
+	private final LongSupplier clock;
+
+	WellBeing(int nodes, LongSupplier clock) {
 		this.nodes = nodes;
+		this.clock = clock;
+	}
+
+	/** Returns the time in nanoseconds, on the clock by which illnesses are noted. */
+	long now() {
+		return this.clock.getAsLong();
 	}
 
 	synchronized Illness falls(int node) {
-		Illness illness = new Illness(node, System.nanoTime());
+		Illness illness = new Illness(node, now());
 		this.illnesses.add(illness);
 		return illness;
 	}
 
 	synchronized void recovers(Illness illness, long afterNanos) {
-		illness.until = System.nanoTime() + afterNanos;
+		illness.until = now() + afterNanos;
 	}
 
 	/**

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class WellBeingTests {
 
-	private final WellBeing cluster = new WellBeing(3);
+	private long now = 100;
+
+	private final WellBeing cluster = new WellBeing(3, () -> this.now);
 
 	@Test
 	void isAlwaysHealthyWithoutFaults() {
@@ -16,25 +18,22 @@ class WellBeingTests {
 
 	@Test
 	void isHealthyWhileOnlyAMinorityIsDown() {
-		long from = System.nanoTime();
-		this.cluster.recovers(this.cluster.falls(0), 0);
+		this.cluster.recovers(this.cluster.falls(0), 10);
+		this.now = 120;
 		this.cluster.falls(1);
-		long until = System.nanoTime();
-		assertThat(this.cluster.longestWellNanos(from, until)).isEqualTo(until - from);
+		assertThat(this.cluster.longestWellNanos(90, 150)).isEqualTo(60);
 	}
 
 	@Test
 	void isUnhealthyWhileAMajorityIsDown() {
-		long from = System.nanoTime();
 		Illness first = this.cluster.falls(0);
 		this.cluster.falls(1);
 		this.cluster.falls(1);
-		long ill = System.nanoTime();
-		assertThat(this.cluster.longestWellNanos(ill, ill + 1000)).isZero();
-		assertThat(this.cluster.longestWellNanos(from, ill + 1000)).isBetween(0L, ill - from);
-		this.cluster.recovers(first, 1_000_000_000);
-		long until = System.nanoTime() + 3_000_000_000L;
-		assertThat(this.cluster.longestWellNanos(from, until)).isBetween(1_900_000_000L, 2_100_000_000L);
+		assertThat(this.cluster.longestWellNanos(100, 200)).isZero();
+		assertThat(this.cluster.longestWellNanos(90, 200)).isEqualTo(10);
+		this.now = 200;
+		this.cluster.recovers(first, 100);
+		assertThat(this.cluster.longestWellNanos(90, 500)).isEqualTo(200);
 	}
 
 }

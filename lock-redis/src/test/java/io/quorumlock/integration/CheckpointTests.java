@@ -10,9 +10,10 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.testkit.FaultyNetwork;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * What one holder leaves behind for the next, on real servers.
  */
-@Timeout(60)
 class CheckpointTests {
 
 	private static final LeaseRequest IMPORT = LeaseRequest.of("import");
@@ -30,7 +30,7 @@ class CheckpointTests {
 
 	@Test
 	void nextHolderGoesOnWhereTheFormerOneEnded() {
-		try (RedisQuorum quorum = RedisQuorum.start(3);
+		try (RedisQuorum quorum = RedisQuorum.shared(3);
 				Instance one = Instance.start("one", quorum);
 				Instance two = Instance.start("two", quorum)) {
 			try (Lease lease = one.tryAcquire(IMPORT).orElseThrow()) {
@@ -41,7 +41,7 @@ class CheckpointTests {
 			try (Lease lease = two.tryAcquire(IMPORT).orElseThrow()) {
 				assertThat(page(lease).read()).hasValueSatisfying((saved) -> {
 					assertThat(saved.text()).isEqualTo("18");
-					assertThat(saved.age()).isLessThan(Duration.ofSeconds(50));
+					assertThat(saved.age()).isLessThan(Patience.LIMIT);
 				});
 				assertThat(lease.checkpoint("other").read()).isEmpty();
 			}
@@ -50,28 +50,29 @@ class CheckpointTests {
 
 	@Test
 	void textIsReadWhicheverNodesAreDown() {
-		try (RedisQuorum quorum = RedisQuorum.start(3);
+		try (RedisQuorum quorum = RedisQuorum.shared(3);
+				FaultyNetwork network = FaultyNetwork.to(quorum);
 				Instance one = Instance.start("one", quorum);
-				Instance two = Instance.start("two", quorum)) {
+				Instance two = Instance.start(InstanceSettings.of("two", network.uris()))) {
 			for (int down = 0; down < 3; down++) {
 				String text = "page " + down;
 				try (Lease lease = one.tryAcquire(IMPORT).orElseThrow()) {
 					page(lease).save(text, DAY);
 				}
-				quorum.server(down).pause();
+				one.awaitAllAnswers();
+				network.stall(down);
 				try (Lease lease = two.tryAcquire(IMPORT).orElseThrow()) {
 					assertThat(page(lease).read().map(Checkpoint.Saved::text)).contains(text);
 				}
-				quorum.server(down).resume();
-				two.awaitConnected();
-				one.awaitConnected();
+				network.heal();
+				two.awaitAllAnswers();
 			}
 		}
 	}
 
 	@Test
 	void formerHolderIsRefused() {
-		try (RedisQuorum quorum = RedisQuorum.start(3); Instance one = Instance.start("one", quorum)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3); Instance one = Instance.start("one", quorum)) {
 			Lease lease = one.tryAcquire(IMPORT).orElseThrow();
 			lease.close();
 			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> page(lease).save("19", DAY))
@@ -82,20 +83,20 @@ class CheckpointTests {
 
 	@Test
 	void tooFewNodesAreNamed() {
-		try (RedisQuorum quorum = RedisQuorum.start(3); Instance one = Instance.start("one", quorum)) {
-			Lease lease = one.tryAcquire(IMPORT).orElseThrow();
-			quorum.server(0).pause();
-			quorum.server(1).pause();
+		try (RedisQuorum quorum = RedisQuorum.shared(3);
+				FaultyNetwork network = FaultyNetwork.to(quorum);
+				Instance one = Instance.start(InstanceSettings.of("one", network.uris()).withShortTimeout())) {
+			Lease lease = one.acquire(IMPORT);
+			network.stall(0, 1);
 			assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> page(lease).save("19", DAY))
 				.withMessageContaining("it needs 2 of 3 nodes");
-			quorum.server(0).resume();
-			quorum.server(1).resume();
+			network.heal();
 		}
 	}
 
 	@Test
 	void textThatIsTooLongIsRefused() {
-		try (RedisQuorum quorum = RedisQuorum.start(1);
+		try (RedisQuorum quorum = RedisQuorum.shared(1);
 				Instance one = Instance.start("one", quorum);
 				Lease lease = one.tryAcquire(IMPORT).orElseThrow()) {
 			page(lease).save("ä".repeat(512), DAY);
@@ -108,7 +109,7 @@ class CheckpointTests {
 
 	@Test
 	void retentionThatNodesCannotStoreDoesNotReachThem() {
-		try (RedisQuorum quorum = RedisQuorum.start(1);
+		try (RedisQuorum quorum = RedisQuorum.shared(1);
 				Instance one = Instance.start("one", quorum);
 				Lease lease = one.tryAcquire(IMPORT).orElseThrow()) {
 			for (Duration forever : List.of(Duration.ofMillis(Long.MAX_VALUE), ChronoUnit.FOREVER.getDuration())) {

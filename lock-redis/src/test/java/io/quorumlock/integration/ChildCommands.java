@@ -5,11 +5,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.election.Leadership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +38,7 @@ final class ChildCommands implements AutoCloseable {
 		try {
 			return switch (words[0]) {
 				case "connect" -> connect(words);
+				case "disconnect" -> disconnect();
 				case "acquire" -> acquire(words[1]);
 				case "release" -> release(words[1]);
 				case "enter" -> enter(words);
@@ -47,7 +46,7 @@ final class ChildCommands implements AutoCloseable {
 				case "visit" -> visit(words);
 				case "record" -> record(words);
 				case "campaign" -> campaign();
-				case "term" -> term();
+
 				case "events" -> String.join(",", instance().events().terms());
 				default -> "unknown command";
 			};
@@ -63,14 +62,18 @@ final class ChildCommands implements AutoCloseable {
 		return DONE;
 	}
 
+	private String disconnect() {
+		close();
+		return DONE;
+	}
+
 	private Instance instance() {
 		return Objects.requireNonNull(this.instance, "not connected");
 	}
 
-	private String acquire(String name) throws InterruptedException {
-		Optional<Lease> lease = instance().manager().tryAcquire(LeaseRequest.of(name));
-		lease.ifPresent((held) -> this.leases.put(name, held));
-		return lease.isPresent() ? "acquired" : "contended";
+	private String acquire(String name) {
+		this.leases.put(name, instance().acquire(LeaseRequest.of(name)));
+		return "acquired";
 	}
 
 	private String release(String name) {
@@ -129,15 +132,11 @@ final class ChildCommands implements AutoCloseable {
 		return DONE;
 	}
 
-	private String term() {
-		Leadership leadership = instance().election().leadership(ROLE);
-		return leadership.term().map(Object::toString).orElse("none");
-	}
-
 	@Override
 	public void close() {
 		Instance current = this.instance;
 		if (current != null) {
+			this.instance = null;
 			current.close();
 		}
 	}

@@ -11,10 +11,12 @@ import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * An {@link Instance} in a JVM of its own, which runs {@link ChildCommands}.
  */
+@RealTime
 final class ChildInstance {
 
 	private ChildInstance() {
@@ -35,7 +37,7 @@ final class ChildInstance {
 	}
 
 	static ChildJvm start(String id, RedisQuorum quorum) {
-		return start(InstanceSettings.of(id, quorum));
+		return start(InstanceSettings.of(id, quorum.uris()));
 	}
 
 	/**

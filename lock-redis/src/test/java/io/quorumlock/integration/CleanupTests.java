@@ -2,7 +2,9 @@ package io.quorumlock.integration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -10,19 +12,18 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Closed instances leave nothing behind, neither on the nodes nor in the JVM.
  */
-@Timeout(30)
 class CleanupTests {
 
 	@Test
 	void closedInstancesLeaveNoSessionNoOwnerAndNoThread() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		Set<Thread> before = lockThreads();
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			List<Lease> held = new ArrayList<>();
 			try (Instance two = Instance.start("two", quorum)) {
 				try (Instance one = Instance.start("one", quorum)) {
@@ -42,23 +43,23 @@ class CleanupTests {
 			}
 			quorum.servers().forEach(CleanupTests::assertClean);
 		}
-		Await.until("callback threads have ended", () -> lockThreads().isEmpty());
+		Await.until("callback threads have ended", () -> before.containsAll(lockThreads()));
 	}
 
 	private static void assertClean(RedisServer server) {
 		try (Keyspace keyspace = Keyspace.of(server)) {
-			assertThat(keyspace.sessions()).isEmpty();
+			// A session that was not closed would last for an hour
+			Await.until("no session is left", () -> keyspace.sessions().isEmpty());
 			assertThat(keyspace.names()).hasSizeGreaterThan(35).noneMatch(keyspace::hasOwner);
 		}
 	}
 
-	private static List<String> lockThreads() {
+	private static Set<Thread> lockThreads() {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()
-			.map(Thread::getName)
-			.filter((name) -> name.startsWith("lock-"))
-			.toList();
+			.filter((thread) -> thread.getName().startsWith("lock-"))
+			.collect(Collectors.toSet());
 	}
 
 }

@@ -1,15 +1,18 @@
 package io.quorumlock.integration;
 
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Two JVMs are never in the critical section at once.
  */
-@Timeout(60)
+@RealTime
+@Tag("once")
 class ExclusionTests {
 
 	private static final int TIMES = 100;
@@ -31,6 +35,8 @@ class ExclusionTests {
 	private static ChildJvm first;
 
 	private static ChildJvm second;
+
+	private RedisQuorum servers;
 
 	@TempDir
 	Path directory;
@@ -47,49 +53,42 @@ class ExclusionTests {
 		second.close();
 	}
 
-	@Test
-	void detectorSeesOverlap() {
-		CriticalSection section = section();
-		long first = section.enter(1);
-		section.leave(1, first);
-		assertThat(section.overlaps()).isZero();
-		long second = section.enter(1);
-		long third = section.enter(2);
-		section.leave(1, second);
-		section.leave(2, third);
-		assertThat(section.overlaps()).isPositive();
-		assertThat(section.visits()).isEqualTo(2);
+	/** The JVMs have to leave the servers before another test borrows them. */
+	@AfterEach
+	void disconnect() {
+		assertThat(first.ask("disconnect")).isEqualTo(ChildCommands.DONE);
+		assertThat(second.ask("disconnect")).isEqualTo(ChildCommands.DONE);
+		if (this.servers != null) {
+			this.servers.close();
+		}
 	}
 
 	@Test
 	void jvmsThatLockDifferentNamesOverlap() {
-		try (RedisQuorum quorum = RedisQuorum.start(1)) {
-			connect(quorum);
-			first.tell("enter " + file() + " one");
-			first.expect(ChildCommands.DONE);
-			second.tell("enter " + file() + " another");
-			second.expect(ChildCommands.DONE);
-			first.tell("leave");
-			first.expect(ChildCommands.DONE);
-		}
+		connect(1, UnaryOperator.identity());
+		first.tell("enter " + file() + " one");
+		first.expect(ChildCommands.DONE);
+		second.tell("enter " + file() + " another");
+		second.expect(ChildCommands.DONE);
+		first.tell("leave");
+		first.expect(ChildCommands.DONE);
 		assertThat(section().overlaps()).isPositive();
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3, 5 })
 	void jvmsThatLockTheSameNameExcludeEachOther(int nodes) {
-		try (RedisQuorum quorum = RedisQuorum.start(nodes)) {
-			visit(quorum, "same", "same", () -> {
-			});
-		}
+		connect(nodes, UnaryOperator.identity());
+		visit(() -> {
+		});
 		assertExclusion();
 	}
 
 	@Test
 	void exclusionHoldsWhileNodesStopInTurn() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			visit(quorum, "same", "same", () -> quorum.servers().forEach(this::pauseForAWhile));
-		}
+		// If the other two nodes disagree, only a timeout ends the attempt
+		connect(3, InstanceSettings::withShortTimeout);
+		visit(() -> this.servers.servers().forEach(this::pauseForAWhile));
 		assertExclusion();
 	}
 
@@ -105,17 +104,17 @@ class ExclusionTests {
 		}
 	}
 
-	private static void connect(RedisQuorum quorum) {
-		first.tell(ChildCommands.connect(InstanceSettings.of("first", quorum)));
-		second.tell(ChildCommands.connect(InstanceSettings.of("second", quorum)));
+	private void connect(int nodes, UnaryOperator<InstanceSettings> times) {
+		this.servers = RedisQuorum.shared(nodes);
+		first.tell(ChildCommands.connect(times.apply(InstanceSettings.of("first", this.servers.uris()))));
+		second.tell(ChildCommands.connect(times.apply(InstanceSettings.of("second", this.servers.uris()))));
 		first.expect(ChildCommands.DONE);
 		second.expect(ChildCommands.DONE);
 	}
 
-	private void visit(RedisQuorum quorum, String firstName, String secondName, Runnable meanwhile) {
-		connect(quorum);
-		first.tell(command(firstName));
-		second.tell(command(secondName));
+	private void visit(Runnable meanwhile) {
+		first.tell(command("same"));
+		second.tell(command("same"));
 		meanwhile.run();
 		first.expect(ChildCommands.DONE);
 		second.expect(ChildCommands.DONE);

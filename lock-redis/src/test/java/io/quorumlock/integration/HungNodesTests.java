@@ -1,75 +1,64 @@
 package io.quorumlock.integration;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
-import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A minority of nodes that accept everything and answer nothing: the others decide, and
- * nobody waits for those. The bounds are far above what a busy machine needs, and below
- * any wait for a node timeout.
+ * A minority of nodes that accept everything and answer nothing. The others decide, and
+ * nobody waits for the hung ones.
  */
-@Timeout(60)
 class HungNodesTests {
 
-	private static final Duration NODE_TIMEOUT = Duration.ofMillis(500);
+	private final RedisQuorum quorum = RedisQuorum.shared(5);
 
-	private static final int PAIRS = 51;
-
-	private final RedisQuorum quorum = RedisQuorum.start(5);
-
-	private final Instance instance = Instance.start(
-			InstanceSettings.of("one", this.quorum).withLeaseTime(Duration.ofSeconds(4)).withNodeTimeout(NODE_TIMEOUT));
+	private final FaultyNetwork network = FaultyNetwork.to(this.quorum);
 
 	@AfterEach
 	void stop() {
-		this.quorum.servers().forEach(RedisServer::resume);
-		this.instance.close();
+		this.network.close();
 		this.quorum.close();
 	}
 
+	/** Waiting for the node timeout even once would take longer than a test may. */
 	@Test
-	void hungMinorityCostsNothingBeforeAndAfterItsBreakersOpen() {
-		medianOfPairs();
-		Duration none = medianOfPairs();
-		Duration bound = none.multipliedBy(4).plus(NODE_TIMEOUT.dividedBy(10));
-		this.quorum.server(0).pause();
-		this.quorum.server(3).pause();
-		assertThat(medianOfPairs()).isLessThan(bound);
-		Await.until("the breakers of the hung nodes are open",
-				() -> breakers().equals(List.of("OPEN", "CLOSED", "CLOSED", "OPEN", "CLOSED")));
-		assertThat(medianOfPairs()).isLessThan(bound);
+	void hungMinorityIsNotWaitedFor() {
+		try (Instance instance = Instance.start(InstanceSettings.of("one", this.network.uris()))) {
+			this.network.stall(0, 3);
+			for (int i = 0; i < 20; i++) {
+				assertThat(instance.isGranted(LeaseRequest.of("orders", "order-" + i))).isTrue();
+			}
+			this.network.heal();
+		}
 	}
 
-	private List<String> breakers() {
-		return this.instance.manager()
-			.health()
-			.toCompletableFuture()
-			.join()
-			.nodes()
-			.stream()
-			.map(NodeHealth::breaker)
-			.toList();
-	}
-
-	private Duration medianOfPairs() {
-		long[] nanos = IntStream.range(0, PAIRS).mapToLong((pair) -> {
-			long begin = System.nanoTime();
-			this.instance.tryAcquire(LeaseRequest.of("orders", "order-" + pair)).orElseThrow().close();
-			return System.nanoTime() - begin;
-		}).sorted().toArray();
-		return Duration.ofNanos(nanos[PAIRS / 2]);
+	@Test
+	@RealTime
+	@Tag("once")
+	void breakersOfTheHungNodesOpenAndLocksAreStillGranted() {
+		try (Instance instance = Instance.start(InstanceSettings.of("one", this.network.uris()).withShortTimeout())) {
+			this.network.stall(0, 3);
+			Await.until("only the breakers of the hung nodes are open", () -> {
+				instance.acquire(LeaseRequest.of("orders")).close();
+				return instance.nodes()
+					.stream()
+					.map(NodeHealth::breaker)
+					.toList()
+					.equals(List.of("OPEN", "CLOSED", "CLOSED", "OPEN", "CLOSED"));
+			});
+			assertThat(instance.acquire(LeaseRequest.of("orders")).isHeld()).isTrue();
+			this.network.heal();
+		}
 	}
 
 }

@@ -1,26 +1,29 @@
 package io.quorumlock.integration;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 import io.lettuce.core.RedisURI;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.time.Timers;
 
 /**
  * All that one instance of a service has: a lock manager and an election, connected as in
- * production.
+ * production. A release returns once a quorum has confirmed it.
  */
 final class Instance implements AutoCloseable {
 
@@ -35,12 +38,15 @@ final class Instance implements AutoCloseable {
 
 	private final QuorumLeaderElection election;
 
-	private Instance(InstanceSettings settings) {
-		RedisLocks.Builder locks = RedisLocks.builder().settings(settings.quorum()).callbacks(this::callBack);
+	private Instance(InstanceSettings settings, RedisNodeSettings nodeSettings) {
+		RedisLocks.Builder locks = RedisLocks.builder()
+			.settings(settings.quorum())
+			.nodeSettings(nodeSettings)
+			.callbacks(this::callBack);
 		for (int i = 0; i < settings.uris().size(); i++) {
 			locks.node(RedisAddress.of("node-" + (i + 1), RedisURI.create(settings.uris().get(i))));
 		}
-		this.manager = locks.connect();
+		this.manager = locks.connect().confirmReleases();
 		this.election = new QuorumLeaderElection(this.manager, (role) -> settings.election(), this.events);
 	}
 
@@ -53,11 +59,15 @@ final class Instance implements AutoCloseable {
 	}
 
 	static Instance start(String id, RedisQuorum quorum) {
-		return start(InstanceSettings.of(id, quorum));
+		return start(InstanceSettings.of(id, quorum.uris()));
 	}
 
 	static Instance start(InstanceSettings settings) {
-		Instance instance = new Instance(settings);
+		return start(settings, PatientNodes.settings());
+	}
+
+	static Instance start(InstanceSettings settings, RedisNodeSettings nodeSettings) {
+		Instance instance = new Instance(settings, nodeSettings);
 		try {
 			instance.awaitConnected();
 			return instance;
@@ -69,8 +79,20 @@ final class Instance implements AutoCloseable {
 	}
 
 	void awaitConnected() {
-		Await.until("all nodes are connected",
-				() -> this.manager.health().toCompletableFuture().join().nodes().stream().allMatch(NodeHealth::up));
+		Await.until("all nodes are connected", () -> nodes().stream().allMatch(NodeHealth::up));
+	}
+
+	/**
+	 * Waits until all nodes, and not just a quorum, have run what was sent to them. The
+	 * first question may overtake a batch that is still being collected.
+	 */
+	void awaitAllAnswers() {
+		awaitConnected();
+		awaitConnected();
+	}
+
+	List<NodeHealth> nodes() {
+		return this.manager.health().toCompletableFuture().join().nodes();
 	}
 
 	QuorumLockManager manager() {
@@ -87,6 +109,29 @@ final class Instance implements AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** Waits for the lock, from a place that cannot be interrupted. */
+	Lease acquire(LeaseRequest request) {
+		try {
+			return this.manager.acquire(request);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * Attempts once, and returns whether a quorum granted the lock, which is released.
+	 */
+	boolean isGranted(LeaseRequest request) {
+		try (Lease lease = tryAcquire(request).orElse(null)) {
+			return lease != null;
+		}
+		catch (QuorumUnavailableException ex) {
+			return false;
 		}
 	}
 
@@ -114,7 +159,7 @@ final class Instance implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.election.stop().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+		this.election.stop().toCompletableFuture().join();
 		this.manager.close();
 		this.callbacks.shutdown();
 	}

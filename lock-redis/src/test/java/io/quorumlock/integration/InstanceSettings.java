@@ -7,11 +7,11 @@ import io.quorumlock.election.RoleSettings;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
-import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.Patience;
 
 /**
- * What an instance is started with, in this JVM or as the arguments of another. The times
- * are short, so that tests are, yet long enough for a busy machine with few cores.
+ * What an instance is started with, in this JVM or as the arguments of another. Unless a
+ * test shortens them, its leases and timeouts do not end while the test runs.
  *
  * @param id the public id
  * @param leaseTime the lease time
@@ -22,43 +22,40 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 
 	static final String NAMESPACE = "it";
 
-	static final Duration LEASE_TIME = Duration.ofMillis(1200);
+	/** A lease time that a real-time test can wait for. */
+	static final Duration SHORT_LEASE_TIME = Duration.ofMillis(1900);
 
-	static final Duration NODE_TIMEOUT = Duration.ofMillis(150);
+	/** A node timeout that a test can wait for. A healthy node may run into it, too. */
+	static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
 	static final ClockDrift DRIFT = new ClockDrift(0.01, Duration.ofMillis(2));
 
 	static final RetrySettings RETRY = new RetrySettings(Duration.ofMillis(2), 2, 0.5, Duration.ofMillis(50));
 
-	static final Duration ELECTION_RETRY = Duration.ofMillis(200);
+	private static final Duration ELECTION_RETRY = Duration.ofMillis(200);
 
-	/** What a busy machine may add to any time measured. */
-	static final Duration SLACK = Duration.ofMillis(300);
-
-	static InstanceSettings of(String id, RedisQuorum quorum) {
-		return new InstanceSettings(id, LEASE_TIME, NODE_TIMEOUT, quorum.uris());
+	static InstanceSettings of(String id, List<String> uris) {
+		return new InstanceSettings(id, Patience.LEASE_TIME, Patience.NODE_TIMEOUT, uris);
 	}
 
-	InstanceSettings withLeaseTime(Duration other) {
-		return new InstanceSettings(this.id, other, this.nodeTimeout, this.uris);
+	/** Also shortens the node timeout, which has to fit into a lease six times. */
+	InstanceSettings withShortLease() {
+		return new InstanceSettings(this.id, SHORT_LEASE_TIME, SHORT_TIMEOUT, this.uris);
 	}
 
-	InstanceSettings withNodeTimeout(Duration other) {
-		return new InstanceSettings(this.id, this.leaseTime, other, this.uris);
+	InstanceSettings withShortTimeout() {
+		return new InstanceSettings(this.id, this.leaseTime, SHORT_TIMEOUT, this.uris);
 	}
 
 	QuorumSettings quorum() {
-		// A busy machine stalls for longer than its nodes have ever taken, and all of
-		// them at
-		// once
+		// The timeout does not adapt, because a busy machine stalls for longer than its
+		// nodes have ever taken
 		return new QuorumSettings(NAMESPACE, this.id, QuorumSettings.majority(this.uris.size()), this.leaseTime,
-				Duration.ofSeconds(10), null, this.nodeTimeout, this.nodeTimeout, DRIFT, RETRY, this.leaseTime);
+				Patience.LIMIT, null, this.nodeTimeout, this.nodeTimeout, DRIFT, RETRY, this.leaseTime);
 	}
 
 	RoleSettings election() {
-		return RoleSettings.defaults()
-			.withLease(null, ELECTION_RETRY)
-			.withDrain(Duration.ofSeconds(20), false, ELECTION_RETRY);
+		return RoleSettings.defaults().withLease(null, ELECTION_RETRY).withDrain(Patience.LIMIT, false, ELECTION_RETRY);
 	}
 
 	List<String> toArguments() {
@@ -69,13 +66,6 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 	static InstanceSettings fromArguments(String[] arguments) {
 		return new InstanceSettings(arguments[0], Duration.ofMillis(Long.parseLong(arguments[1])),
 				Duration.ofMillis(Long.parseLong(arguments[2])), List.of(arguments[3].split(",", -1)));
-	}
-
-	/**
-	 * By how much a lease time is trusted less.
-	 */
-	static Duration drift(Duration leaseTime) {
-		return Duration.ofNanos((long) (leaseTime.toNanos() * DRIFT.ratio())).plus(DRIFT.fixed());
 	}
 
 }

@@ -2,15 +2,17 @@ package io.quorumlock.integration;
 
 import java.util.List;
 
-import io.lettuce.core.RedisClient;
+import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.quorumlock.redis.TestClient;
 import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at what a node keeps.
+ * Looks at what a node keeps, and changes it in place of waiting.
  */
 final class Keyspace implements AutoCloseable {
 
@@ -18,15 +20,12 @@ final class Keyspace implements AutoCloseable {
 
 	private static final String SESSION = "s:";
 
-	private final RedisClient client;
-
 	private final StatefulRedisConnection<String, String> connection;
 
 	private final RedisCommands<String, String> commands;
 
 	private Keyspace(RedisServer server) {
-		this.client = RedisClient.create(server.uri());
-		this.connection = this.client.connect();
+		this.connection = TestClient.connect(server);
 		this.commands = this.connection.sync();
 	}
 
@@ -60,18 +59,37 @@ final class Keyspace implements AutoCloseable {
 	}
 
 	/**
-	 * How long the owner of a name stays the owner if its session is not renewed.
-	 * @return milliseconds
+	 * Returns when a majority of the servers will have ended the sessions that own a
+	 * name, unless these are renewed.
+	 * @return milliseconds since 1970, or zero if a majority knows no owner
 	 */
-	long remainingMillis(String name) {
+	static long freeAt(RedisQuorum quorum, String name) {
+		return quorum.servers().stream().mapToLong((server) -> {
+			try (Keyspace keyspace = of(server)) {
+				String session = keyspace.commands.hget(LeaseScript.KEY, SESSION + keyspace.owner(name));
+				return (session != null) ? Long.parseLong(session.split(":", -1)[2]) : 0;
+			}
+		}).sorted().skip(quorum.servers().size() / 2).findFirst().orElseThrow();
+	}
+
+	/** Returns whether a session of the current incarnation owns a name. */
+	boolean isHeld(String name) {
 		String session = this.commands.hget(LeaseScript.KEY, SESSION + owner(name));
-		return Long.parseLong(session.split(":", -1)[2]) - System.currentTimeMillis();
+		return session != null
+				&& this.commands.hget(LeaseScript.KEY, "node").startsWith(session.split(":", -1)[1] + " ");
+	}
+
+	/** Lets the node vote from the beginning of its incarnation on. */
+	void endQuarantine() {
+		this.commands.eval("""
+				local node = string.gsub(redis.call('HGET', KEYS[1], 'node'), '^(%d+) %d+', '%1 %1')
+				return redis.call('HSET', KEYS[1], 'node', node)""", ScriptOutputType.INTEGER, LeaseScript.KEY);
 	}
 
 	@Override
 	public void close() {
 		this.connection.close();
-		this.client.shutdown();
+
 	}
 
 }

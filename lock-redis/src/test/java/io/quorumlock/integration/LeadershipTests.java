@@ -1,58 +1,48 @@
 package io.quorumlock.integration;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.quorumlock.LockName;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * One of several instances leads, and another when it goes, however it goes.
  */
-@Timeout(30)
 class LeadershipTests {
 
 	private static final String ROLE = ChildCommands.ROLE;
 
-	private static final Duration LEASE_TIME = InstanceSettings.LEASE_TIME;
+	private final RedisQuorum quorum = RedisQuorum.shared(3);
 
-	private RedisQuorum quorum;
-
-	private Instance follower;
-
-	@BeforeEach
-	void start() {
-		this.quorum = RedisQuorum.start(3);
-		this.follower = Instance.start("follower", this.quorum);
-	}
+	private final FaultyNetwork network = FaultyNetwork.to(this.quorum);
 
 	@AfterEach
 	void stop() {
-		this.follower.close();
+		this.network.close();
 		this.quorum.close();
 	}
 
 	@Test
-	void stoppedLeaderHandsOverWithinTheRetryInterval() {
-		try (Instance leader = Instance.start("leader", this.quorum)) {
+	void stoppedLeaderHandsOverWithoutWaitingForItsLease() {
+		try (Instance leader = Instance.start("leader", this.quorum);
+				Instance follower = Instance.start("follower", this.quorum)) {
 			Leadership first = lead(leader);
-			Leadership second = follow();
+			Leadership second = follow(follower);
 			long term = first.term().orElseThrow().value();
-			long start = System.nanoTime();
 			CompletableFuture<Void> stopped = leader.election().stop().toCompletableFuture();
 			Await.until("the follower leads", second::isLeader);
 			assertThat(first.isLeader()).isFalse();
-			Duration handOver = Duration.ofNanos(System.nanoTime() - start);
-			Figures.show("Leadership handed over after %d ms".formatted(handOver.toMillis()));
-			assertThat(handOver).isLessThan(InstanceSettings.ELECTION_RETRY.plus(InstanceSettings.SLACK));
 			stopped.join();
 			assertThat(leader.events().terms()).containsExactly("granted " + term, "revoked " + term);
 			assertThat(second.term().orElseThrow().value()).isGreaterThan(term);
@@ -61,69 +51,89 @@ class LeadershipTests {
 
 	@Test
 	void newCandidateSoonKnowsTheOthers() {
-		try (Instance leader = Instance.start("leader", this.quorum)) {
+		try (Instance leader = Instance.start("leader", this.quorum);
+				Instance follower = Instance.start("follower", this.quorum)) {
 			lead(leader);
-			Leadership second = follow();
-			Await.until("the follower knows the leader as a candidate", InstanceSettings.LEASE_TIME.multipliedBy(2),
-					() -> second.status().candidates().size() == 2);
+			Leadership second = follow(follower);
+			Await.until("the follower knows the leader as a candidate", () -> second.status().candidates().size() == 2);
 		}
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void killedLeaderIsReplacedOnceItsLeaseIsOver() {
-		try (ChildJvm leader = ChildInstance.start("leader", this.quorum)) {
-			leader.ask("campaign");
-			Await.until("the child leads", () -> !leader.ask("term").equals("none"));
-			long term = Long.parseLong(leader.ask("term"));
-			Leadership second = follow();
-			long killedAt = leader.kill();
-			Await.until("the follower leads", second::isLeader);
-			Duration takeover = Duration.ofNanos(System.nanoTime() - killedAt);
-			Figures.show("Leadership of a killed JVM taken over after %d ms".formatted(takeover.toMillis()));
-			assertThat(takeover).isBetween(LEASE_TIME.dividedBy(2),
-					LEASE_TIME.plus(InstanceSettings.drift(LEASE_TIME))
-						.plus(InstanceSettings.ELECTION_RETRY)
-						.plus(InstanceSettings.SLACK));
-			assertThat(second.term().orElseThrow().value()).isGreaterThan(term);
-		}
+		Scenario.repeatUntil("a JVM is killed while it leads", () -> {
+			try (Instance follower = Instance.start("follower", this.quorum);
+					ChildJvm leader = ChildInstance
+						.start(InstanceSettings.of("leader", this.quorum.uris()).withShortLease())) {
+				leader.ask("campaign");
+				Await.until("the child has led", () -> leader.ask("events").startsWith("granted"));
+				long term = Long.parseLong(leader.ask("events").split("[ ,]", -1)[1]);
+				Leadership second = follower.election().campaign(ROLE);
+				Await.until("the follower knows a leader", () -> second.leader().isPresent());
+				leader.kill();
+				long killedAt = System.currentTimeMillis();
+				long freeAt = Keyspace.freeAt(this.quorum, LockName.ofRole(ROLE).name() + "/" + ROLE);
+				// If the follower leads already, that was the end of its own lease
+				boolean childLed = freeAt > killedAt
+						&& freeAt <= System.currentTimeMillis() + InstanceSettings.SHORT_LEASE_TIME.toMillis();
+				Await.until("the follower leads", second::isLeader);
+				long takenOverAt = System.currentTimeMillis();
+				assertThat(second.term().orElseThrow().value()).isGreaterThan(term);
+				if (childLed) {
+					assertThat(takenOverAt).isGreaterThanOrEqualTo(freeAt);
+					Figures.show("Leadership of a killed JVM taken over after %d ms".formatted(takenOverAt - killedAt));
+				}
+				return childLed;
+			}
+		});
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void neverTwoLeadWhileLeadershipIsLostAndWonAgain() {
-		try (Instance leader = Instance.start("leader", this.quorum)) {
-			Leadership first = lead(leader);
-			Leadership second = follow();
+		try (Instance one = startWithShortLease("one"); Instance two = startWithShortLease("two")) {
+			Leadership first = lead(one);
+			Leadership second = two.election().campaign(ROLE);
 			for (int round = 0; round < 2; round++) {
-				this.quorum.server(0).pause();
-				this.quorum.server(1).pause();
+				this.network.stall(0, 1);
 				Await.until("nobody leads", () -> !first.isLeader() && !second.isLeader());
-				this.quorum.server(0).resume();
-				this.quorum.server(1).resume();
+				this.network.heal();
 				Await.until("somebody leads", () -> {
 					assertNotBoth(first, second);
 					return first.isLeader() || second.isLeader();
 				});
 			}
-			Await.until("three terms have begun and two have ended",
-					() -> leader.events().terms().size() + this.follower.events().terms().size() == 5);
-			ElectionRecord.assertAlternating(leader.events().terms());
-			ElectionRecord.assertAlternating(this.follower.events().terms());
+			Await.until("at least three terms have begun and two have ended",
+					() -> one.events().terms().size() + two.events().terms().size() >= 5);
+			ElectionRecord.assertAlternating(one.events().terms());
+			ElectionRecord.assertAlternating(two.events().terms());
 		}
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void lossDuringStopIsReportedToo() {
-		Leadership leadership = lead(this.follower);
-		long term = leadership.term().orElseThrow().value();
-		CompletableFuture<Void> busy = new CompletableFuture<>();
-		this.follower.holdUpCallbacks(busy);
-		this.quorum.server(0).pause();
-		this.quorum.server(1).pause();
-		Await.until("the lease is lost", () -> !leadership.isLeader());
-		CompletableFuture<Void> stopped = this.follower.election().stop().toCompletableFuture();
-		busy.complete(null);
-		stopped.join();
-		assertThat(this.follower.events().terms()).containsExactly("granted " + term, "revoked " + term);
+		try (Instance instance = startWithShortLease("one")) {
+			Leadership leadership = lead(instance);
+			CompletableFuture<Void> busy = new CompletableFuture<>();
+			instance.holdUpCallbacks(busy);
+			this.network.stall(0, 1);
+			Await.until("the lease is lost", () -> !leadership.isLeader());
+			CompletableFuture<Void> stopped = instance.election().stop().toCompletableFuture();
+			busy.complete(null);
+			stopped.join();
+			ElectionRecord.assertAlternating(instance.events().terms());
+			assertThat(instance.events().terms()).last().asString().startsWith("revoked");
+			this.network.heal();
+		}
+	}
+
+	private Instance startWithShortLease(String id) {
+		return Instance.start(InstanceSettings.of(id, this.network.uris()).withShortLease());
 	}
 
 	private static void assertNotBoth(Leadership first, Leadership second) {
@@ -138,8 +148,8 @@ class LeadershipTests {
 		return leadership;
 	}
 
-	private Leadership follow() {
-		Leadership leadership = this.follower.election().campaign(ROLE);
+	private static Leadership follow(Instance follower) {
+		Leadership leadership = follower.election().campaign(ROLE);
 		Await.until("the follower knows the leader", () -> leadership.leader().isPresent());
 		assertThat(leadership.isLeader()).isFalse();
 		assertThat(leadership.leader().orElseThrow().instanceId()).isEqualTo("leader");

@@ -1,18 +1,18 @@
 package io.quorumlock.integration;
 
-import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.redis.RedisLocks;
-import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,63 +21,49 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Locks that count only once a replica has them, and a server that makes room by deleting
  * what expires.
  */
-@Timeout(60)
 class ReplicaTests {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
+	private static final LeaseRequest OTHER = LeaseRequest.of("other");
+
 	@Test
-	void lockCountsOnceAReplicaHasIt() throws InterruptedException {
+	void lockCountsOnceAReplicaHasIt() {
 		try (RedisServer master = RedisServer.start("--repl-diskless-sync-delay", "0");
-				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + master.port())) {
+				FaultProxy link = FaultProxy.start(master.port());
+				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + link.port())) {
 			Await.until("the replica is up to date", () -> master.execute("WAIT 1 100").equals(":1"));
 			// Its data has another name since it has a replica
 			master.letVote();
-			try (QuorumLockManager locks = connect(master, 1)) {
-				Lease lease = locks.acquire(JOB);
-				assertThat(replica.execute("EXISTS lock:{0}:v1")).isEqualTo(":1");
-				replica.pause();
+			try (Instance instance = Instance.start(
+					InstanceSettings.of("one", List.of(master.uri())).withShortTimeout(),
+					PatientNodes.settings().withFailover(false, 1).withNodeTimeout(InstanceSettings.SHORT_TIMEOUT))) {
+				Lease lease = instance.acquire(JOB);
+				assertThat(replica.execute("HEXISTS lock:{0}:v1 n:it/job")).isEqualTo(":1");
+				link.stall();
 				assertThatExceptionOfType(QuorumUnavailableException.class)
-					.isThrownBy(() -> locks.tryAcquire(LeaseRequest.of("other")));
+					.isThrownBy(() -> instance.tryAcquire(OTHER));
 				assertThat(lease.isHeld()).isTrue();
-				replica.resume();
-				Await.until("the replica confirms again", () -> isGranted(locks));
+				link.heal();
+				Await.until("the replica confirms again", () -> instance.isGranted(OTHER));
 			}
-		}
-	}
-
-	private static boolean isGranted(QuorumLockManager locks) {
-		try (Lease lease = locks.tryAcquire(LeaseRequest.of("other")).orElse(null)) {
-			return lease != null;
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
-		catch (QuorumUnavailableException ex) {
-			return false;
 		}
 	}
 
 	@Test
-	void locksAreNotEvicted() throws InterruptedException {
-		try (RedisServer server = RedisServer.start("--maxmemory", "4mb", "--maxmemory-policy", "volatile-lru");
-				QuorumLockManager locks = connect(server, 0);
-				Lease lease = locks.acquire(JOB)) {
+	void locksAreNotEvicted() {
+		try (RedisQuorum quorum = RedisQuorum.start(1, "--maxmemory", "4mb", "--maxmemory-policy", "volatile-lru");
+				Instance holder = Instance.start("holder", quorum);
+				Lease lease = holder.acquire(JOB)) {
+			RedisServer server = quorum.server(0);
 			String text = "x".repeat(10_000);
-			IntStream.range(0, 2000).forEach((i) -> server.execute("SET cache-" + i + " " + text + " EX 1000"));
-			assertThat(Integer.parseInt(server.execute("DBSIZE").substring(1))).isLessThan(1000);
-			try (QuorumLockManager other = connect(server, 0)) {
+			IntStream.range(0, 800).forEach((i) -> server.execute("SET cache-" + i + " " + text + " EX 100000"));
+			assertThat(Integer.parseInt(server.execute("DBSIZE").substring(1))).isLessThan(400);
+			try (Instance other = Instance.start("other", quorum)) {
 				assertThat(other.tryAcquire(JOB)).isEmpty();
 			}
-			assertThat(lease.extend(Duration.ofSeconds(10), null)).isTrue();
+			assertThat(lease.extend(Patience.LEASE_TIME, null)).isTrue();
 		}
-	}
-
-	private static QuorumLockManager connect(RedisServer server, int replicas) {
-		return RedisLocks.builder()
-			.nodes(server.uri())
-			.nodeSettings(RedisNodeSettings.defaults().withFailover(false, replicas))
-			.connect();
 	}
 
 }

@@ -1,81 +1,83 @@
 package io.quorumlock.integration;
 
-import java.time.Duration;
-import java.util.Optional;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * All nodes are killed at once, and come back with a snapshot that is a moment old, or
  * with nothing.
  */
-@Tag("once")
-@Timeout(60)
 class RestoredNodeTests {
 
 	private static final LeaseRequest BUSY = LeaseRequest.of("busy");
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
-	/** Longer than the servers of a busy machine need to come back. */
-	private static final Duration LEASE_TIME = Duration.ofSeconds(4);
-
 	@ParameterizedTest
 	@CsvSource({ "1, false", "3, true" })
 	void grantThatWasForgottenIsNotGivenToAnother(int nodes, boolean snapshot) {
 		try (RedisQuorum quorum = RedisQuorum.start(nodes);
-				Instance holder = start("holder", quorum);
-				Instance other = start("other", quorum)) {
-			assertThat(holder.tryAcquire(BUSY)).isPresent();
+				FaultyNetwork network = FaultyNetwork.to(quorum);
+				Instance holder = Instance.start(InstanceSettings.of("holder", network.uris()));
+				Instance other = Instance.start("other", quorum)) {
+			holder.acquire(BUSY);
 			if (snapshot) {
 				quorum.servers().forEach((server) -> server.execute("SAVE"));
 			}
-			Lease job = holder.tryAcquire(JOB).orElseThrow();
+			Lease job = holder.acquire(JOB);
+			// The holder cannot remind the nodes yet, so only the quarantine protects it
+			network.refuse(IntStream.range(0, nodes).toArray());
 			restart(quorum);
 			other.awaitConnected();
-			long start = System.nanoTime();
-			Await.until("two lease times have passed", Duration.ofSeconds(30), () -> {
-				assertThat(attempt(other)).isEmpty();
-				assertThat(job.isHeld()).isTrue();
-				return System.nanoTime() - start > 2 * LEASE_TIME.toNanos();
-			});
+			assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> other.tryAcquire(JOB))
+				.withMessageContaining("QUARANTINED");
+			network.heal();
+			endQuarantineOnceGranted(quorum, "job");
+			assertThat(other.tryAcquire(JOB)).isEmpty();
+			assertThat(job.isHeld()).isTrue();
 			job.close();
-			assertThat(attempt(other)).isPresent();
+			assertThat(other.acquire(JOB).fencingToken()).isGreaterThan(job.fencingToken());
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = 1)
-	void releaseThatWasForgottenKeepsNobodyOut(int nodes) {
-		try (RedisQuorum quorum = RedisQuorum.start(nodes);
-				Instance holder = start("holder", quorum);
-				Instance other = start("other", quorum)) {
-			Lease busy = holder.tryAcquire(BUSY).orElseThrow();
-			Lease job = holder.tryAcquire(JOB).orElseThrow();
-			quorum.servers().forEach((server) -> server.execute("SAVE"));
+	@Test
+	void releaseThatWasForgottenKeepsNobodyOut() {
+		try (RedisQuorum quorum = RedisQuorum.start(1);
+				Instance holder = Instance.start("holder", quorum);
+				Instance other = Instance.start("other", quorum)) {
+			Lease busy = holder.acquire(BUSY);
+			Lease job = holder.acquire(JOB);
+			quorum.server(0).execute("SAVE");
 			job.close();
 			restart(quorum);
-			Await.until("the lock is free for another instance", LEASE_TIME.multipliedBy(2),
-					() -> attempt(other).isPresent());
+			other.awaitConnected();
+			endQuarantineOnceGranted(quorum, "busy");
+			assertThat(other.acquire(JOB).isHeld()).isTrue();
+			assertThat(other.tryAcquire(BUSY)).isEmpty();
 			assertThat(busy.isHeld()).isTrue();
 		}
 	}
 
-	private static Instance start(String id, RedisQuorum quorum) {
-		return Instance.start(InstanceSettings.of(id, quorum).withLeaseTime(LEASE_TIME));
+	@Test
+	@RealTime
+	@Tag("once")
+	void leaseIsRenewedDuringTheQuarantineAndAfterwards() {
+		Renewals.assertLeaseOutlives(1, (quorum, holder) -> restart(quorum));
 	}
 
 	private static void restart(RedisQuorum quorum) {
@@ -83,12 +85,12 @@ class RestoredNodeTests {
 		quorum.servers().forEach(RedisServer::restart);
 	}
 
-	private static Optional<Lease> attempt(Instance instance) {
-		try {
-			return instance.tryAcquire(JOB);
-		}
-		catch (QuorumUnavailableException ex) {
-			return Optional.empty();
+	private static void endQuarantineOnceGranted(RedisQuorum quorum, String name) {
+		for (RedisServer server : quorum.servers()) {
+			try (Keyspace keyspace = Keyspace.of(server)) {
+				Await.until("the holder has reminded the node", () -> keyspace.isHeld(name));
+				keyspace.endQuarantine();
+			}
 		}
 	}
 

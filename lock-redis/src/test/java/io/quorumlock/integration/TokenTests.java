@@ -5,9 +5,9 @@ import java.time.Duration;
 
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Fencing tokens rise in the order of grants, whichever JVM they were granted to.
  */
-@Timeout(60)
-@Tag("slow")
+@RealTime
+@Tag("once")
 class TokenTests {
 
 	private static final int THREADS = 4;
@@ -29,7 +29,7 @@ class TokenTests {
 	@Test
 	void tokensRiseOverTenThousandAcquisitionsInTwoJvms() {
 		Path file = this.directory.resolve("tokens");
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			try (ChildJvm first = ChildInstance.start("first", quorum);
 					ChildJvm second = ChildInstance.start("second", quorum)) {
 				long start = System.nanoTime();

@@ -5,15 +5,14 @@ import java.nio.file.Files;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
-import io.quorumlock.QuorumHealth;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A server that answers but takes no writes can grant nothing. That is not to be taken
  * for a lock that somebody else holds.
  */
-@Timeout(30)
 class UnwritableNodeTests {
 
 	private static final LeaseRequest ORDER = LeaseRequest.of("orders", "42");
@@ -45,8 +43,10 @@ class UnwritableNodeTests {
 
 	@AfterEach
 	void stop() {
-		this.instance.close();
-		this.quorum.close();
+		if (this.instance != null) {
+			this.instance.close();
+			this.quorum.close();
+		}
 	}
 
 	@ParameterizedTest
@@ -74,10 +74,13 @@ class UnwritableNodeTests {
 
 	@Test
 	void serverThatHasBecomeAReplicaIsNamedAsOne() {
-		this.quorum.server(0).execute("REPLICAOF 127.0.0.1 1");
-		assertUnavailable("READONLY");
-		Await.until("the node is refused", () -> node().detail().contains("it is a replica"));
-		this.quorum.server(0).execute("REPLICAOF NO ONE");
+		try (RedisServer master = RedisServer.shared(); FaultProxy unreachable = FaultProxy.start(master.port())) {
+			unreachable.refuse();
+			this.quorum.server(0).execute("REPLICAOF 127.0.0.1 " + unreachable.port());
+			assertUnavailable("READONLY");
+			Await.until("the node is refused", () -> node().detail().contains("it is a replica"));
+			this.quorum.server(0).execute("REPLICAOF NO ONE");
+		}
 		Await.until("it is used again", () -> node().up());
 	}
 
@@ -88,8 +91,7 @@ class UnwritableNodeTests {
 	}
 
 	private NodeHealth node() {
-		QuorumHealth health = this.instance.manager().health().toCompletableFuture().join();
-		return health.nodes().get(0);
+		return this.instance.nodes().get(0);
 	}
 
 }

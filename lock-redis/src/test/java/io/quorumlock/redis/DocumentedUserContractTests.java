@@ -1,6 +1,7 @@
 package io.quorumlock.redis;
 
 import io.lettuce.core.RedisURI;
+import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Tag;
 
@@ -9,13 +10,13 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("once")
 @Tag("slow")
-class DocumentedUserContractTests extends LettuceLeaseNodeContractTests {
+class DocumentedUserContractTests extends LeaseScriptContractTests {
 
 	private final AclRule rule = AclRule.documented();
 
 	@Override
 	RedisServer server() {
-		return this.rule.start(binary());
+		return this.rule.start(RedisBinary.preferred());
 	}
 
 	@Override

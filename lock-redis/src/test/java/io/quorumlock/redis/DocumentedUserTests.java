@@ -9,9 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -20,10 +19,10 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.server.LeaseScript;
-import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.Installed;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,9 +56,10 @@ class DocumentedUserTests {
 
 	@Test
 	void maySaveAndReadCheckpoints() throws InterruptedException {
-		try (RedisServer server = this.rule.start(RedisBinary.bundled());
-				QuorumLockManager locks = RedisLocks.connect(this.rule.uri(server).toURI().toString());
-				Lease lease = locks.acquire(LeaseRequest.of("import").withWaitTime(Duration.ofSeconds(10)))) {
+		try (RedisServer server = this.rule.start(RedisBinary.preferred());
+				QuorumLockManager locks = PatientNodes.locks("one", List.of(this.rule.uri(server).toURI().toString()))
+					.connect();
+				Lease lease = locks.acquire(LeaseRequest.of("import"))) {
 			Checkpoint page = lease.checkpoint("page");
 			page.save("17", Duration.ofDays(1));
 			assertThat(page.read().map(Checkpoint.Saved::text)).contains("17");
@@ -68,11 +68,9 @@ class DocumentedUserTests {
 
 	@Test
 	void mayTouchNothingElse() {
-		try (RedisServer server = this.rule.start(RedisBinary.bundled())) {
-			RedisURI uri = this.rule.uri(server);
-			RedisClient client = RedisClient.create(uri);
-			try {
-				RedisCommands<String, String> redis = client.connect().sync();
+		try (RedisServer server = this.rule.start(RedisBinary.preferred())) {
+			try (StatefulRedisConnection<String, String> connection = TestClient.connect(this.rule.uri(server))) {
+				RedisCommands<String, String> redis = connection.sync();
 				assertThat(redis.hset(LeaseScript.KEY, "a", "1")).isTrue();
 				Stream
 					.<ThrowingCallable>of(() -> redis.get("other"), () -> redis.publish("other", ""), redis::flushall,
@@ -80,9 +78,7 @@ class DocumentedUserTests {
 					.forEach((call) -> assertThatExceptionOfType(RedisCommandExecutionException.class).isThrownBy(call)
 						.withMessageStartingWith("NOPERM"));
 			}
-			finally {
-				client.shutdown();
-			}
+
 		}
 	}
 
@@ -90,8 +86,8 @@ class DocumentedUserTests {
 	@ValueSource(strings = { "+info", "+script|load" })
 	void withoutARightItIsRefusedAndToldSo(String right) {
 		AclRule less = this.rule.without(right);
-		try (RedisServer server = less.start(RedisBinary.bundled());
-				NodeFixture fixture = new NodeFixture(less.uri(server), RedisNodeSettings.defaults())) {
+		try (RedisServer server = less.start(RedisBinary.preferred());
+				NodeFixture fixture = new NodeFixture(less.uri(server))) {
 			fixture.node.start();
 			Await.until("it is refused", () -> fixture.node.problem().isPresent());
 			assertThat(fixture.node.problem()).map(NodeProblem::kind).contains(Kind.PERMISSION);
@@ -100,9 +96,19 @@ class DocumentedUserTests {
 
 	@Test
 	void leavesNothingInTheLogOfRefusals() {
-		RedisBinary binary = RedisBinary.installed("valkey-server").orElseGet(RedisBinary::preferred);
+		assertNothingIsRefused(RedisBinary.preferred());
+	}
+
+	/** Clients send further commands to a newer server, which may refuse them. */
+	@Test
+	@Installed("valkey-server")
+	void leavesNothingInTheLogOfRefusalsOfValkey() {
+		assertNothingIsRefused(RedisBinary.installed("valkey-server").orElseThrow());
+	}
+
+	private void assertNothingIsRefused(RedisBinary binary) {
 		try (RedisServer server = this.rule.start(binary);
-				NodeFixture fixture = new NodeFixture(this.rule.uri(server), RedisNodeSettings.defaults())) {
+				NodeFixture fixture = new NodeFixture(this.rule.uri(server))) {
 			fixture.connected();
 			assertThat(server.execute("ACL LOG")).isEqualTo("*0");
 		}

@@ -54,7 +54,7 @@ class HandshakeTests {
 	@Test
 	void serverVotesOnceUnderOneName() {
 		RedisServers servers = new RedisServers();
-		try (RedisServer server = RedisServer.start();
+		try (RedisServer server = RedisServer.shared();
 				NodeFixture first = new NodeFixture("node-1", RedisURI.create(server.uri()), servers).connected();
 				NodeFixture second = new NodeFixture("node-2", RedisURI.create("redis://localhost:" + server.port()),
 						servers)) {

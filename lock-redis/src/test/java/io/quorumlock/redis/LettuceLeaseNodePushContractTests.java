@@ -2,18 +2,14 @@ package io.quorumlock.redis;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.LeaseNode;
-import io.quorumlock.testkit.Await;
 import io.quorumlock.testing.PushContract;
-import io.quorumlock.testkit.RedisBinary;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
@@ -21,35 +17,27 @@ import org.junit.jupiter.api.BeforeEach;
  */
 class LettuceLeaseNodePushContractTests extends PushContract {
 
-	private static RedisServer server;
+	private final RedisServer server = RedisServer.shared();
 
 	private List<NodeFixture> fixtures;
 
-	@BeforeAll
-	static void start() {
-		server = RedisServer.start(RedisBinary.bundled());
-	}
-
-	@AfterAll
-	static void stop() {
-		server.close();
-	}
-
 	@BeforeEach
 	void connect() {
-		this.fixtures = List.of(new NodeFixture(server.uri()).connected(), new NodeFixture(server.uri()).connected());
+		this.fixtures = List.of(new NodeFixture(this.server.uri()).connected(),
+				new NodeFixture(this.server.uri()).connected());
 	}
 
 	@AfterEach
 	void close() {
 		this.fixtures.forEach(NodeFixture::close);
+		this.server.close();
 	}
 
 	@Override
 	protected void on(int client, Consumer<LeaseNode> action) {
 		NodeFixture fixture = this.fixtures.get(client);
 		CompletableFuture.runAsync(() -> action.accept(fixture.node), fixture.loop.timers()::execute)
-			.orTimeout(10, TimeUnit.SECONDS)
+
 			.join();
 	}
 
@@ -60,7 +48,7 @@ class LettuceLeaseNodePushContractTests extends PushContract {
 
 	@Override
 	protected void disconnect() {
-		server.execute("CLIENT KILL TYPE pubsub");
+		this.server.execute("CLIENT KILL TYPE pubsub");
 	}
 
 }

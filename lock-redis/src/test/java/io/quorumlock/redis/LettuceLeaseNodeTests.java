@@ -10,7 +10,7 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
-import io.lettuce.core.api.sync.RedisCommands;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
@@ -18,14 +18,12 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.redis.server.ServerInfo;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Mono;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -38,26 +36,17 @@ class LettuceLeaseNodeTests {
 
 	private static final SessionId SESSION = new SessionId("0123456789abcdef0123456789abcdef");
 
-	private static final Operation OPEN = new Operation.Open(SESSION, 60_000, "host", "replies");
+	private static final Operation OPEN = new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "host",
+			"replies");
 
-	private static RedisServer server;
+	private final RedisServer server = RedisServer.shared();
 
-	@BeforeAll
-	static void start() {
-		server = RedisServer.start();
-	}
+	private final FaultProxy network = FaultProxy.start(this.server.port());
 
-	@AfterAll
-	static void stop() {
-		server.close();
-	}
-
-	@BeforeEach
-	void empty() {
-		if (!server.isRunning()) {
-			server.restart();
-		}
-		server.flushAll();
+	@AfterEach
+	void stop() {
+		this.network.close();
+		this.server.close();
 	}
 
 	private static Operation acquire(long lease, String name, long token) {
@@ -66,7 +55,7 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void submitBeforeStartIsNotSent() {
-		try (NodeFixture fixture = new NodeFixture(server.uri())) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri())) {
 			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (not started)"));
 			assertThat(fixture.node.connected()).isFalse();
 		}
@@ -74,7 +63,7 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void resultNeverComesFromWithinSubmit() {
-		try (NodeFixture fixture = new NodeFixture(server.uri())) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri())) {
 			assertThat(returnsBeforeResult(fixture)).isTrue();
 			fixture.connected();
 			assertThat(returnsBeforeResult(fixture)).isTrue();
@@ -90,18 +79,17 @@ class LettuceLeaseNodeTests {
 			fixture.node.submit(List.of(), (batch) -> returnedFirst.complete(returned[0]));
 			returned[0] = true;
 		});
-		return returnedFirst.orTimeout(10, TimeUnit.SECONDS).join();
+		return returnedFirst.join();
 	}
 
 	@Test
 	void renewalDoesNotWaitForTheNextAttempt() {
 		Duration hour = Duration.ofHours(1);
-		Duration patience = Duration.ofSeconds(5);
-		server.kill();
-		try (NodeFixture fixture = new NodeFixture(RedisURI.create(server.uri()),
-				new RedisNodeSettings(hour, false, 0, 1, patience, patience, patience, hour, hour))) {
+		this.network.refuse();
+		try (NodeFixture fixture = new NodeFixture(RedisURI.create(this.network.redisUri()),
+				new RedisNodeSettings(hour, false, 0, 1, hour, hour, hour, hour, hour))) {
 			fixture.node.start().toCompletableFuture().join();
-			server.restart();
+			this.network.heal();
 			assertThat(fixture.run(new Operation.Renew(SESSION, 60_000))).isInstanceOf(Answer.NotSent.class);
 			Await.until("the node is connected", fixture.node::connected);
 		}
@@ -109,14 +97,14 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void serverThatIsDownAtStartIsTriedAgain() {
-		server.kill();
-		try (NodeFixture fixture = new NodeFixture(server.uri()); LogRecorder log = new LogRecorder()) {
+		this.server.kill();
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()); LogRecorder log = new LogRecorder()) {
 			fixture.node.start();
 			Await.until("the node gives up for now", () -> fixture.node.status().equals("connection refused"));
 			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (connection refused)"));
 			assertThat(fixture.node.problem())
 				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE, "connection refused"));
-			server.restart();
+			this.server.restart();
 			Await.until("the node is connected", fixture.node::connected);
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
 			assertThat(log.lines("io.quorumlock")).containsExactly(
@@ -126,35 +114,38 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void batchesInFlightAtKillAreUnansweredAndNeverRunAgain() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected(); LogRecorder log = new LogRecorder()) {
+	void batchesInFlightWhenTheConnectionIsLostAreUnansweredAndNeverRunAgain() {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected();
+				LogRecorder log = new LogRecorder()) {
 			fixture.run(OPEN);
-			server.pause();
+			this.network.stall();
 			List<CompletableFuture<BatchResult>> flying = new ArrayList<>();
 			for (int i = 0; i < 50; i++) {
 				flying.add(fixture.submit(OPEN, acquire(i, "n" + i, 5)));
 			}
-			fixture.submit().completeOnTimeout(new Answer.Unanswered(""), 50, TimeUnit.MILLISECONDS).join();
+			fixture.awaitQueuedTasks();
 			assertThat(flying).noneMatch(CompletableFuture::isDone);
-			server.kill();
+			this.network.reset();
+			this.server.flushAll();
 			for (CompletableFuture<BatchResult> each : flying) {
-				assertThat(each.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOfSatisfying(Answer.Unanswered.class,
+				assertThat(each.join()).isInstanceOfSatisfying(Answer.Unanswered.class,
 						(batch) -> assertThat(batch.reason()).isNotBlank());
 			}
-			server.restart();
+			this.network.heal();
 			Await.until("the node is connected again", fixture.node::connected);
+			// A repeated batch would have opened the session before this renewal
 			assertThat(fixture.answers(new Operation.Renew(SESSION, 1000)))
 				.hasOnlyElementsOfType(Answer.Quarantined.class);
-			assertThat(server.execute("DBSIZE")).as("the sentinel").isEqualTo(":1");
+			assertThat(this.server.execute("DBSIZE")).as("the sentinel").isEqualTo(":1");
 			assertThat(log.lines("io.quorumlock")).hasSize(2);
 		}
 	}
 
 	@Test
 	void connectionsAreNumbered() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected()) {
 			fixture.run(OPEN);
-			server.execute("CLIENT KILL TYPE normal SKIPME yes");
+			this.server.execute("CLIENT KILL TYPE normal SKIPME yes");
 			Await.until("a new connection answers", () -> fixture.run(OPEN) instanceof BatchResult.Answered);
 			assertThat(fixture.answers(acquire(1, "n", 5))).containsExactly(new Answer.Granted());
 			assertThat(server
@@ -166,10 +157,10 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void flushedScriptIsLoadedAgainForTheSameBatch() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected()) {
 			fixture.run(OPEN);
 			for (int i = 0; i < 3; i++) {
-				server.execute("SCRIPT FLUSH");
+				this.server.execute("SCRIPT FLUSH");
 				assertThat(fixture.answers(acquire(i, "n" + i, 5))).containsExactly(new Answer.Granted());
 			}
 		}
@@ -177,10 +168,10 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void flushedScriptDoesNotReorderBatches() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
 			fixture.run(OPEN);
-			server.execute("SCRIPT FLUSH");
-			server.pause();
+			this.server.execute("SCRIPT FLUSH");
+			this.network.stall();
 			List<CompletableFuture<BatchResult>> flying = new ArrayList<>();
 			CompletableFuture<Void> submitted = new CompletableFuture<>();
 			fixture.loop.timers().execute(() -> {
@@ -192,8 +183,8 @@ class LettuceLeaseNodeTests {
 				submitted.complete(null);
 			});
 			submitted.join();
-			server.resume();
-			flying.forEach((each) -> each.orTimeout(10, TimeUnit.SECONDS).join());
+			this.network.heal();
+			flying.forEach((each) -> each.join());
 			assertThat(flying.get(0).join()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(flying.get(1).join()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(flying.get(2).join()).isInstanceOf(BatchResult.Answered.class);
@@ -203,158 +194,104 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void manyBatchesAreInFlightAtOnceAndKeepTheirOrder() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
 			fixture.run(OPEN);
-			server.pause();
+			this.network.stall();
 			List<CompletableFuture<BatchResult>> flying = new ArrayList<>();
 			for (int i = 1; i <= 1000; i++) {
 				flying.add(fixture.submit(acquire(1, "n", i)));
 			}
-			server.resume();
+			fixture.awaitQueuedTasks();
+			this.network.heal();
 			// Out of order, a lower token would be stale
 			for (CompletableFuture<BatchResult> each : flying) {
-				assertThat(each.orTimeout(10, TimeUnit.SECONDS).join())
-					.isEqualTo(new BatchResult.Answered(List.of(new Answer.Granted())));
+				assertThat(each.join()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Granted())));
 			}
 		}
 	}
 
 	@Test
-	void pausedServerAnswersLate() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
-			server.pause();
+	void stalledServerAnswersLate() {
+		try (NodeFixture fixture = idleNode()) {
+			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			assertThat(result.copy().completeOnTimeout(new Answer.Unanswered("yet"), 100, TimeUnit.MILLISECONDS).join())
-				.isEqualTo(new Answer.Unanswered("yet"));
+			fixture.timeouts.advance(Patience.NODE_TIMEOUT.minusMillis(1));
+			assertThat(result).isNotDone();
 			assertThat(fixture.node.connected()).isTrue();
-			server.resume();
-			assertThat(result.orTimeout(10, TimeUnit.SECONDS).join())
-				.isEqualTo(new BatchResult.Answered(List.of(new Answer.Ok())));
+			this.network.heal();
+			assertThat(result.join()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Ok())));
 		}
+	}
+
+	/** Connects through the network, and lets the connection become idle. */
+	private NodeFixture idleNode() {
+		NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected();
+		fixture.run(OPEN);
+		fixture.timeouts.advance(PatientNodes.SILENCE);
+		return fixture;
 	}
 
 	@Test
 	void busyServerKeepsItsConnection() {
-		try (NodeFixture fixture = new NodeFixture(server.uri())) {
-			fixture.node.start();
-			Await.until("the node is connected", fixture.node::connected);
-			RedisCommands<String, String> commands = fixture.client.connect().sync();
-			long connections = connections(commands);
-			try (LogRecorder log = new LogRecorder()) {
-				server.pause();
-				CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-				// Another connection is under way by then
-				assertThat(
-						result.copy().completeOnTimeout(new Answer.NotSent("yet"), 300, TimeUnit.MILLISECONDS).join())
-					.isEqualTo(new Answer.NotSent("yet"));
-				server.resume();
-				assertThat(result.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOf(BatchResult.Answered.class);
-				Await.until("it is given up",
-						() -> connections(commands) > connections && commands.clientList().lines().count() == 2);
-				assertThat(log.lines("io.quorumlock")).isEmpty();
-			}
+		try (NodeFixture fixture = idleNode();
+				StatefulRedisConnection<String, String> own = TestClient.connect(this.server);
+				FaultProxy slower = FaultProxy.start(this.server.port());
+				LogRecorder log = new LogRecorder()) {
+			List<String> before = clients(own);
+			// A busy server answers on the old connection before it serves a new one
+			slower.stall();
+			this.network.redirect(slower.port());
+			this.network.stall();
+			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
+			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
+			Await.until("another connection is under way", () -> !before.containsAll(clients(own)));
+			this.network.heal();
+			assertThat(result.join()).isInstanceOf(BatchResult.Answered.class);
+			slower.heal();
+			Await.until("the other connection is given up", () -> before.containsAll(clients(own)));
+			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
+			assertThat(log.lines("io.quorumlock")).isEmpty();
 		}
 	}
 
-	private static long connections(RedisCommands<String, String> commands) {
-		return Long.parseLong(ServerInfo.parse(commands.info("stats")).values().get("total_connections_received"));
+	private static List<String> clients(StatefulRedisConnection<String, String> connection) {
+		return connection.sync().clientList().lines().map((line) -> line.split(" ", 2)[0]).toList();
+	}
+
+	@Test
+	void forgottenConnectionIsReplacedAfterTheNodeTimeout() {
+		try (NodeFixture fixture = idleNode()) {
+			this.network.forget();
+			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
+			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
+			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
+		}
 	}
 
 	@Test
 	void silentConnectionIsCutAndReplaced() {
-		RedisURI uri = RedisURI.create(server.uri());
-		try (NodeFixture fixture = new NodeFixture(uri, NodeFixture.impatient()).connected()) {
-			fixture.run(OPEN);
-			server.pause();
-			BatchResult batch = fixture.run(acquire(1, "n", 5));
-			assertThat(batch).isInstanceOf(Answer.Unanswered.class);
-			Await.until("connecting fails, too", () -> fixture.node.status().equals("no answer in time"));
-			server.resume();
+		try (NodeFixture fixture = idleNode()) {
+			this.network.stall();
+			CompletableFuture<BatchResult> result = fixture.submit(acquire(1, "n", 5));
+			fixture.timeouts.advance(PatientNodes.SILENCE.minusMillis(1));
+			assertThat(fixture.node.connected()).isTrue();
+			fixture.timeouts.advance(Duration.ofMillis(1));
+			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(fixture.node.status()).isEqualTo("no answer for too long");
+			this.network.heal();
 			Await.until("the node is connected again", fixture.node::connected);
-			// What the server found in the old connection's buffer was run before this
+			// The acquisition of the old connection has run before this, or is refused
 			BatchResult after = fixture.run(new Operation.Release(SESSION, 1, "n"), acquire(2, "n", 6));
 			assertThat(after).isEqualTo(new BatchResult.Answered(List.of(new Answer.Ok(), new Answer.Granted())));
 		}
 	}
 
 	@Test
-	void wrongPasswordIsReportedWithoutThePassword() {
-		try (RedisServer locked = RedisServer.start("--requirepass", "p1anted-right");
-				LogRecorder log = new LogRecorder()) {
-			RedisURI uri = RedisURI.builder()
-				.withHost("127.0.0.1")
-				.withPort(locked.port())
-				.withPassword("p1anted-wrong".toCharArray())
-				.build();
-			try (NodeFixture fixture = new NodeFixture(uri, RedisNodeSettings.defaults())) {
-				fixture.node.start();
-				Await.until("the server refuses", () -> fixture.node.status().contains("WRONGPASS"));
-				BatchResult batch = fixture.run(OPEN);
-				assertThat(batch.toString()).contains("WRONGPASS").doesNotContain("p1anted");
-				assertThat(fixture.node.toString()).doesNotContain("p1anted");
-			}
-			assertThat(log.lines("io.quorumlock")).singleElement().asString().contains("WRONGPASS");
-			assertThat(log.lines("")).noneMatch((line) -> line.contains("p1anted"));
-		}
-	}
-
-	@Test
-	void credentialsAreSentOnTheThreadOnWhichTheConnectionEnds() {
-		try (RedisServer locked = RedisServer.start("--requirepass", "p1anted-right")) {
-			NotedCredentials wrong = new NotedCredentials("p1anted-wrong");
-			RedisURI uri = RedisURI.builder()
-				.withHost("127.0.0.1")
-				.withPort(locked.port())
-				.withAuthentication(() -> Mono.just(wrong))
-				.build();
-			try (NodeFixture fixture = new NodeFixture(uri, RedisNodeSettings.defaults())) {
-				fixture.node.start();
-				Await.until("the server refuses", () -> fixture.node.status().contains("WRONGPASS"));
-				assertThat(wrong.threads).containsOnly("lock-watchdog");
-			}
-		}
-	}
-
-	@Test
-	void waitForCredentialsIsLimited() {
-		RedisURI uri = RedisURI.create(server.uri());
-		uri.setCredentialsProvider(Mono::never);
-		try (NodeFixture fixture = new NodeFixture(uri, NodeFixture.impatient())) {
-			fixture.node.start();
-			Await.until("the node gives up for now",
-					() -> fixture.node.status().equals("no credentials: the provider took too long"));
-			assertThat(fixture.node.problem()).map(NodeProblem::kind).contains(NodeProblem.Kind.CREDENTIALS);
-		}
-	}
-
-	@Test
-	void missingPasswordIsReported() {
-		try (RedisServer locked = RedisServer.start("--requirepass", "p1anted-right");
-				NodeFixture fixture = new NodeFixture(locked.uri())) {
-			fixture.node.start();
-			Await.until("the server refuses", () -> fixture.node.status().contains("NOAUTH"));
-			assertThat(fixture.node.problem()).map(NodeProblem::kind).contains(NodeProblem.Kind.CREDENTIALS);
-		}
-	}
-
-	@Test
-	void rightPasswordConnects() {
-		try (RedisServer locked = RedisServer.start("--requirepass", "p1anted-right")) {
-			RedisURI uri = RedisURI.builder()
-				.withHost("127.0.0.1")
-				.withPort(locked.port())
-				.withPassword("p1anted-right".toCharArray())
-				.build();
-			try (NodeFixture fixture = new NodeFixture(uri, RedisNodeSettings.defaults()).connected()) {
-				assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
-			}
-		}
-	}
-
-	@Test
 	void closedNodeAnswersNoMore() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected()) {
 			fixture.node.close();
+			fixture.awaitQueuedTasks();
 			assertThat(fixture.node.connected()).isFalse();
 			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (closed)"));
 			fixture.node.start();
@@ -364,23 +301,19 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void closeAnswersWhatIsInFlight() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
-			server.pause();
+		try (NodeFixture fixture = idleNode()) {
+			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			fixture.submit().completeOnTimeout(new Answer.Unanswered(""), 20, TimeUnit.MILLISECONDS).join();
 			fixture.node.close();
-			assertThat(result.orTimeout(10, TimeUnit.SECONDS).join()).isInstanceOf(Answer.Unanswered.class);
-		}
-		finally {
-			server.resume();
+			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
 		}
 	}
 
 	@Test
 	void clientNeverSendsACommandAgain() {
 		try (LockEventLoop loop = new LockEventLoop();
-				RedisClient client = NodeOptions.client(RedisAddress.of(server.uri()), RedisNodeSettings.defaults(),
-						loop)) {
+				RedisClient client = NodeOptions.client(RedisAddress.of(this.server.uri()),
+						RedisNodeSettings.defaults(), loop)) {
 			assertThat(client.getOptions().isAutoReconnect()).isFalse();
 			assertThat(client.getOptions().getDisconnectedBehavior())
 				.isEqualTo(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS);
@@ -398,25 +331,15 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void noSessionIdIsShown() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected(); LogRecorder log = new LogRecorder()) {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected();
+				LogRecorder log = new LogRecorder()) {
 			fixture.run(OPEN, acquire(1, "n", 5));
-			server.execute("SCRIPT FLUSH");
+			this.server.execute("SCRIPT FLUSH");
 			fixture.run(acquire(1, "n", 6));
-			server.kill();
+			this.network.refuse();
 			fixture.run(OPEN);
 			assertThat(log.lines("io.quorumlock")).noneMatch((line) -> line.contains(SESSION.reveal()));
 			assertThat(fixture.node.toString()).doesNotContain(SESSION.reveal());
-		}
-	}
-
-	@Test
-	void connectsOverTlsOnlyToWhatSpeaksIt() {
-		RedisURI uri = RedisURI.builder().withHost("127.0.0.1").withPort(server.port()).withSsl(true).build();
-		try (NodeFixture fixture = new NodeFixture(uri,
-				RedisNodeSettings.defaults().withPatience(Duration.ofMillis(300), Duration.ofSeconds(5)))) {
-			fixture.node.start();
-			Await.until("a reason is given", () -> !fixture.node.status().equals("connecting"));
-			assertThat(fixture.node.connected()).isFalse();
 		}
 	}
 

@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
+import io.lettuce.core.RedisURI;
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.EngineAccess;
-import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.BatchCodec;
+import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testing.RandomText;
+import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.RedisServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,13 +30,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LockNameFuzzTests {
 
-	private static final int INPUTS = 60_000;
+	private static final int INPUTS = Cases.count(6000, 60_000);
 
-	private static final int ON_A_SERVER = 2000;
+	private static final int ON_A_SERVER = Cases.count(500, 2000);
 
 	private static final SessionId SESSION = new SessionId("ann");
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	private final RandomText text = new RandomText(this.random);
 
@@ -70,7 +72,8 @@ class LockNameFuzzTests {
 			}
 		}
 		BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
-		try (RedisServer server = RedisServer.start(); ScriptNode script = new ScriptNode(server)) {
+		try (RedisServer server = RedisServer.shared();
+				ScriptNode script = new ScriptNode(RedisURI.create(server.uri()))) {
 			List<Operation> batch = new ArrayList<>();
 			batch.add(new Operation.QueryStatus(0));
 			batch.add(new Operation.Open(SESSION, 60_000, "host", "replies"));
@@ -78,8 +81,8 @@ class LockNameFuzzTests {
 				.forEach((name) -> batch.add(new Operation.Acquire(SESSION, batch.size(), name, 5, 1, false)));
 			assertThat(answers(script, codec, batch).subList(2, batch.size())).containsOnly(new Answer.Granted());
 			assertThat(script.redis().hlen(LeaseScript.KEY).toCompletableFuture().join())
-				.as("names, session and status")
-				.isEqualTo(ON_A_SERVER + 2);
+				.as("names, session, status and its cause")
+				.isEqualTo(ON_A_SERVER + 3);
 		}
 	}
 

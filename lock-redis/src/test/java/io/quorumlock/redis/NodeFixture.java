@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.protocol.ProtocolVersion;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
@@ -18,18 +18,25 @@ import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 
 /**
- * A node with all that it needs on the client's side.
+ * A node with all that it needs on the client's side. Its timeouts expire only when the
+ * test advances them.
  */
 final class NodeFixture implements AutoCloseable {
 
 	final LockEventLoop loop = new LockEventLoop();
+
+	final ControlledTimeouts timeouts = new ControlledTimeouts(this.loop.timers());
 
 	final RedisClient client;
 
 	final LettuceLeaseNode node;
 
 	NodeFixture(String uri) {
-		this(RedisURI.create(uri), RedisNodeSettings.defaults());
+		this(RedisURI.create(uri));
+	}
+
+	NodeFixture(RedisURI uri) {
+		this(uri, PatientNodes.settings());
 	}
 
 	NodeFixture(RedisURI uri, RedisNodeSettings settings) {
@@ -37,14 +44,18 @@ final class NodeFixture implements AutoCloseable {
 	}
 
 	NodeFixture(String name, RedisURI uri, RedisServers servers) {
-		this(name, uri, RedisNodeSettings.defaults(), servers);
+		this(name, uri, PatientNodes.settings(), servers);
 	}
 
 	private NodeFixture(String name, RedisURI uri, RedisNodeSettings settings, RedisServers servers) {
-		this.client = RedisClient.create(this.loop.clientResources(), uri);
-		this.client.setOptions(NodeOptions.apply(ClientOptions.builder()).build());
+		this.client = NodeOptions.client(RedisAddress.of(name, uri), PatientNodes.settings(), this.loop);
 		this.node = new LettuceLeaseNode(name, List.of(uri), LeaseScript.KEY, this.client, settings, servers,
-				this.loop.timers());
+				this.timeouts);
+	}
+
+	NodeFixture speaking(ProtocolVersion version) {
+		this.client.setOptions(NodeOptions.apply(this.client.getOptions().mutate().protocolVersion(version)).build());
+		return this;
 	}
 
 	NodeFixture connected() {
@@ -66,15 +77,16 @@ final class NodeFixture implements AutoCloseable {
 	}
 
 	BatchResult run(Operation... operations) {
-		return submit(operations).orTimeout(10, TimeUnit.SECONDS).join();
+		return submit(operations).join();
 	}
 
 	List<Answer> answers(Operation... operations) {
 		return ((BatchResult.Answered) run(operations)).answers();
 	}
 
-	static RedisNodeSettings impatient() {
-		return RedisNodeSettings.defaults().withPatience(Duration.ofMillis(300), Duration.ofMillis(200));
+	/** Waits until the thread of the node has run the tasks that are queued. */
+	void awaitQueuedTasks() {
+		this.timeouts.advance(Duration.ZERO);
 	}
 
 	@Override

@@ -8,17 +8,19 @@ import java.time.Duration;
 
 import javax.net.ssl.SSLServerSocketFactory;
 
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.Operation;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerError;
+import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,13 +29,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What keeps a node from being used is told so that somebody can change it.
  */
-@Timeout(30)
 class NodeProblemTests {
+
+	/** A server on which tests may change the rights of the user {@code app}. */
+	private static RedisServer withUser;
+
+	@BeforeAll
+	static void start() {
+		withUser = RedisServer.start();
+	}
+
+	@AfterAll
+	static void stop() {
+		if (withUser != null) {
+			withUser.close();
+		}
+	}
 
 	@Test
 	void tooManyClients() {
-		try (RedisServer server = RedisServer.start(); RedisClient first = RedisClient.create(server.uri())) {
-			first.connect().sync().configSet("maxclients", "1");
+		try (RedisServer server = RedisServer.start();
+				StatefulRedisConnection<String, String> first = TestClient.connect(server)) {
+			first.sync().configSet("maxclients", "1");
 			assertThat(problem(server.uri()))
 				.isEqualTo(new NodeProblem(Kind.REFUSED, "refused: the server has reached its maxclients limit"));
 		}
@@ -71,9 +88,8 @@ class NodeProblemTests {
 
 	@Test
 	void commandThatTheUserMayNotRunWithinTheScript() {
-		try (RedisServer server = RedisServer.start("--user", "app", "on", ">p1anted", "~lock:*", "+info",
-				"+script|load", "+evalsha", "+time", "+hget");
-				NodeFixture fixture = new NodeFixture("redis://app:p1anted@127.0.0.1:" + server.port())) {
+		try (NodeFixture fixture = new NodeFixture(
+				userWith("~lock:*", "+info", "+script|load", "+evalsha", "+time", "+hget"))) {
 			fixture.node.start().toCompletableFuture().join();
 			assertThat(fixture.answers(new Operation.QueryStatus(0)))
 				.containsExactly(new Answer.Failed("refused: NOPERM, the user lacks permissions on the keys lock:*"));
@@ -83,19 +99,28 @@ class NodeProblemTests {
 	}
 
 	private static NodeProblem problemOf(String... rights) {
-		String[] options = new String[rights.length + 4];
-		System.arraycopy(new String[] { "--user", "app", "on", ">p1anted" }, 0, options, 0, 4);
-		System.arraycopy(rights, 0, options, 4, rights.length);
-		try (RedisServer server = RedisServer.start(options)) {
-			return problem("redis://app:p1anted@127.0.0.1:" + server.port());
-		}
+		return problem(userWith(rights));
+	}
+
+	/** Gives the user these rights and no others, and returns the URI that logs in. */
+	private static String userWith(String... rights) {
+		withUser.execute("ACL SETUSER app reset on >p1anted " + String.join(" ", rights));
+		return "redis://app:p1anted@127.0.0.1:" + withUser.port();
 	}
 
 	@Test
 	void serverWithoutTls() {
-		try (RedisServer server = RedisServer.start()) {
-			assertThat(problem("rediss://127.0.0.1:" + server.port())).isEqualTo(new NodeProblem(Kind.SILENT,
-					"no answer in time to a TLS handshake: the server may not support TLS on this port"));
+		try (RedisServer server = RedisServer.shared()) {
+			assertThat(problemWithoutAnAnswer("rediss://127.0.0.1:" + server.port())).isEqualTo(new NodeProblem(
+					Kind.SILENT, "no answer in time to a TLS handshake: the server may not support TLS on this port"));
+		}
+	}
+
+	@Test
+	void serverThatHangs() {
+		try (RedisServer server = RedisServer.shared(); FaultProxy network = FaultProxy.start(server.port())) {
+			network.stall();
+			assertThat(problemWithoutAnAnswer(network.redisUri())).isEqualTo(NodeProblem.silent("no answer in time"));
 		}
 	}
 
@@ -121,10 +146,18 @@ class NodeProblemTests {
 	}
 
 	private static NodeProblem problem(String uri) {
-		RedisNodeSettings settings = RedisNodeSettings.defaults()
-			.withPatience(Duration.ofSeconds(1), Duration.ofSeconds(5));
+		return problem(uri, PatientNodes.settings());
+	}
+
+	/** The timeout can be short, because the answer would never come. */
+	private static NodeProblem problemWithoutAnAnswer(String uri) {
+		return problem(uri, PatientNodes.settings().withPatience(Duration.ofMillis(100), PatientNodes.SILENCE));
+	}
+
+	private static NodeProblem problem(String uri, RedisNodeSettings settings) {
 		try (NodeFixture fixture = new NodeFixture(RedisURI.create(uri), settings)) {
 			fixture.node.start().toCompletableFuture().join();
+			assertThat(fixture.node.connected()).isFalse();
 			return fixture.node.problem().orElseThrow();
 		}
 	}

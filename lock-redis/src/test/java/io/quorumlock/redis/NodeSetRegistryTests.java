@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
@@ -15,15 +16,14 @@ import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
-import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.time.Entropy;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
@@ -31,34 +31,28 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 /**
  * Instances meet on real servers.
  */
-@Timeout(60)
 class NodeSetRegistryTests {
 
 	private static final String PEERS = "lock:{0}:members:shop";
 
 	private static final String FORMER_PEERS = "lock:members:shop";
 
-	private RedisQuorum servers;
+	private static final Duration LIFETIME = Duration.ofHours(1);
 
-	private List<String> uris = List.of();
+	/** Makes an instance register again every moment. */
+	private static final Duration SHORT_LIFETIME = Duration.ofMillis(300);
 
-	private RedisNodeSettings settings = RedisNodeSettings.defaults();
+	private final RedisQuorum servers = RedisQuorum.shared(4);
 
-	private RedisClient client;
+	private List<String> uris = this.servers.uris();
 
-	private RedisCommands<String, String> redis;
+	private final StatefulRedisConnection<String, String> connection = TestClient.connect(this.servers.server(0));
 
-	@BeforeEach
-	void start() {
-		this.servers = RedisQuorum.start(4);
-		this.uris = this.servers.uris();
-		this.client = RedisClient.create(this.servers.server(0).uri());
-		this.redis = this.client.connect().sync();
-	}
+	private final RedisCommands<String, String> redis = this.connection.sync();
 
 	@AfterEach
 	void stop() {
-		this.client.shutdown();
+		this.connection.close();
 		this.servers.close();
 	}
 
@@ -75,12 +69,12 @@ class NodeSetRegistryTests {
 			}
 			other.awaitConnected(0, 1, 2);
 		}
-		assertThat(this.redis.exists(PEERS)).isZero();
+		Await.until("both have withdrawn", () -> this.redis.exists(PEERS) == 0);
 	}
 
 	@Test
 	void otherFormatIsRefusedUntilItIsGone() {
-		this.redis.hset(PEERS, "later/0f", in(Duration.ofMinutes(1)) + " 2 whatever");
+		this.redis.hset(PEERS, "later/0f", in(LIFETIME) + " 2 whatever");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitStatus(0, "instance later keeps the same locks in format 2, this one in format 1");
@@ -92,7 +86,7 @@ class NodeSetRegistryTests {
 	/** Version 0.1 calls its own format 1 as well, but looks elsewhere. */
 	@Test
 	void version01AndThisOneRefuseAServerBesideEachOther() {
-		this.redis.hset(FORMER_PEERS, "old/0f", in(Duration.ofMinutes(1)) + " 1 1 a1@node-0");
+		this.redis.hset(FORMER_PEERS, "old/0f", in(LIFETIME) + " 1 1 a1@node-0");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitStatus(0, "not used until instance old is gone: instance old keeps the same locks in format "
@@ -102,12 +96,12 @@ class NodeSetRegistryTests {
 			instance.awaitConnected(0);
 			assertThat(this.redis.hvals(FORMER_PEERS)).singleElement(STRING).matches("\\d+ 2");
 		}
-		assertThat(this.redis.exists(FORMER_PEERS)).isZero();
+		Await.until("it has withdrawn", () -> this.redis.exists(FORMER_PEERS) == 0);
 	}
 
 	@Test
 	void otherNamespaceIsNoConcern() {
-		this.redis.hset("lock:{0}:members:bank", "later/0f", in(Duration.ofMinutes(1)) + " 2 whatever");
+		this.redis.hset("lock:{0}:members:bank", "later/0f", in(LIFETIME) + " 2 whatever");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitConnected(0);
@@ -118,21 +112,26 @@ class NodeSetRegistryTests {
 	void instanceThatWasNotHeardOfForLongIsForgotten() {
 		this.redis.hset(PEERS, "dead/0f", in(Duration.ofMillis(-1)) + " 2 whatever");
 		this.redis.hset(PEERS, "garbage", "whatever");
-		this.redis.hset(PEERS, "same/0f", in(Duration.ofMinutes(5)) + " 1 1");
+		this.redis.hset(PEERS, "same/0f", in(LIFETIME.multipliedBy(5)) + " 1 1");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitConnected(0);
 			assertThat(this.redis.hkeys(PEERS)).hasSize(2)
 				.contains("same/0f")
 				.anyMatch((key) -> key.matches("one/[0-9a-f]{32}"));
-			assertThat(this.redis.pttl(PEERS)).isBetween(290_000L, 300_000L);
+			assertPeersExpireAfter(LIFETIME.multipliedBy(5));
 		}
+		Await.until("it has withdrawn", () -> this.redis.hlen(PEERS) == 1);
 		this.redis.del(PEERS);
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitConnected(0);
-			assertThat(this.redis.pttl(PEERS)).isBetween(55_000L, 60_000L);
+			assertPeersExpireAfter(LIFETIME);
 		}
+	}
+
+	private void assertPeersExpireAfter(Duration lifetime) {
+		assertThat(Duration.ofMillis(this.redis.pttl(PEERS))).isBetween(lifetime.minus(Patience.LIMIT), lifetime);
 	}
 
 	@Test
@@ -151,25 +150,36 @@ class NodeSetRegistryTests {
 
 	@Test
 	void lostNodeIsNoLongerSaidToBeUsed() {
-		try (Instance instance = new Instance("one", Duration.ofSeconds(1), 0, 1)) {
-			instance.start();
-			instance.awaitConnected(0, 1);
-			Await.until("it says so", () -> said().contains("@node-1"));
-			this.servers.server(1).kill();
-			Await.until("it says so no more", () -> !said().contains("@node-1"));
+		try (FaultProxy network = FaultProxy.start(this.servers.server(1).port())) {
+			this.uris = List.of(this.uris.get(0), network.redisUri());
+			try (Instance instance = new Instance("one", SHORT_LIFETIME, 0, 1)) {
+				instance.start();
+				Await.until("it says so", () -> said().contains("@node-1"));
+				network.refuse();
+				Await.until("it names the other node only", () -> {
+					String said = said();
+					return said.contains("@node-0") && !said.contains("@node-1");
+				});
+			}
 		}
 	}
 
 	@Test
 	void silentConnectionIsReplacedWithoutAnyLockRequest() {
-		this.settings = NodeFixture.impatient();
+
 		try (FaultProxy firewall = FaultProxy.start(this.servers.server(0).port());
 				LogRecorder log = new LogRecorder()) {
-			this.uris = List.of("redis://127.0.0.1:" + firewall.port());
-			try (Instance instance = new Instance("one", Duration.ofSeconds(1), 0)) {
+			this.uris = List.of(firewall.redisUri());
+			try (Instance instance = new Instance("one", SHORT_LIFETIME, 0)) {
 				instance.start();
 				instance.awaitConnected(0);
 				firewall.forget();
+				Await.until("it notices the silence", () -> {
+					instance.timeouts.advance(PatientNodes.SILENCE);
+					return log.lines("io.quorumlock")
+						.stream()
+						.anyMatch((line) -> line.contains("no answer for too long"));
+				});
 				Await.until("it is connected anew",
 						() -> Collections.frequency(log.lines("io.quorumlock"), "INFO Node node-0 is connected") == 2);
 			}
@@ -182,10 +192,13 @@ class NodeSetRegistryTests {
 
 	@Test
 	void fullMemoryDoesNotKeepInstancesFromConnecting() {
-		this.redis.configSet("maxmemory", "1");
-		try (Instance instance = new Instance("one", 0)) {
-			instance.start();
-			instance.awaitConnected(0);
+		try (RedisServer full = RedisServer.start()) {
+			full.execute("CONFIG SET maxmemory 1");
+			this.uris = List.of(full.uri());
+			try (Instance instance = new Instance("one", 0)) {
+				instance.start();
+				instance.awaitConnected(0);
+			}
 		}
 	}
 
@@ -215,12 +228,14 @@ class NodeSetRegistryTests {
 
 		private final LockEventLoop loop = new LockEventLoop();
 
+		private final ControlledTimeouts timeouts = new ControlledTimeouts(this.loop.timers());
+
 		private final List<RedisClient> clients = new ArrayList<>();
 
 		private final List<LettuceLeaseNode> nodes = new ArrayList<>();
 
 		private Instance(String id, int... servers) {
-			this(id, Duration.ofMinutes(1), servers);
+			this(id, LIFETIME, servers);
 		}
 
 		private Instance(String id, Duration lifetime, int... servers) {
@@ -230,10 +245,10 @@ class NodeSetRegistryTests {
 			for (int each : servers) {
 				RedisAddress address = RedisAddress.of("node-" + each,
 						RedisURI.create(NodeSetRegistryTests.this.uris.get(each)));
-				RedisClient client = NodeOptions.client(address, NodeSetRegistryTests.this.settings, this.loop);
+				RedisClient client = NodeOptions.client(address, PatientNodes.settings(), this.loop);
 				this.clients.add(client);
 				this.nodes.add(new LettuceLeaseNode(address.name(), address.uris(), LeaseScript.KEY, client,
-						NodeSetRegistryTests.this.settings, shared, this.loop.timers()));
+						PatientNodes.settings(), shared, this.timeouts));
 			}
 		}
 

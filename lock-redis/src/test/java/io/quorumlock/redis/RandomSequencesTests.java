@@ -1,188 +1,32 @@
 package io.quorumlock.redis;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-
-import io.lettuce.core.RedisClient;
-import io.lettuce.core.SetArgs;
-import io.lettuce.core.pubsub.RedisPubSubAdapter;
-import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
-import io.quorumlock.node.BatchResult;
-import io.quorumlock.node.Operation;
-import io.quorumlock.redis.server.BatchCodec;
-import io.quorumlock.redis.server.LeaseScript;
-import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.testing.RandomSequence;
-import io.quorumlock.testing.RandomSequencesContract;
-import io.quorumlock.testing.SequenceNode;
-import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.RedisBinary;
+import io.lettuce.core.RedisURI;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /**
- * The script against the simulation's node, on the oldest version that is supported. Many
- * sequences share a server, each under keys of its own.
+ * All random sequences on the bundled Redis. {@link LeaseScriptContractTests} plays a
+ * sample of them.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RandomSequencesTests extends RandomSequencesContract {
+@Tag("once")
+@Tag("slow")
+class RandomSequencesTests extends ScriptSequences {
 
-	private static final String KEYS = LeaseScript.KEY + ":";
+	private final RedisServer server = RedisServer.shared();
 
-	private static final String PROBE = "probe";
-
-	private RedisServer server;
-
-	private ScriptNode script;
-
-	private RedisClient listener;
-
-	private StatefulRedisPubSubConnection<String, String> channels;
-
-	private final Map<String, SeparateNode> nodes = new ConcurrentHashMap<>();
-
-	RedisBinary binary() {
-		return RedisBinary.bundled();
-	}
-
-	@BeforeAll
+	@BeforeEach
 	void start() {
-		this.server = RedisServer.start(binary());
-		this.script = new ScriptNode(this.server);
-		this.listener = RedisClient.create(this.server.uri());
-		this.channels = this.listener.connectPubSub();
-		this.channels.addListener(new RedisPubSubAdapter<>() {
-
-			@Override
-			public void message(String channel, String message) {
-				String number = channel.substring(KEYS.length()).split(":", 2)[0];
-				RandomSequencesTests.this.nodes.get(number).published(channel, message);
-			}
-
-		});
+		// Otherwise a new node would be as old as the process of the server
+		this.server.flushAll();
+		connect(RedisURI.create(this.server.uri()));
 	}
 
-	@AfterAll
+	@AfterEach
 	void stop() {
-		this.listener.shutdown();
-		this.script.close();
+		disconnect();
 		this.server.close();
-	}
-
-	ScriptNode script() {
-		return this.script;
-	}
-
-	/** What the next batch is run by. */
-	String digest() {
-		return LeaseScript.DIGEST;
-	}
-
-	@Override
-	protected SequenceNode fresh(Duration maxClockSkew, Duration fenceRetention) {
-		String number = Integer.toString(this.nodes.size() + 1);
-		SeparateNode node = new SeparateNode(KEYS + number, maxClockSkew);
-		this.nodes.put(number, node);
-		return node;
-	}
-
-	@Override
-	protected boolean keepsFences() {
-		return true;
-	}
-
-	@Override
-	protected void pass(Duration duration) {
-		this.script.redis().set(PROBE, "", SetArgs.Builder.px(duration.toMillis())).toCompletableFuture().join();
-		Await.until("time has passed", () -> this.script.redis().exists(PROBE).toCompletableFuture().join().equals(0L));
-	}
-
-	private final class SeparateNode implements SequenceNode {
-
-		private static final int MAX_SKEW = 1;
-
-		private static final int SWEPT_AFTER = 2;
-
-		private static final String CHANNEL = ":channel:";
-
-		private static final String END = "end of a phase";
-
-		private final Queue<CompletableFuture<List<String>>> listeners = new ConcurrentLinkedQueue<>();
-
-		private final List<String> heard = new ArrayList<>();
-
-		private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
-
-		private final String maxSkewMicros;
-
-		private String key;
-
-		private int run;
-
-		private SeparateNode(String key, Duration maxClockSkew) {
-			use(key);
-			this.maxSkewMicros = Long.toString(maxClockSkew.toNanos() / 1000);
-		}
-
-		@Override
-		public CompletionStage<BatchResult> submit(long connection, List<Operation> operations) {
-			String[] arguments = this.codec.encode(connection, "run-" + this.run, operations);
-			arguments[MAX_SKEW] = this.maxSkewMicros;
-			// Tokens are far below the clock, and sweeping would raise the fence of all
-			// names
-			arguments[SWEPT_AFTER] = Long.toString(Long.MAX_VALUE);
-			return RandomSequencesTests.this.script.submit(digest(), this.key, this.codec, arguments, operations);
-		}
-
-		// Who does not listen is granted nothing by a release
-		private void use(String key) {
-			this.key = key;
-			RandomSequencesTests.this.channels.sync()
-				.subscribe(Stream.concat(RandomSequence.channels(), Stream.of(END))
-					.map((channel) -> key + CHANNEL + channel)
-					.toArray(String[]::new));
-		}
-
-		private void published(String channel, String message) {
-			String name = channel.substring(channel.indexOf(CHANNEL) + CHANNEL.length());
-			if (name.equals(END)) {
-				this.listeners.remove().complete(List.copyOf(this.heard));
-				this.heard.clear();
-			}
-			else {
-				this.heard.add(name + ": " + message);
-			}
-		}
-
-		@Override
-		public CompletionStage<List<String>> heard() {
-			CompletableFuture<List<String>> result = new CompletableFuture<>();
-			this.listeners.add(result);
-			RandomSequencesTests.this.script.redis().publish(this.key + CHANNEL + END, "");
-			return result.orTimeout(30, TimeUnit.SECONDS);
-		}
-
-		@Override
-		public void restart() {
-			this.run++;
-		}
-
-		@Override
-		public void wipe() {
-			use(this.key + ":wiped");
-		}
-
 	}
 
 }

@@ -1,24 +1,20 @@
 package io.quorumlock.redis;
 
 import io.quorumlock.testkit.RedisBinary;
+import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * The contract on Redict, if it is installed.
+ * The contract and a sample of the random sequences on Redict.
  */
 @Tag("once")
-@Tag("slow")
-@EnabledIf("isInstalled")
-class RedictContractTests extends LettuceLeaseNodeContractTests {
-
-	static boolean isInstalled() {
-		return RedisBinary.installed("redict-server").isPresent();
-	}
+@Installed("redict-server")
+class RedictContractTests extends LeaseScriptContractTests {
 
 	@Override
-	RedisBinary binary() {
-		return RedisBinary.installed("redict-server").orElseThrow();
+	RedisServer server() {
+		return RedisServer.start(RedisBinary.installed("redict-server").orElseThrow());
 	}
 
 }

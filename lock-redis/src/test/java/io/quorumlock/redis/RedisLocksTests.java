@@ -1,8 +1,6 @@
 package io.quorumlock.redis;
 
-import java.time.Duration;
-
-import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
@@ -12,7 +10,9 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,9 +26,9 @@ class RedisLocksTests {
 
 	@Test
 	void twoProcessesExcludeEachOther() throws InterruptedException {
-		try (RedisQuorum quorum = RedisQuorum.start(3);
-				QuorumLockManager one = RedisLocks.connect(quorum.uris().toArray(new String[0])).confirmReleases();
-				QuorumLockManager other = RedisLocks.connect(quorum.uris().toArray(new String[0]))) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3);
+				QuorumLockManager one = PatientNodes.locks("one", quorum.uris()).connect().confirmReleases();
+				QuorumLockManager other = PatientNodes.locks("other", quorum.uris()).connect()) {
 			Voters.awaitAll(one);
 			assertThat(one.<Boolean, RuntimeException>execute(LeaseRequest.of("invoices"),
 					(lease) -> lease.isHeld() && isFree(other, "orders") && !isFree(other, "invoices")))
@@ -46,55 +46,62 @@ class RedisLocksTests {
 
 	@Test
 	void namespacesKeepLocksApart() throws InterruptedException {
-		try (RedisQuorum quorum = RedisQuorum.start(1);
+		try (RedisQuorum quorum = RedisQuorum.shared(1);
 				QuorumLockManager shop = RedisLocks.builder().nodes(quorum.nodes()).namespace("shop").connect();
 				QuorumLockManager bank = RedisLocks.builder().nodes(quorum.nodes()).namespace("bank").connect()) {
-			Voters.awaitAll(shop);
-			shop.acquire(LeaseRequest.of("invoices"));
-			assertThat(isFree(bank, "invoices")).isTrue();
+			// These have the usual node timeout, so they may need several attempts
+			LeaseRequest invoices = LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT);
+			shop.acquire(invoices);
+			bank.acquire(invoices);
+			assertThat(quorum.server(0).execute("HEXISTS lock:{0}:v1 n:shop/invoices")).isEqualTo(":1");
+			assertThat(quorum.server(0).execute("HEXISTS lock:{0}:v1 n:bank/invoices")).isEqualTo(":1");
 		}
 	}
 
 	@Test
 	void closeEndsTheConnections() {
-		try (RedisQuorum quorum = RedisQuorum.start(1)) {
-			QuorumLockManager locks = RedisLocks.connect(quorum.nodes());
+		try (RedisServer server = RedisServer.shared();
+				StatefulRedisConnection<String, String> own = TestClient.connect(server)) {
+			QuorumLockManager locks = RedisLocks.connect(server.uri());
+			Voters.awaitAll(locks);
 			assertThat(locks.health().toCompletableFuture().join().nodes()).extracting(NodeHealth::node)
-				.containsExactly("127.0.0.1:" + quorum.server(0).port());
+				.containsExactly("127.0.0.1:" + server.port());
 			locks.close();
 			locks.close();
-			Await.until("no connection is left",
-					() -> quorum.server(0).execute("CLIENT KILL TYPE normal SKIPME yes").equals(":0"));
+			Await.until("only the connection of the test is left", () -> own.sync().clientList().lines().count() == 1);
 		}
 	}
 
 	@Test
 	void settingsThatDoNotFitAreRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> RedisLocks.connect("redis-sentinel://a,b#m"))
-			.withMessageContaining("Node 'm' must be an independent Redis server");
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> RedisLocks.builder()
-				.nodes("redis://127.0.0.1:1")
-				.settings(QuorumSettings.defaults("shop", "shop-1", 2))
-				.connect())
-			.withMessageContaining("quorum");
+		try (RedisServer server = RedisServer.shared()) {
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> RedisLocks.connect("redis-sentinel://127.0.0.1:" + server.port() + "#m"))
+				.withMessageContaining("Node 'm' must be an independent Redis server");
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> RedisLocks.builder()
+					.nodes(server.uri())
+					.settings(QuorumSettings.defaults("shop", "shop-1", 2))
+					.connect())
+				.withMessageContaining("quorum");
+		}
 	}
 
 	/** As if the clock of the server was stepped. */
 	@Test
 	void holderWhoseSessionHasExpiredEarlyIsToldBeforeItsNextRenewal() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(1);
-				QuorumLockManager former = RedisLocks.connect(quorum.nodes());
-				QuorumLockManager next = RedisLocks.connect(quorum.nodes());
-				RedisClient client = RedisClient.create(quorum.nodes())) {
+		try (RedisQuorum quorum = RedisQuorum.shared(1);
+				QuorumLockManager former = PatientNodes.locks("former", quorum.uris()).connect();
+				QuorumLockManager next = PatientNodes.locks("next", quorum.uris()).connect();
+				StatefulRedisConnection<String, String> connection = TestClient.connect(quorum.server(0))) {
 			Lease lease = former.acquire(LeaseRequest.of("orders"));
-			RedisCommands<String, String> redis = client.connect().sync();
-			Await.until("it listens", () -> !redis.pubsubChannels("*births").isEmpty());
+			RedisCommands<String, String> redis = connection.sync();
+			Await.until("the holder listens", () -> !redis.pubsubChannels("*births").isEmpty());
 			redis.hgetall("lock:{0}:v1")
 				.forEach((field, value) -> redis.hset("lock:{0}:v1", field,
 						value.replaceFirst("^(\\d+:\\d+):\\d+:", "$1:1:")));
 			next.acquire(LeaseRequest.of("orders")).close();
-			Await.until("the holder knows", Duration.ofSeconds(5), () -> !lease.isHeld());
+			Await.until("the holder knows", () -> !lease.isHeld());
 			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
 		}
 	}

@@ -5,14 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.lettuce.core.ClientListArgs;
-import io.lettuce.core.ClientOptions;
-import io.lettuce.core.RedisClient;
-import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -20,9 +17,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,66 +28,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The connection on which a node listens: when it is there, and how it comes back.
  */
-@Tag("once")
-@Tag("slow")
 class SubscriptionsTests {
 
-	private static RedisServer server;
+	private final RedisServer server = RedisServer.shared();
 
 	private final List<String> messages = new CopyOnWriteArrayList<>();
 
 	private int announcements;
 
-	@BeforeAll
-	static void start() {
-		server = RedisServer.start();
-	}
-
-	@AfterAll
-	static void stop() {
-		server.close();
+	@AfterEach
+	void stop() {
+		this.server.close();
 	}
 
 	@Test
 	void nobodyListensUnlessAskedTo() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected()) {
 			fixture.run();
-			assertThat(listeners(server)).isEmpty();
+			assertThat(listeners(this.server)).isEmpty();
 		}
 	}
 
 	@Test
 	void subscriptionMayComeBeforeTheConnection() {
-		try (NodeFixture fixture = new NodeFixture(server.uri())) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri())) {
 			subscribe(fixture);
 			fixture.connected();
-			awaitMessage(server);
-			assertThat(listeners(server)).hasSize(1);
+			awaitMessage(this.server);
+			assertThat(listeners(this.server)).hasSize(1);
 		}
 	}
 
 	@Test
 	void messagesArriveOnTheProtocolsThread() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected()) {
 			List<String> threads = new CopyOnWriteArrayList<>();
 			fixture.loop.timers().execute(() -> fixture.node.subscribe("c", (text) -> {
 				threads.add(Thread.currentThread().getName());
 				this.messages.add(text);
 			}));
-			awaitMessage(server);
+			awaitMessage(this.server);
 			assertThat(threads).containsOnly("lock-watchdog");
 		}
 	}
 
 	@Test
 	void listenerThatFailsHearsTheNextMessageToo() {
-		try (NodeFixture fixture = new NodeFixture(server.uri()).connected(); LogRecorder log = new LogRecorder()) {
+		try (NodeFixture fixture = new NodeFixture(this.server.uri()).connected();
+				LogRecorder log = new LogRecorder()) {
 			fixture.loop.timers().execute(() -> fixture.node.subscribe("c", (text) -> {
 				this.messages.add(text);
 				throw new IllegalStateException("on purpose");
 			}));
-			awaitMessage(server);
-			awaitMessage(server);
+			awaitMessage(this.server);
+			awaitMessage(this.server);
 			assertThat(log.lines("io.quorumlock")).contains("ERROR Handling a message of node node-1 failed");
 		}
 	}
@@ -100,13 +89,12 @@ class SubscriptionsTests {
 	@ParameterizedTest
 	@CsvSource({ "RESP3, 1", "RESP2, 2" })
 	void scriptsAndMessagesShareAConnectionWhereTheyCan(ProtocolVersion version, int connections) {
-		try (RedisServer own = RedisServer.start();
-				NodeFixture fixture = new NodeFixture(own.uri() + "?clientName=node")) {
-			fixture.client.setOptions(NodeOptions.apply(ClientOptions.builder().protocolVersion(version)).build());
+		try (NodeFixture fixture = new NodeFixture(this.server.uri() + "?clientName=node").speaking(version);
+				StatefulRedisConnection<String, String> own = TestClient.connect(this.server)) {
 			subscribe(fixture.connected());
-			awaitMessage(own);
-			own.execute("CLIENT KILL TYPE pubsub");
-			awaitMessage(own);
+			awaitMessage(this.server);
+			this.server.execute("CLIENT KILL TYPE pubsub");
+			awaitMessage(this.server);
 			// Its own messages come between its replies, and are longer than one read
 			String text = "x".repeat(3000);
 			List<CompletableFuture<BatchResult>> results = IntStream.range(0, 500)
@@ -115,41 +103,38 @@ class SubscriptionsTests {
 			assertThat(results).map(CompletableFuture::join)
 				.containsOnly(new BatchResult.Answered(List.of(new Answer.Ok(), new Answer.Free(0))));
 			Await.until("all arrive", () -> Collections.frequency(this.messages, text) == 500);
-			assertThat(fixture.client.connect(RedisURI.create(own.uri())).sync().clientList().lines())
-				.filteredOn((line) -> line.contains("name=node"))
+			assertThat(own.sync().clientList().lines()).filteredOn((line) -> line.contains("name=node"))
 				.hasSize(connections);
 		}
 	}
 
 	@Test
 	void closedNodeListensNoMore() {
-		NodeFixture fixture = new NodeFixture(server.uri()).connected();
+		NodeFixture fixture = new NodeFixture(this.server.uri()).connected();
 		subscribe(fixture);
-		awaitMessage(server);
+		awaitMessage(this.server);
 		fixture.close();
-		Await.until("the connection is closed", () -> listeners(server).isEmpty());
+		Await.until("the connection is closed", () -> listeners(this.server).isEmpty());
 	}
 
 	@Test
 	void subscriptionSurvivesACutConnectionInSilence() {
-		try (FaultProxy proxy = FaultProxy.start(server.port());
-				NodeFixture fixture = new NodeFixture("redis://127.0.0.1:" + proxy.port())) {
-			fixture.client
-				.setOptions(NodeOptions.apply(ClientOptions.builder().protocolVersion(ProtocolVersion.RESP2)).build());
+		try (FaultProxy proxy = FaultProxy.start(this.server.port());
+				NodeFixture fixture = new NodeFixture(proxy.redisUri()).speaking(ProtocolVersion.RESP2)) {
 			fixture.connected();
 			subscribe(fixture);
-			awaitMessage(server);
+			awaitMessage(this.server);
 			proxy.reset();
-			awaitMessage(server);
-			Await.until("the node is connected again", fixture.node::connected);
+			awaitMessage(this.server);
+			Await.until("the node is connected again", () -> fixture.run() instanceof BatchResult.Answered);
 			try (LogRecorder log = new LogRecorder()) {
-				server.execute("CLIENT KILL TYPE pubsub");
-				Await.until("it listens again", () -> listeners(server).size() == 1);
-				awaitMessage(server);
+				this.server.execute("CLIENT KILL TYPE pubsub");
+				Await.until("it listens again", () -> listeners(this.server).size() == 1);
+				awaitMessage(this.server);
 				assertThat(fixture.node.status()).isEqualTo("connected");
 				assertThat(log.lines("io.quorumlock")).isEmpty();
 			}
-			assertThat(listeners(server)).hasSize(1);
+			assertThat(listeners(this.server)).hasSize(1);
 		}
 	}
 
@@ -170,33 +155,40 @@ class SubscriptionsTests {
 	@ParameterizedTest
 	@EnumSource(ProtocolVersion.class)
 	void silentConnectionIsReplaced(ProtocolVersion version) {
-		try (NodeFixture fixture = new NodeFixture(RedisURI.create(server.uri()), NodeFixture.impatient())) {
-			fixture.client.setOptions(NodeOptions.apply(ClientOptions.builder().protocolVersion(version)).build());
-			fixture.connected();
+		Duration betweenPings = PatientNodes.SILENCE.multipliedBy(6);
+		try (FaultProxy firewall = FaultProxy.start(this.server.port());
+				NodeFixture fixture = new NodeFixture(firewall.redisUri()).speaking(version).connected()) {
 			subscribe(fixture);
-			awaitMessage(server);
-			List<String> before = listeners(server);
-			// While it answers, it is kept
-			Await.until("it was asked", () -> age(server) > 2);
-			assertThat(listeners(server)).isEqualTo(before);
-			server.pause();
-			// Nobody but this connection itself could tell
-			pass(NodeFixture.impatient().silence().multipliedBy(9));
-			server.resume();
-			awaitMessage(server);
-			assertThat(listeners(server)).hasSize(1).doesNotContainAnyElementsOf(before);
+			awaitMessage(this.server);
+			List<String> before = listeners(this.server);
+			fixture.timeouts.advance(betweenPings);
+			Await.until("it was asked", () -> clients(this.server).anyMatch((line) -> line.contains("cmd=ping")));
+			// The answer to the ping arrives before this message
+			awaitMessage(this.server);
+			fixture.timeouts.advance(PatientNodes.SILENCE);
+			awaitMessage(this.server);
+			assertThat(listeners(this.server)).as("a connection that answers is kept").isEqualTo(before);
+			firewall.forget();
+			fixture.timeouts.advance(betweenPings);
+			awaitMessage(this.server);
+			assertThat(listeners(this.server)).filteredOn((listener) -> !before.contains(listener)).hasSize(1);
 		}
 	}
 
 	@Test
 	void missingSubscribePermissionIsLoggedOnceAndDoesNotAffectVotes() {
-		server.execute("ACL SETUSER mute on >s3cret ~* +@all resetchannels");
-		RedisURI uri = RedisURI.builder(RedisURI.create(server.uri())).withAuthentication("mute", "s3cret").build();
-		try (LogRecorder log = new LogRecorder(); NodeFixture fixture = new NodeFixture(uri, NodeFixture.impatient())) {
+		try (RedisServer own = RedisServer.start("--user", "mute", "on", ">s3cret", "~*", "+@all", "resetchannels");
+				LogRecorder log = new LogRecorder();
+				NodeFixture fixture = new NodeFixture("redis://mute:s3cret@127.0.0.1:" + own.port())) {
 			fixture.connected();
 			subscribe(fixture);
-			Await.until("it is warned about", () -> !warnings(log).isEmpty());
-			pass(Duration.ofMillis(500));
+			try (StatefulRedisConnection<String, String> connection = TestClient.connect(own)) {
+				Await.until("it was refused at least three times",
+						() -> connection.sync()
+							.info("commandstats")
+							.lines()
+							.anyMatch((line) -> line.matches("cmdstat_subscribe:.*rejected_calls=([3-9]|\\d\\d+),.*")));
+			}
 			assertThat(warnings(log)).singleElement()
 				.asString()
 				.contains("node-1", "lock:{0}:v1:channel:*", "transfer");
@@ -225,28 +217,13 @@ class SubscriptionsTests {
 		});
 	}
 
-	private static void pass(Duration duration) {
-		long start = System.nanoTime();
-		Await.until("time has passed", () -> System.nanoTime() - start > duration.toNanos());
-	}
-
 	private static List<String> listeners(RedisServer of) {
 		return clients(of).map((line) -> line.split(" ", 2)[0]).toList();
 	}
 
-	private static long age(RedisServer of) {
-		return clients(of).mapToLong((line) -> Long.parseLong(line.replaceAll(".* age=(\\d+) .*", "$1")))
-			.max()
-			.orElse(0);
-	}
-
 	private static Stream<String> clients(RedisServer of) {
-		RedisClient client = RedisClient.create(of.uri());
-		try {
-			return client.connect().sync().clientList(ClientListArgs.Builder.typePubsub()).lines();
-		}
-		finally {
-			client.shutdown(0, 1, TimeUnit.SECONDS);
+		try (StatefulRedisConnection<String, String> connection = TestClient.connect(of)) {
+			return connection.sync().clientList(ClientListArgs.Builder.typePubsub()).lines();
 		}
 	}
 

@@ -1,24 +1,20 @@
 package io.quorumlock.redis;
 
 import io.quorumlock.testkit.RedisBinary;
+import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * The contract on Valkey, if it is installed.
+ * The contract and a sample of the random sequences on Valkey.
  */
 @Tag("once")
-@Tag("slow")
-@EnabledIf("isInstalled")
-class ValkeyContractTests extends LettuceLeaseNodeContractTests {
-
-	static boolean isInstalled() {
-		return RedisBinary.installed("valkey-server").isPresent();
-	}
+@Installed("valkey-server")
+class ValkeyContractTests extends LeaseScriptContractTests {
 
 	@Override
-	RedisBinary binary() {
-		return RedisBinary.installed("valkey-server").orElseThrow();
+	RedisServer server() {
+		return RedisServer.start(RedisBinary.installed("valkey-server").orElseThrow());
 	}
 
 }

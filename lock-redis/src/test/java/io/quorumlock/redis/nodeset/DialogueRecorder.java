@@ -9,11 +9,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.redis.TestClient;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
@@ -28,11 +29,13 @@ final class DialogueRecorder implements AutoCloseable {
 
 	private static final String END = "end of a step";
 
-	private final RedisServer server = RedisServer.start();
+	private final RedisServer server = RedisServer.shared();
 
-	private final RedisClient client = RedisClient.create(this.server.uri());
+	private final StatefulRedisConnection<String, String> connection = TestClient.connect(this.server);
 
-	private final RedisCommands<String, String> redis = this.client.connect().sync();
+	private final StatefulRedisPubSubConnection<String, String> listener = TestClient.connect(this.server);
+
+	private final RedisCommands<String, String> redis = this.connection.sync();
 
 	private final Queue<String> heard = new ConcurrentLinkedQueue<>();
 
@@ -41,8 +44,8 @@ final class DialogueRecorder implements AutoCloseable {
 	private Map<String, String> keys = Map.of();
 
 	DialogueRecorder() {
-		StatefulRedisPubSubConnection<String, String> listener = this.client.connectPubSub();
-		listener.addListener(new RedisPubSubAdapter<>() {
+
+		this.listener.addListener(new RedisPubSubAdapter<>() {
 
 			@Override
 			public void message(String pattern, String channel, String message) {
@@ -50,9 +53,9 @@ final class DialogueRecorder implements AutoCloseable {
 			}
 
 		});
-		listener.sync().psubscribe("*");
+		this.listener.sync().psubscribe("*");
 		// Who does not listen is granted nothing by a release
-		listener.sync()
+		this.listener.sync()
 			.subscribe(LeaseScript.channels(LeaseScript.KEY) + "ear-a",
 					LeaseScript.channels(LeaseScript.KEY) + "ear-b");
 	}
@@ -143,7 +146,8 @@ final class DialogueRecorder implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.client.shutdown();
+		this.listener.close();
+		this.connection.close();
 		this.server.close();
 	}
 

@@ -14,8 +14,6 @@ import io.quorumlock.redis.server.BatchCodec;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +31,7 @@ class FormatTests {
 
 	private static final String ADVICE = "The keys, the messages or the dialogue of format " + LeaseScript.FORMAT
 			+ " have changed. Instances of both versions run side by side during a rolling upgrade. If older ones can "
-			+ "do without what is new, record it: mvn -pl lock-core test -Dtest=FormatTests -Dformat.record=true. "
+			+ "do without what is new, record it: mvn -pl lock-redis -am test -Dtest=FormatTests -Dformat.record=true. "
 			+ "If not, raise LeaseScript.FORMAT first, which makes it a new record";
 
 	private static final SessionId ANN = new SessionId("ann");
@@ -47,22 +45,19 @@ class FormatTests {
 	private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
 
 	@Test
-	@DisabledIfSystemProperty(named = RECORD, matches = "true")
-	void todaysScriptSpeaksTheRecordedFormat() {
-		assertThat(dialogue(LeaseScript.SOURCE)).as(ADVICE).isEqualTo(LeaseScript.read(FILE));
+	void todaysScriptSpeaksTheRecordedFormat() throws IOException {
+		Path file = Path.of("src/test/resources/io/quorumlock/redis/server", FILE);
+		String dialogue = dialogue(LeaseScript.SOURCE);
+		if (Boolean.getBoolean(RECORD)) {
+			Files.createDirectories(file.getParent());
+			Files.writeString(file, dialogue);
+		}
+		assertThat(dialogue).as(ADVICE).isEqualTo(Files.readString(file));
 	}
 
 	@Test
 	void keyNamesTheFormat() {
 		assertThat(LeaseScript.KEY).isEqualTo("lock:{0}:v" + LeaseScript.FORMAT);
-	}
-
-	@Test
-	@EnabledIfSystemProperty(named = RECORD, matches = "true")
-	void record() throws IOException {
-		Path folder = Path.of("src/test/resources/io/quorumlock/redis/server", FOLDER);
-		Files.createDirectories(folder);
-		Files.writeString(folder.resolve("dialogue.txt"), dialogue(LeaseScript.SOURCE));
 	}
 
 	private String dialogue(String script) {

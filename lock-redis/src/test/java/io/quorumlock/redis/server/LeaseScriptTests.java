@@ -3,17 +3,22 @@ package io.quorumlock.redis.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.api.sync.RedisCommands;
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.testkit.Await;
+import io.quorumlock.redis.ScriptClock;
+import io.quorumlock.redis.TestClient;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,8 +50,8 @@ class LeaseScriptTests extends OnVotingServer {
 		return redis.hget(LeaseScript.KEY, field);
 	}
 
-	private static long remainingMillis() {
-		return Long.parseLong(stored(SESSION).split(":", -1)[2]) - System.currentTimeMillis();
+	private long remainingMillis() {
+		return Long.parseLong(stored(SESSION).split(":", -1)[2]) - this.clock.micros() / 1000;
 	}
 
 	@Test
@@ -54,26 +59,31 @@ class LeaseScriptTests extends OnVotingServer {
 		redis.flushall();
 		List<Object> answers = run(1, new Operation.QueryStatus(30_000), OPEN, ACQUIRE);
 		assertThat(answers.get(2)).asString().startsWith("Q ");
-		assertThat(answers.get(0)).asString().matches("V \\d+ \\d+ (30000|29\\d\\d\\d) 30000 emptied");
+		assertThat(answers.get(0)).asString().matches("V \\d+ \\d+ 30000 30000 emptied");
 	}
 
 	@Test
 	void serverThatWasNeverEmptiedIsAsOldAsItsProcess() {
-		try (RedisServer fresh = RedisServer.start(); RedisClient other = RedisClient.create(fresh.uri())) {
-			RedisCommands<String, String> commands = other.connect().sync();
-			Await.until("the server is two seconds old", () -> !commands.info("server").contains("uptime_in_seconds:0")
-					&& !commands.info("server").contains("uptime_in_seconds:1"));
-			commands.del(LeaseScript.KEY);
-			assertThat(run(commands, "run-1", 1, new Operation.QueryStatus(500), OPEN,
-					new Operation.Acquire(ANN, 1, "n", System.currentTimeMillis() * 1000, 1, false)))
-				.element(2)
-				.isEqualTo("+");
+		String afterTenSeconds = ScriptClock.replaceOnce(ScriptClock.SOURCE,
+				"local uptime = match(info, 'uptime_in_seconds:(%d+)')",
+				"local uptime = match(info, 'uptime_in_seconds:(%d+)') and '10'");
+		try (RedisServer fresh = RedisServer.start();
+				StatefulRedisConnection<String, String> connection = TestClient.connect(fresh)) {
+			connection.sync().del(LeaseScript.KEY);
+			long now = this.clock.micros();
+			List<Object> answers = connection.sync()
+				.eval(afterTenSeconds, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
+						this.clock.stamp(this.codec.encode(1, "run-1",
+								List.of(new Operation.QueryStatus(9000), OPEN, acquire(1, "n", now + 1)))));
+			// The server counts whole seconds, so the script trusts one less
+			assertThat(answers).containsExactly("V " + (now - 9_000_000) + " " + now + " 0 9000 new", "O", "+");
 		}
 	}
 
 	@Test
 	void restartedServerIsQuarantined() {
 		run(1, OPEN, ACQUIRE);
+		this.clock.advance(Duration.ofMillis(1));
 		assertThat(run("run-2", 2, new Operation.Renew(ANN, 30_000), ACQUIRE))
 			.allSatisfy((answer) -> assertThat(answer).asString().startsWith("Q "));
 	}
@@ -82,7 +92,7 @@ class LeaseScriptTests extends OnVotingServer {
 	void grantIsKeptInTwoFieldsOfAHashThatNeverExpires() {
 		run(3, OPEN, ACQUIRE);
 		assertThat(stored(SESSION)).matches("3:\\d+:\\d+:replies:host");
-		assertThat(remainingMillis()).isBetween(29_000L, 30_000L);
+		assertThat(remainingMillis()).isEqualTo(30_000);
 		assertThat(stored(NAME)).isEqualTo("14 5 1 ann");
 		assertThat(redis.keys("*")).containsExactly(LeaseScript.KEY);
 		assertThat(redis.pttl(LeaseScript.KEY)).isNegative();
@@ -124,7 +134,7 @@ class LeaseScriptTests extends OnVotingServer {
 		assertThat(stored(SESSION)).matches("5:\\d+:\\d+:replies:host");
 		run(6, OPEN);
 		assertThat(stored(SESSION)).matches("6:\\d+:\\d+:replies:host");
-		assertThat(remainingMillis()).isBetween(1L, 30_000L);
+		assertThat(remainingMillis()).isEqualTo(30_000);
 	}
 
 	@Test
@@ -138,9 +148,10 @@ class LeaseScriptTests extends OnVotingServer {
 	@Test
 	void tellingItsConnectionDoesNotProlongSession() {
 		run(1, new Operation.Open(ANN, 5000, "host", "replies"));
+		this.clock.advance(Duration.ofSeconds(1));
 		run(2, ACQUIRE, RELEASE);
 		assertThat(stored(SESSION)).startsWith("2:");
-		assertThat(remainingMillis()).isBetween(1L, 5000L);
+		assertThat(remainingMillis()).isEqualTo(4000);
 	}
 
 	@Test
@@ -191,12 +202,10 @@ class LeaseScriptTests extends OnVotingServer {
 
 	@Test
 	void namesThatNobodyNeedsAreSwept() {
-		long now = System.currentTimeMillis() * 1000;
+		long now = this.clock.micros();
 		long old = now - 61_000_000;
 		run(1, OPEN, acquire(1, "held", old), acquire(2, "recent", now - 50_000_000));
-		for (int i = 0; i < 2000; i++) {
-			run(1, acquire(3, "n" + i, old + i), new Operation.Release(ANN, 3, "n" + i));
-		}
+		runInBatches(2000, (i) -> Stream.of(acquire(3, "n" + i, old + i), new Operation.Release(ANN, 3, "n" + i)));
 		assertThat(redis.hlen(LeaseScript.KEY)).isLessThan(400);
 		run(1, new Operation.Release(ANN, 2, "recent"));
 		for (int i = 0; i < 40; i++) {
@@ -208,11 +217,12 @@ class LeaseScriptTests extends OnVotingServer {
 
 	@Test
 	void sweptNamesLeaveTheirHighestFence() {
-		long old = System.currentTimeMillis() * 1000 - 61_000_000;
+		long old = this.clock.micros() - 61_000_000;
 		run(1, OPEN, acquire(1, "n", old), RELEASE, new Operation.Renew(ANN, 30_000));
 		assertThat(redis.hexists(LeaseScript.KEY, NAME)).isFalse();
 		assertThat(run(1, acquire(2, "n", old), acquire(2, "other", old - 1), acquire(2, "n", old + 1)))
 			.containsExactly("S " + old, "S " + old, "+");
+		this.clock.advance(Duration.ofMillis(1));
 		assertThat(run("run-2", 2, new Operation.QueryStatus(0), new Operation.QueryOwner("n")).get(1))
 			.isEqualTo("F " + (old + 1));
 	}
@@ -222,23 +232,30 @@ class LeaseScriptTests extends OnVotingServer {
 		run(1, new Operation.Open(BOB, 1, "b", "replies"), OPEN, ACQUIRE,
 				new Operation.SaveText(ANN, 1, "n", "short", new SavedText(5, 0, "text"), 1),
 				new Operation.SaveText(ANN, 1, "n", "long", new SavedText(5, 0, "text"), 30_000));
-		Await.until("both are over", () -> {
-			run(1, new Operation.Renew(ANN, 30_000));
-			return redis.hlen(LeaseScript.KEY) == 5;
-		});
+		run(1, new Operation.Renew(ANN, 30_000));
+		assertThat(redis.hkeys(LeaseScript.KEY)).contains("s:bob", "t:short/n");
+		this.clock.advance(Duration.ofMillis(1));
+		run(1, new Operation.Renew(ANN, 30_000));
 		assertThat(redis.hkeys(LeaseScript.KEY)).containsExactlyInAnyOrder("node", "cause", SESSION, NAME, "t:long/n");
 	}
 
 	@Test
 	void namesWithTextsAreSweptAsWell() {
-		long old = System.currentTimeMillis() * 1000 - 61_000_000;
+		long old = this.clock.micros() - 61_000_000;
 		run(1, OPEN);
-		for (int i = 0; i < 3000; i++) {
-			String name = "n" + i;
-			run(1, acquire(1, name, old + i), new Operation.SaveText(ANN, 1, name, "t", new SavedText(old, 0, "x"), 1),
-					new Operation.Release(ANN, 1, name));
-		}
+		runInBatches(3000,
+				(i) -> Stream.of(acquire(1, "n" + i, old + i),
+						new Operation.SaveText(ANN, 1, "n" + i, "t", new SavedText(old, 0, "x"), 1),
+						new Operation.Release(ANN, 1, "n" + i)));
 		assertThat(redis.hlen(LeaseScript.KEY)).isLessThan(1000);
+	}
+
+	/** Runs the operations of twenty names in each millisecond. */
+	private void runInBatches(int names, Function<Integer, Stream<Operation>> operations) {
+		for (int first = 0; first < names; first += 20) {
+			run(1, IntStream.range(first, first + 20).boxed().flatMap(operations).toArray(Operation[]::new));
+			this.clock.advance(Duration.ofMillis(1));
+		}
 	}
 
 	private static Operation acquire(long lease, String name, long token) {

@@ -5,7 +5,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import io.lettuce.core.AclSetuserArgs;
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.StaticCredentialsProvider;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -14,6 +13,7 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.redis.TestClient;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,8 +153,7 @@ class QueueScriptTests extends OnVotingServer {
 	void grantIsNotToldToWhoListensOnlyToAReplica() {
 		List<String> heard = new CopyOnWriteArrayList<>();
 		try (RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + server.port());
-				RedisClient listener = RedisClient.create(replica.uri())) {
-			StatefulRedisPubSubConnection<String, String> connection = listener.connectPubSub();
+				StatefulRedisPubSubConnection<String, String> connection = TestClient.connect(replica)) {
 			connection.addListener(new RedisPubSubAdapter<>() {
 
 				@Override
@@ -182,7 +181,7 @@ class QueueScriptTests extends OnVotingServer {
 		redis.aclSetuser("mute", AclSetuserArgs.Builder.on().nopass().allKeys().allCommands().resetChannels());
 		RedisURI uri = RedisURI.create(server.uri());
 		uri.setCredentialsProvider(new StaticCredentialsProvider("mute", new char[0]));
-		try (StatefulRedisConnection<String, String> mute = client.connect(uri)) {
+		try (StatefulRedisConnection<String, String> mute = TestClient.connect(uri)) {
 			assertThat(run(mute.sync(), WISH).get(0)).asString().startsWith("T ");
 			assertThat(run(mute.sync(), RELEASE)).containsExactly("O");
 			assertThat(run(mute.sync(), new Operation.Announce("c", "t")).get(0)).asString().startsWith("E ");

@@ -28,6 +28,7 @@ import io.quorumlock.simulation.SimulatedNode;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testkit.Cases;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -39,13 +40,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReplyFuzzTests {
 
-	private static final int REPLIES = 60_000;
+	private static final int REPLIES = Cases.count(6000, 60_000);
 
-	private static final int CONVERSATIONS = 1500;
+	private static final int CONVERSATIONS = Cases.count(60, 1500);
 
 	private static final BatchCodec CODEC = new BatchCodec(RedisNodeSettings.defaults());
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	private final Garbage garbage = new Garbage(this.random);
 

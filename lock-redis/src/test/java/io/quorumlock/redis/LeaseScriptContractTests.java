@@ -10,25 +10,30 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.server.BatchCodec;
-import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testing.LeaseNodeContract;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.RedisBinary;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
- * The contract on a real server, of the oldest version that is supported.
+ * The contract and a sample of the random sequences on a real server, with a clock that
+ * stands still. Subclasses run them on other servers than the bundled Redis, which is the
+ * oldest version that is supported.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class LettuceLeaseNodeContractTests extends LeaseNodeContract {
+class LeaseScriptContractTests extends LeaseNodeContract {
 
-	private static final SessionId PROBE = new SessionId("probe");
+	private static final SessionId SESSION = new SessionId("through-the-client");
 
-	private final RedisNodeSettings settings = RedisNodeSettings.defaults().withMaxClockSkew(maxClockSkew());
+	private final RedisNodeSettings settings = PatientNodes.settings().withMaxClockSkew(maxClockSkew());
 
 	private static final String MARK = "that is all";
 
@@ -40,14 +45,12 @@ class LettuceLeaseNodeContractTests extends LeaseNodeContract {
 
 	private ScriptNode script;
 
+	private final BatchCodec codec = new BatchCodec(this.settings);
+
 	private int marks;
 
-	RedisBinary binary() {
-		return RedisBinary.bundled();
-	}
-
 	RedisServer server() {
-		return RedisServer.start(binary());
+		return RedisServer.shared();
 	}
 
 	RedisURI uri(RedisServer server) {
@@ -69,9 +72,41 @@ class LettuceLeaseNodeContractTests extends LeaseNodeContract {
 
 	@AfterAll
 	void stop() {
-		this.script.close();
-		this.fixture.close();
-		this.server.close();
+		if (this.script != null) {
+			this.script.close();
+			this.fixture.close();
+		}
+		if (this.server != null) {
+			this.server.close();
+		}
+	}
+
+	@Test
+	void sampleOfTheRandomSequencesIsAnsweredAlike() {
+		ScriptSequences sequences = new ScriptSequences();
+		sequences.connect(uri(this.server));
+		try {
+			sequences.play(Cases.count(5, 10));
+		}
+		finally {
+			sequences.disconnect();
+		}
+	}
+
+	@Test
+	void shippedScriptGrantsThroughTheClientAndReadsTheClockOfTheServer() {
+		empty();
+		long before = serverMicros();
+		List<Answer> answers = this.fixture.answers(new Operation.QueryStatus(0),
+				new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "host", "replies"),
+				new Operation.Acquire(SESSION, 1, "n", before, 1, false));
+		assertThat(((Answer.VotingStatus) answers.get(0)).nodeMicros()).isBetween(before, serverMicros());
+		assertThat(answers).endsWith(new Answer.Ok(), new Answer.Granted());
+	}
+
+	private long serverMicros() {
+		List<String> time = this.script.redis().time().toCompletableFuture().join();
+		return Long.parseLong(time.get(0)) * 1_000_000 + Long.parseLong(time.get(1));
 	}
 
 	@Override
@@ -79,44 +114,35 @@ class LettuceLeaseNodeContractTests extends LeaseNodeContract {
 		this.server.flushAll();
 	}
 
-	// What a restart with data looks like from then on
 	@Override
 	protected void restart() {
-		this.script.redis()
-			.hget(LeaseScript.KEY, "node")
-			.thenCompose(
-					(node) -> this.script.redis().hset(LeaseScript.KEY, "node", node.replaceFirst("\\S+$", "earlier")))
-			.toCompletableFuture()
-			.join();
+		this.script.restart();
 	}
 
 	@Override
 	protected BatchResult submit(List<Operation> operations) {
-		return this.fixture.run(operations.toArray(new Operation[0]));
+		return submit(1, operations);
 	}
 
 	@Override
 	protected BatchResult submit(long connection, List<Operation> operations) {
-		return this.script.submit(new BatchCodec(this.settings), connection, operations);
+		return this.script.submit(this.codec, connection, operations);
 	}
 
 	@Override
 	protected List<String> heard() {
 		String mark = MARK + " " + ++this.marks;
 		String last = REPLY_CHANNELS.get(0) + " " + mark;
-		this.fixture.run(new Operation.Announce(REPLY_CHANNELS.get(0), mark));
+		submit(List.of(new Operation.Announce(REPLY_CHANNELS.get(0), mark)));
 		Await.until("all is heard", () -> this.told.contains(last));
 		List<String> heard = this.told.stream().filter((each) -> !each.contains(MARK)).toList();
 		this.told.clear();
 		return heard;
 	}
 
-	// A session that nobody renews tells when its time has passed on the server
 	@Override
 	protected void advance(Duration duration) {
-		submit(List.of(new Operation.Open(PROBE, duration.toMillis(), "probe", "replies")));
-		Operation question = new Operation.Acquire(PROBE, 1, "probe", 0, 1, false);
-		Await.until("time has passed", () -> this.fixture.answers(question).get(0) instanceof Answer.NoSession);
+		this.script.clock.advance(duration);
 	}
 
 	@Override
