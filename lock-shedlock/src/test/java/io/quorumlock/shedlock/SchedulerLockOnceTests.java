@@ -4,20 +4,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.shedlock.autoconfigure.ShedLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.testing.Voters;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -26,7 +31,6 @@ import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
@@ -40,90 +44,123 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for scheduled methods with ShedLock's annotation, of several instances on real
- * Redis servers.
+ * Tests for scheduled methods with ShedLock's annotation, of several instances on a real
+ * Redis server.
  */
-@Timeout(60)
-@Tag("slow")
 class SchedulerLockOnceTests {
 
-	/** All instances run in this process. */
-	private static final BlockingQueue<Long> CALLS = new LinkedBlockingQueue<>();
+	/** The scheduled times of the calls of all instances, which run in this process. */
+	private static final BlockingQueue<Instant> CALLS = new LinkedBlockingQueue<>();
 
-	private final RedisQuorum quorum = RedisQuorum.start(3);
+	private final RedisQuorum quorum = RedisQuorum.shared(1);
 
 	private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
 
 	@AfterEach
 	void close() {
+		Lasting.mayEnd.countDown();
 		this.instances.forEach(ConfigurableApplicationContext::close);
 		this.quorum.close();
 		CALLS.clear();
 	}
 
+	/** A stall of the machine may merge runs, but must never repeat one. */
 	@Test
+	@RealTime
+	@Tag("once")
 	void methodRunsOnceEachTimeItIsDue() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			start(EverySecond.class);
 		}
-		Map<Long, Integer> seconds = new TreeMap<>();
-		for (int i = 0; i < 6; i++) {
-			long due = nextCall();
-			assertThat(due % 1000).as("milliseconds of the due time").isZero();
-			seconds.merge(due / 1000, 1, Integer::sum);
+		CALLS.clear();
+		Instant last = CALLS.take();
+		for (int inARow = 1; inARow < 6;) {
+			Instant due = CALLS.take();
+			assertThat(due.getNano()).as("fraction of the scheduled second").isZero();
+			assertThat(due).isAfter(last);
+			inARow = due.equals(last.plusSeconds(1)) ? inARow + 1 : 1;
+			last = due;
 		}
-		long first = seconds.keySet().iterator().next();
-		assertThat(seconds).containsOnlyKeys(first, first + 1, first + 2, first + 3, first + 4, first + 5);
 	}
 
 	@Test
 	void hourlyMethodDoesNotRunAgainOnNewInstances() throws Exception {
 		ConfigurableApplicationContext first = start(Hourly.class);
-		nextCall();
-		start(Hourly.class);
+		CALLS.take();
+		awaitRelease(first, "hourly");
+		awaitDecision(start(Hourly.class));
+		assertThat(CALLS).as("calls beside the first instance").isEmpty();
 		first.close();
-		start(Hourly.class);
-		assertThat(CALLS.poll(2, TimeUnit.SECONDS)).isNull();
+		awaitDecision(start(Hourly.class));
+		assertThat(CALLS).as("calls after the first instance").isEmpty();
+	}
+
+	/**
+	 * Waits until an instance has run the hourly method or skipped it. It reads the last
+	 * run under the lock, and releases the lock after either.
+	 */
+	private static void awaitDecision(ConfigurableApplicationContext instance) throws InterruptedException {
+		Await.until("the instance has read the last run",
+				() -> instance.getBean(ScheduledRuns.class).status().get(0).last() != null);
+		awaitRelease(instance, "hourly");
+	}
+
+	private static void awaitRelease(ConfigurableApplicationContext instance, String lock) throws InterruptedException {
+		instance.getBean(LockManager.class).acquire(LeaseRequest.of(QuorumLockProvider.lockName(lock))).close();
+	}
+
+	/** Starting another instance takes far longer than the limit of the annotation. */
+	@Test
+	void runKeepsItsLockBeyondLockAtMostFor() throws Exception {
+		Lasting.mayEnd = new CountDownLatch(1);
+		ConfigurableApplicationContext first = start(Lasting.class);
+		CALLS.take();
+		LockManager second = start(Lasting.class).getBean(LockManager.class);
+		// The first instance has run its timers that are due once it answers
+		Voters.awaitAll(first.getBean(LockManager.class));
+		assertThat(second.tryAcquire(LeaseRequest.of(QuorumLockProvider.lockName("lasting")))).isEmpty();
+		assertThat(CALLS).isEmpty();
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void runOfAnInstanceThatLosesItsLeaseIsRepeatedByAnother() throws Exception {
 		Lasting.mayEnd = new CountDownLatch(1);
-		ConfigurableApplicationContext first = start(Lasting.class);
-		nextCall();
-		start(Lasting.class);
-		assertThat(CALLS.poll(1, TimeUnit.SECONDS)).isNull();
+		ConfigurableApplicationContext first = start(List.of("--lock.lease-time=3s", "--lock.node-timeout=400ms"),
+				Lasting.class);
+		CALLS.take();
+		Lasting second = start(Lasting.class).getBean(Lasting.class);
 		// As if the instance had died
 		first.getBean(QuorumLockManager.class).close(Duration.ZERO);
-		nextCall();
-		Lasting.mayEnd.countDown();
+		Await.until("the second instance repeats the run", second::hasRun);
 	}
 
 	@Test
 	void otherCodeTakesTheLockWheneverItIsFree() throws Exception {
 		start(Hourly.class);
-		nextCall();
+		CALLS.take();
 		start(Hourly.class, OtherCode.class);
-		nextCall();
+		assertThat(CALLS.take()).isEqualTo(OtherCode.CALL);
 	}
 
 	@Test
 	void methodThatAlsoHasTheAnnotationOfThisLibraryRuns() throws Exception {
 		start(BothLocks.class);
-		nextCall();
-	}
-
-	private static long nextCall() throws InterruptedException {
-		Long time = CALLS.poll(20, TimeUnit.SECONDS);
-		assertThat(time).as("a call within 20 seconds").isNotNull();
-		return time;
+		assertThat(CALLS.take()).isNotNull();
 	}
 
 	private ConfigurableApplicationContext start(Class<?>... jobs) {
+		return start(List.of(), jobs);
+	}
+
+	private ConfigurableApplicationContext start(List<String> arguments, Class<?>... jobs) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).sources(jobs)
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
-			.run("--lock.nodes=" + this.quorum.nodes(), "--lock.lease-time=3s", "--lock.restart-guard=3s");
+			.properties(Patience.properties())
+			.properties("lock.nodes=" + this.quorum.nodes())
+			.run(arguments.toArray(String[]::new));
 		this.instances.add(context);
 		return context;
 	}
@@ -142,7 +179,7 @@ class SchedulerLockOnceTests {
 		@Scheduled(cron = "* * * * * *")
 		@SchedulerLock(name = "every second", lockAtLeastFor = "1m")
 		public void run() {
-			CALLS.add(ScheduledRun.current().dueAt().toEpochMilli());
+			CALLS.add(ScheduledRun.current().dueAt());
 		}
 
 	}
@@ -152,20 +189,27 @@ class SchedulerLockOnceTests {
 		@Scheduled(fixedRate = 1, timeUnit = TimeUnit.HOURS)
 		@SchedulerLock(name = "hourly")
 		public void run() {
-			CALLS.add(System.currentTimeMillis());
+			CALLS.add(ScheduledRun.current().dueAt());
 		}
 
 	}
 
 	static class Lasting {
 
-		static volatile CountDownLatch mayEnd;
+		static volatile CountDownLatch mayEnd = new CountDownLatch(0);
+
+		private volatile boolean hasRun;
+
+		public boolean hasRun() {
+			return this.hasRun;
+		}
 
 		@Scheduled(fixedRate = 1, timeUnit = TimeUnit.HOURS)
-		@SchedulerLock(name = "lasting", lockAtMostFor = "500ms")
+		@SchedulerLock(name = "lasting", lockAtMostFor = "1ms")
 		public void run() throws InterruptedException {
-			CALLS.add(System.currentTimeMillis());
-			mayEnd.await(20, TimeUnit.SECONDS);
+			CALLS.add(ScheduledRun.current().dueAt());
+			this.hasRun = true;
+			mayEnd.await();
 		}
 
 	}
@@ -176,13 +220,16 @@ class SchedulerLockOnceTests {
 		@SchedulerLock(name = "both")
 		@DistributedLock("both")
 		public void run() {
-			CALLS.add(System.currentTimeMillis());
+			CALLS.add(ScheduledRun.current().dueAt());
 		}
 
 	}
 
 	/** A scheduled method that also takes the lock of another one. */
 	static class OtherCode {
+
+		/** Stands for a call of this class among the scheduled times. */
+		static final Instant CALL = Instant.EPOCH;
 
 		private final LockProvider locks;
 
@@ -193,9 +240,8 @@ class SchedulerLockOnceTests {
 		@Scheduled(fixedDelay = 100)
 		@SchedulerLock(name = "other")
 		public void run() {
-			new DefaultLockingTaskExecutor(this.locks).executeWithLock(
-					(Runnable) () -> CALLS.add(System.currentTimeMillis()),
-					new LockConfiguration(Instant.now(), "hourly", Duration.ofMinutes(1), Duration.ZERO));
+			new DefaultLockingTaskExecutor(this.locks).executeWithLock((Runnable) () -> CALLS.add(CALL),
+					new LockConfiguration(Instant.EPOCH, "hourly", Patience.LEASE_TIME, Duration.ZERO));
 		}
 
 	}

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
@@ -19,9 +22,9 @@ class ShedLockOnDatabaseTests {
 
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() {
-		try (PostgresServer server = PostgresServer.start();
-				QuorumLockManager one = JdbcLocks.connect("shop", server.dataSource());
-				QuorumLockManager two = JdbcLocks.connect("shop", server.dataSource())) {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				QuorumLockManager one = connect("one", database);
+				QuorumLockManager two = connect("two", database)) {
 			SimpleLock held = new QuorumLockProvider(one).lock(report()).orElseThrow();
 			assertThat(new QuorumLockProvider(two).lock(report())).isEmpty();
 			held.unlock();
@@ -30,7 +33,16 @@ class ShedLockOnDatabaseTests {
 	}
 
 	private static LockConfiguration report() {
-		return new LockConfiguration(Instant.now(), "report", Duration.ofMinutes(1), Duration.ZERO);
+		return new LockConfiguration(Instant.EPOCH, "report", Patience.LEASE_TIME, Duration.ZERO);
+	}
+
+	private static QuorumLockManager connect(String instance, PostgresDatabase database) {
+		JdbcNodeSettings node = JdbcNodeSettings.defaults();
+		return JdbcLocks
+			.connect(PatientSettings.of("shop", instance, 1), database.dataSource(),
+					new JdbcNodeSettings(node.tablePrefix(), true, node.maxClockSkew(), node.fenceRetention(),
+							Patience.NODE_TIMEOUT))
+			.confirmReleases();
 	}
 
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.LockManager;
@@ -20,7 +19,11 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testing.Spin;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultyNetwork;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -30,10 +33,16 @@ import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -46,29 +55,56 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for two applications whose tasks meet on real Redis servers.
+ * Tests for two applications whose tasks meet on real Redis servers. The tests share the
+ * applications, and each has a lock of its own.
  */
-@Timeout(60)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ShedLockOnRedisTests {
 
-	private final RedisQuorum quorum = RedisQuorum.start(3);
+	private static final Duration LONG = Patience.LEASE_TIME;
+
+	private static final Duration SHORT = Duration.ofMillis(50);
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
+	private RedisQuorum quorum;
+
+	private FaultyNetwork network;
+
+	/** Reaches the servers through the network. */
 	private ConfigurableApplicationContext one;
 
 	private ConfigurableApplicationContext two;
 
-	@BeforeEach
+	private String name;
+
+	@BeforeAll
 	void start() {
-		this.one = startApplication();
-		this.two = startApplication();
+		this.quorum = RedisQuorum.shared(3);
+		this.network = FaultyNetwork.to(this.quorum);
+		this.one = startApplication(this.network.uris());
+		this.two = startApplication(this.quorum.uris());
+	}
+
+	@BeforeEach
+	void chooseLock(TestInfo test) {
+		this.name = test.getDisplayName();
+		this.applications.forEach((application) -> application.getBean(Jobs.class).reset());
 	}
 
 	@AfterEach
+	void heal() {
+		this.network.heal();
+		Voters.awaitAll(this.one.getBean(LockManager.class));
+	}
+
+	@AfterAll
 	void close() {
 		this.applications.forEach(ConfigurableApplicationContext::close);
-		this.quorum.close();
+		if (this.network != null) {
+			this.network.close();
+			this.quorum.close();
+		}
 	}
 
 	@Test
@@ -81,13 +117,13 @@ class ShedLockOnRedisTests {
 		});
 		ExecutorService threads = Executors.newSingleThreadExecutor();
 		try {
-			Future<?> running = threads.submit(() -> this.one.getBean(Jobs.class).report());
-			assertThat(entered.await(10, TimeUnit.SECONDS)).isTrue();
-			this.two.getBean(Jobs.class).report();
+			Future<?> running = threads.submit(() -> this.one.getBean(Jobs.class).report(this.name));
+			entered.await();
+			this.two.getBean(Jobs.class).report(this.name);
 			assertThat(this.two.getBean(Jobs.class).runs()).isZero();
 			leave.countDown();
-			running.get(10, TimeUnit.SECONDS);
-			this.two.getBean(Jobs.class).report();
+			running.get();
+			this.two.getBean(Jobs.class).report(this.name);
 			assertThat(this.two.getBean(Jobs.class).runs()).isOne();
 		}
 		finally {
@@ -98,68 +134,85 @@ class ShedLockOnRedisTests {
 
 	@Test
 	void annotatedMethodExtendsItsLock() {
-		this.one.getBean(Jobs.class)
-			.during(() -> LockExtender.extendActiveLock(Duration.ofMinutes(1), Duration.ofMinutes(1)));
-		this.one.getBean(Jobs.class).report();
+		this.one.getBean(Jobs.class).during(() -> LockExtender.extendActiveLock(LONG, LONG));
+		this.one.getBean(Jobs.class).report(this.name);
 		assertThat(this.one.getBean(Jobs.class).runs()).isOne();
-		this.two.getBean(Jobs.class).report();
+		this.two.getBean(Jobs.class).report(this.name);
 		assertThat(this.two.getBean(Jobs.class).runs()).isZero();
 	}
 
 	@Test
 	void annotatedMethodIsToldOfALostQuorum() {
-		this.quorum.server(0).kill();
-		this.one.getBean(Jobs.class).report();
-		this.quorum.server(1).kill();
+		this.network.refuse(0);
+		this.one.getBean(Jobs.class).report(this.name);
+		this.network.refuse(1);
 		assertThatExceptionOfType(QuorumUnavailableException.class)
-			.isThrownBy(() -> this.one.getBean(Jobs.class).report());
+			.isThrownBy(() -> this.one.getBean(Jobs.class).report(this.name));
 		assertThat(this.one.getBean(Jobs.class).runs()).isOne();
 	}
 
 	@Test
 	void lockIsFreeRightAfterUnlock() {
 		for (int i = 0; i < 20; i++) {
-			SimpleLock lock = lock((i % 2 == 0) ? this.one : this.two, Duration.ofMinutes(5), Duration.ZERO)
-				.orElseThrow();
-			assertThat(lock(this.one, Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
-			assertThat(lock(this.two, Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
+			SimpleLock lock = lock((i % 2 == 0) ? this.one : this.two, LONG, Duration.ZERO).orElseThrow();
+			assertThat(lock(this.one, LONG, Duration.ZERO)).isEmpty();
+			assertThat(lock(this.two, LONG, Duration.ZERO)).isEmpty();
 			lock.unlock();
 		}
 	}
 
 	@Test
 	void lockEndsWithItsMostHold() {
-		SimpleLock lock = lock(this.one, Duration.ofMillis(300), Duration.ZERO).orElseThrow();
-		assertThat(lock(this.two, Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
-		Await.until("the lock is free", () -> lock(this.two, Duration.ofMinutes(5), Duration.ZERO).isPresent());
-		assertThat(lock.extend(Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
+		SimpleLock lock = lock(this.one, SHORT, Duration.ZERO).orElseThrow();
+		Await.until("the lock is free", () -> lock(this.two, LONG, Duration.ZERO).isPresent());
+		assertThat(lock.extend(LONG, Duration.ZERO)).isEmpty();
 	}
 
 	@Test
 	void unlockAfterTheMostHoldLeavesTheNextHolderAlone() {
-		SimpleLock lock = lock(this.one, Duration.ofMillis(300), Duration.ZERO).orElseThrow();
-		Await.until("the lock is free", () -> lock(this.two, Duration.ofMinutes(5), Duration.ZERO).isPresent());
+		SimpleLock lock = lock(this.one, SHORT, Duration.ZERO).orElseThrow();
+		Await.until("the lock is free", () -> lock(this.two, LONG, Duration.ZERO).isPresent());
 		lock.unlock();
-		assertThat(lock(this.one, Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
+		assertThat(lock(this.one, LONG, Duration.ZERO)).isEmpty();
 	}
 
 	@Test
 	void unlockedLockStaysTakenForItsLeastHold() {
+		lock(this.one, LONG, LONG).orElseThrow().unlock();
+		assertThat(lock(this.one, LONG, Duration.ZERO)).isEmpty();
+		assertThat(lock(this.two, LONG, Duration.ZERO)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PT1H, PT0.5S, true", "PT0.5S, PT0S, false" })
+	@RealTime
+	@Tag("once")
+	void lockIsFreeOnlyAfterItsLeastOrMostHold(Duration most, Duration least, boolean unlocks) {
 		long start = System.nanoTime();
-		lock(this.one, Duration.ofMinutes(5), Duration.ofSeconds(1)).orElseThrow().unlock();
-		assertThat(lock(this.one, Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
-		Await.until("the lock is free", () -> lock(this.two, Duration.ofMinutes(5), Duration.ZERO).isPresent());
-		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+		SimpleLock lock = lock(this.one, most, least).orElseThrow();
+		if (unlocks) {
+			lock.unlock();
+		}
+		Await.until("the lock is free", () -> lock(this.two, LONG, Duration.ZERO).isPresent());
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void extendedLockOutlivesItsFirstMostHold() {
-		long start = System.nanoTime();
-		SimpleLock lock = lock(this.one, Duration.ofSeconds(1), Duration.ZERO).orElseThrow();
-		SimpleLock extended = lock.extend(Duration.ofSeconds(3), Duration.ZERO).orElseThrow();
-		Await.until("the lock is free", () -> lock(this.two, Duration.ofMinutes(5), Duration.ZERO).isPresent());
-		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
-		assertThat(extended.extend(Duration.ofMinutes(5), Duration.ZERO)).isEmpty();
+		Scenario.repeatUntil("a lock is extended before it ends", () -> {
+			long start = System.nanoTime();
+			Optional<SimpleLock> extended = lock(this.one, Duration.ofMillis(500), Duration.ZERO)
+				.flatMap((lock) -> lock.extend(Duration.ofMillis(1500), Duration.ZERO));
+			if (extended.isEmpty()) {
+				return false;
+			}
+			Await.until("the lock is free", () -> lock(this.two, LONG, Duration.ZERO).isPresent());
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1500));
+			assertThat(extended.get().extend(LONG, Duration.ZERO)).isEmpty();
+			return true;
+		});
 	}
 
 	@Test
@@ -179,13 +232,13 @@ class ShedLockOnRedisTests {
 							Spin.aMoment();
 							counter[0] = seen + 1;
 							ran[0] = 1;
-						}, configuration("counter", Duration.ofMinutes(5), Duration.ZERO));
+						}, configuration("counter", LONG, Duration.ZERO));
 						done += ran[0];
 					}
 				}));
 			}
 			for (Future<?> task : tasks) {
-				task.get(50, TimeUnit.SECONDS);
+				task.get();
 			}
 		}
 		finally {
@@ -194,21 +247,21 @@ class ShedLockOnRedisTests {
 		assertThat(counter[0]).isEqualTo(120);
 	}
 
-	private static Optional<SimpleLock> lock(ConfigurableApplicationContext application, Duration most,
-			Duration least) {
-		return application.getBean(LockProvider.class).lock(configuration("report", most, least));
+	private Optional<SimpleLock> lock(ConfigurableApplicationContext application, Duration most, Duration least) {
+		return application.getBean(LockProvider.class).lock(configuration(this.name, most, least));
 	}
 
 	private static LockConfiguration configuration(String name, Duration most, Duration least) {
 		return new LockConfiguration(Instant.EPOCH, name, most, least);
 	}
 
-	private ConfigurableApplicationContext startApplication() {
+	private ConfigurableApplicationContext startApplication(List<String> nodes) {
 		ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
-					"spring.application.name=real-quorum", "lock.node-timeout=300ms")
-			.run("--lock.nodes=" + this.quorum.nodes());
+					"spring.application.name=real-quorum")
+			.properties(Patience.properties())
+			.run("--lock.nodes=" + String.join(",", nodes));
 		this.applications.add(application);
 		Voters.awaitAll(application.getBean(LockManager.class));
 		return application;
@@ -217,7 +270,7 @@ class ShedLockOnRedisTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
 			ShedLockAutoConfiguration.class })
-	@EnableSchedulerLock(defaultLockAtMostFor = "10m")
+	@EnableSchedulerLock(defaultLockAtMostFor = "1h")
 	static class Application {
 
 		@Bean
@@ -235,8 +288,8 @@ class ShedLockOnRedisTests {
 
 		private final AtomicInteger runs = new AtomicInteger();
 
-		@SchedulerLock(name = "daily report")
-		public void report() {
+		@SchedulerLock(name = "daily report #{#subject}")
+		public void report(String subject) {
 			LockAssert.assertLocked();
 			this.runs.incrementAndGet();
 			try {
@@ -249,6 +302,12 @@ class ShedLockOnRedisTests {
 
 		public void during(Body other) {
 			this.body = other;
+		}
+
+		public void reset() {
+			this.runs.set(0);
+			this.body = () -> {
+			};
 		}
 
 		public int runs() {

@@ -4,6 +4,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisServer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +28,13 @@ class ShedLockAutoConfigurationTests {
 
 	@Test
 	void providerComesWithTheLockManagerOfTheStarter() {
-		this.runner.withPropertyValues("lock.nodes=redis://localhost:1")
-			.run((context) -> assertThat(context).hasNotFailed()
-				.hasSingleBean(LockProvider.class)
-				.hasSingleBean(QuorumLockProvider.class));
+		try (RedisServer server = RedisServer.shared()) {
+			this.runner.withPropertyValues(Patience.properties())
+				.withPropertyValues("lock.nodes=" + server.uri())
+				.run((context) -> assertThat(context).hasNotFailed()
+					.hasSingleBean(LockProvider.class)
+					.hasSingleBean(QuorumLockProvider.class));
+		}
 	}
 
 	@Test

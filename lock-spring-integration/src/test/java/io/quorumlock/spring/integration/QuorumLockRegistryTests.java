@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.Queue;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -96,7 +96,7 @@ class QuorumLockRegistryTests {
 		this.lock.lock();
 		this.lock.lockInterruptibly();
 		assertThat(this.lock.tryLock()).isTrue();
-		assertThat(this.lock.tryLock(1, TimeUnit.SECONDS)).isTrue();
+		assertThat(tryLockForASecond()).isTrue();
 		then(this.manager).should().acquire(any());
 		then(this.manager).shouldHaveNoMoreInteractions();
 		this.lock.unlock();
@@ -135,19 +135,20 @@ class QuorumLockRegistryTests {
 	@Test
 	void tryLockWaitsForWhatTheLocalQueueLeft() throws InterruptedException {
 		given(this.ticker.nanos()).willReturn(0L, TimeUnit.MILLISECONDS.toNanos(300));
-		assertThat(this.lock.tryLock(1, TimeUnit.SECONDS)).isTrue();
+		assertThat(tryLockForASecond()).isTrue();
 		assertThat(request().waitTime()).isEqualTo(Duration.ofMillis(700));
 	}
 
 	@Test
 	void tryLockAttemptsOnceIfTheLocalQueueLeftNothing() throws InterruptedException {
 		given(this.ticker.nanos()).willReturn(0L, TimeUnit.MILLISECONDS.toNanos(1300));
-		assertThat(this.lock.tryLock(1, TimeUnit.SECONDS)).isTrue();
+		assertThat(tryLockForASecond()).isTrue();
 		assertThat(request().waitTime()).isZero();
 	}
 
 	@Test
 	void tryLockMayWaitForEver() throws InterruptedException {
+		// Holds at any speed: the wait time is the argument under test
 		assertThat(this.lock.tryLock(Long.MAX_VALUE, TimeUnit.MILLISECONDS)).isTrue();
 		assertThat(this.registry.obtain("bar").tryLock(Duration.ofSeconds(Long.MAX_VALUE), Duration.ofSeconds(1)))
 			.isTrue();
@@ -156,7 +157,7 @@ class QuorumLockRegistryTests {
 	@Test
 	void tryLockIsFalseWhenTheWaitIsOver() throws InterruptedException {
 		willThrow(new LockNotAcquiredException(FOO, Duration.ofSeconds(1))).given(this.manager).acquire(any());
-		assertThat(this.lock.tryLock(1, TimeUnit.SECONDS)).isFalse();
+		assertThat(tryLockForASecond()).isFalse();
 		assertThatNotOwned();
 	}
 
@@ -179,8 +180,7 @@ class QuorumLockRegistryTests {
 		assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(this.lock::lock);
 		assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(this.lock::lockInterruptibly);
 		assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(this.lock::tryLock);
-		assertThatExceptionOfType(QuorumUnavailableException.class)
-			.isThrownBy(() -> this.lock.tryLock(1, TimeUnit.SECONDS));
+		assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> tryLockForASecond());
 		assertThatNotOwned();
 	}
 
@@ -199,7 +199,7 @@ class QuorumLockRegistryTests {
 	void interruptedWaitHoldsNothing() throws Exception {
 		willThrow(InterruptedException.class).given(this.manager).acquire(any());
 		assertThatExceptionOfType(InterruptedException.class).isThrownBy(this.lock::lockInterruptibly);
-		assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> this.lock.tryLock(1, TimeUnit.SECONDS));
+		assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> tryLockForASecond());
 		assertThatNotOwned();
 		assertThat(tryLockElsewhere(Duration.ZERO)).isTrue();
 	}
@@ -260,8 +260,7 @@ class QuorumLockRegistryTests {
 		lose();
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::lock);
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::tryLock);
-		assertThatExceptionOfType(ConcurrentModificationException.class)
-			.isThrownBy(() -> this.lock.tryLock(1, TimeUnit.SECONDS));
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(() -> tryLockForASecond());
 		then(this.manager).should().acquire(any());
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
 		assertThatNotOwned();
@@ -330,7 +329,13 @@ class QuorumLockRegistryTests {
 		return captor.getValue();
 	}
 
+	private boolean tryLockForASecond() throws InterruptedException {
+		// Holds at any speed: no other thread has the lock, and the ticker is a mock
+		return this.lock.tryLock(1, TimeUnit.SECONDS);
+	}
+
 	private boolean tryLockElsewhere(Duration wait) throws Exception {
+		// Holds at any speed: the lock is either free or held for the whole wait
 		Boolean locked = elsewhere(
 				() -> wait.isZero() ? this.lock.tryLock() : this.lock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS));
 		return locked;
@@ -340,7 +345,7 @@ class QuorumLockRegistryTests {
 		FutureTask<T> future = new FutureTask<>(task);
 		new Thread(future).start();
 		try {
-			return future.get(10, TimeUnit.SECONDS);
+			return future.get();
 		}
 		catch (ExecutionException ex) {
 			throw (Exception) ex.getCause();

@@ -19,12 +19,19 @@ import io.quorumlock.spring.integration.autoconfigure.LockRegistryAutoConfigurat
 import io.quorumlock.testing.Spin;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultyNetwork;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -43,55 +50,84 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for two applications whose registries and leader initiators meet on real Redis
- * servers.
+ * servers. The tests share the applications, and each has locks of its own.
  */
 // When each lock is released is what is tested
 @SuppressWarnings("LockNotBeforeTry")
-@Timeout(60)
-@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegistryOnRedisTests {
 
-	private final RedisQuorum quorum = RedisQuorum.start(3);
+	private static final String ROLE = "reports";
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
+	private RedisQuorum quorum;
+
+	private FaultyNetwork network;
+
+	/** Reaches the servers through the network. */
 	private ConfigurableApplicationContext one;
 
 	private ConfigurableApplicationContext two;
 
-	@BeforeEach
+	private final List<LockRegistryLeaderInitiator> initiators = new ArrayList<>();
+
+	private String key;
+
+	@BeforeAll
 	void start() {
-		this.one = startApplication();
-		this.two = startApplication();
+		this.quorum = RedisQuorum.shared(3);
+		this.network = FaultyNetwork.to(this.quorum);
+		this.one = startApplication(this.network.uris());
+		this.two = startApplication(this.quorum.uris());
+	}
+
+	@BeforeEach
+	void chooseLock(TestInfo test) {
+		this.key = test.getDisplayName();
 	}
 
 	@AfterEach
+	void heal() {
+		this.network.heal();
+		this.initiators.forEach(LockRegistryLeaderInitiator::destroy);
+		this.initiators.clear();
+		Voters.awaitAll(this.one.getBean(LockManager.class));
+	}
+
+	@AfterAll
 	void close() {
 		this.applications.forEach(ConfigurableApplicationContext::close);
-		this.quorum.close();
+		if (this.network != null) {
+			this.network.close();
+			this.quorum.close();
+		}
 	}
 
 	@Test
 	void lockedHereIsLockedThereUntilUnlocked() throws InterruptedException {
-		Lock here = lock(this.one, "foo");
-		Lock there = lock(this.two, "foo");
+		Lock here = lock(this.one, this.key);
+		Lock there = lock(this.two, this.key);
 		here.lock();
 		assertThat(there.tryLock()).isFalse();
+		// Holds at any speed: the lock is held for the whole wait
 		assertThat(there.tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
-		assertThat(lock(this.two, "bar").tryLock()).isTrue();
+		assertThat(lock(this.two, this.key + " too").tryLock()).isTrue();
 		here.unlock();
-		assertThat(there.tryLock(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(there.tryLock(Patience.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
 		assertThat(here.tryLock()).isFalse();
 	}
 
 	@Test
 	void waiterThereGetsTheLockAfterTheOutermostUnlockHere() throws Exception {
-		Lock here = lock(this.one, "foo");
-		Lock there = lock(this.two, "foo");
+		Lock here = lock(this.one, this.key);
+		Lock there = lock(this.two, this.key);
 		ExecutorService threads = Executors.newSingleThreadExecutor();
 		try {
 			here.lock();
 			here.lock();
+			here.unlock();
+			assertThat(there.tryLock()).isFalse();
 			CountDownLatch asking = new CountDownLatch(1);
 			Future<?> waiter = threads.submit(() -> {
 				asking.countDown();
@@ -99,10 +135,9 @@ class RegistryOnRedisTests {
 				there.unlock();
 			});
 			asking.await();
+
 			here.unlock();
-			assertThat(waiter.isDone()).isFalse();
-			here.unlock();
-			waiter.get(10, TimeUnit.SECONDS);
+			waiter.get();
 		}
 		finally {
 			threads.shutdownNow();
@@ -132,7 +167,7 @@ class RegistryOnRedisTests {
 				}));
 			}
 			for (Future<?> task : tasks) {
-				task.get(50, TimeUnit.SECONDS);
+				task.get();
 			}
 		}
 		finally {
@@ -143,42 +178,65 @@ class RegistryOnRedisTests {
 
 	@Test
 	void lockIsFreeForOthersAfterItsTimeToLiveAndItsHolderIsTold() {
-		DistributedLock here = lock(this.one, "foo");
-		Lock there = lock(this.two, "foo");
-		here.lock(Duration.ofMillis(300));
-		assertThat(there.tryLock()).isFalse();
+		DistributedLock here = lock(this.one, this.key);
+		Lock there = lock(this.two, this.key);
+		here.lock(Duration.ofMillis(50));
 		Await.until("the lock is free", there::tryLock);
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(here::unlock);
 		assertThat(here.tryLock()).isFalse();
 		there.unlock();
-		assertThat(here.tryLock()).isTrue();
+		Await.until("the lock is free again", here::tryLock);
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
+	void lockIsFreeForOthersOnlyAfterItsTimeToLive() {
+		long start = System.nanoTime();
+		lock(this.one, this.key).lock(Duration.ofMillis(300));
+		Await.until("the lock is free", lock(this.two, this.key)::tryLock);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(300));
+	}
+
+	@Test
+	@RealTime
+	@Tag("once")
 	void renewedLockOutlivesItsTimeToLive() throws InterruptedException {
-		DistributedLock here = lock(this.one, "foo");
-		Lock there = lock(this.two, "foo");
-		here.lock(Duration.ofSeconds(1));
-		this.one.getBean(QuorumLockRegistry.class).renewLock("foo", Duration.ofMinutes(1));
-		assertThat(there.tryLock(1500, TimeUnit.MILLISECONDS)).isFalse();
+		DistributedLock here = lock(this.one, this.key);
+		Scenario.repeatUntil("the lock is renewed before it ends", () -> {
+			here.lock(Duration.ofMillis(500));
+			try {
+				this.one.getBean(QuorumLockRegistry.class).renewLock(this.key, Patience.LEASE_TIME);
+				return true;
+			}
+			catch (IllegalStateException ex) {
+				assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(here::unlock);
+				return false;
+			}
+		});
+		assertThat(lock(this.two, this.key).tryLock(1, TimeUnit.SECONDS)).isFalse();
 		here.unlock();
 	}
 
 	@Test
 	void lostQuorumIsReported() {
-		this.quorum.server(0).kill();
-		assertThat(lock(this.one, "foo").tryLock()).isTrue();
-		this.quorum.server(1).kill();
-		assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> lock(this.one, "bar").tryLock());
+		this.network.refuse(0);
+		assertThat(lock(this.one, this.key).tryLock()).isTrue();
+		this.network.refuse(1);
+		assertThatExceptionOfType(QuorumUnavailableException.class)
+			.isThrownBy(() -> lock(this.one, this.key + " too").tryLock());
 	}
 
 	@Test
 	void oneLeadsUntilItsApplicationCloses() {
-		LockRegistryLeaderInitiator first = startInitiator(this.one);
+		ConfigurableApplicationContext closing = startApplication(this.quorum.uris());
+		LockRegistryLeaderInitiator first = closing.getBean(LockRegistryLeaderInitiator.class);
+		first.start();
 		Await.until("the first leads", () -> first.getContext().isLeader());
-		LockRegistryLeaderInitiator second = startInitiator(this.two);
-		assertThat(second.getContext().isLeader()).isFalse();
-		this.one.close();
+		assertThat(lock(this.two, ROLE).tryLock()).isFalse();
+		LockRegistryLeaderInitiator second = this.two.getBean(LockRegistryLeaderInitiator.class);
+		second.start();
+		closing.close();
 		Await.until("the second leads", () -> second.getContext().isLeader());
 		assertThat(first.getContext().isLeader()).isFalse();
 	}
@@ -189,38 +247,52 @@ class RegistryOnRedisTests {
 		Await.until("the first leads", () -> first.getContext().isLeader());
 		LockRegistryLeaderInitiator second = startInitiator(this.two);
 		// Or the one that yields would win again by nearness
-		first.setBusyWaitMillis(TimeUnit.MINUTES.toMillis(1));
+		first.setBusyWaitMillis(Patience.LEASE_TIME.toMillis());
 		first.getContext().yield();
 		Await.until("the second leads", () -> second.getContext().isLeader());
 		assertThat(first.getContext().isLeader()).isFalse();
 	}
 
 	@Test
+	@RealTime
+	@Tag("once")
 	void leaderWithoutAQuorumIsRevokedAndLeadsAgainWithOne() {
-		LockRegistryLeaderInitiator first = startInitiator(this.one);
+		LockRegistryLeaderInitiator first = startInitiator(startApplication(this.network.uris(), "--lock.lease-time=2s",
+				"--lock.node-timeout=300ms", "--lock.wait-time=1s"));
 		Await.until("the first leads", () -> first.getContext().isLeader());
-		this.quorum.servers().forEach((server) -> server.pause());
+		this.network.stall(0, 1, 2);
 		Await.until("the first is revoked", () -> !first.getContext().isLeader());
-		this.quorum.servers().forEach((server) -> server.resume());
-		Await.until("the first leads again", Duration.ofSeconds(30), () -> first.getContext().isLeader());
+		this.network.heal();
+		Await.until("the first leads again", () -> first.getContext().isLeader());
 	}
 
 	private static DistributedLock lock(ConfigurableApplicationContext application, String key) {
 		return application.getBean(QuorumLockRegistry.class).obtain(key);
 	}
 
-	private static LockRegistryLeaderInitiator startInitiator(ConfigurableApplicationContext application) {
-		LockRegistryLeaderInitiator initiator = application.getBean(LockRegistryLeaderInitiator.class);
+	private LockRegistryLeaderInitiator startInitiator(ConfigurableApplicationContext application) {
+		LockRegistryLeaderInitiator initiator = initiator(application.getBean(QuorumLockRegistry.class), this.key);
+		this.initiators.add(initiator);
 		initiator.start();
 		return initiator;
 	}
 
-	private ConfigurableApplicationContext startApplication() {
+	private static LockRegistryLeaderInitiator initiator(LockRegistry<?> registry, String role) {
+		LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(registry,
+				new DefaultCandidate("id", role));
+		initiator.setHeartBeatMillis(50);
+		initiator.setAutoStartup(false);
+		return initiator;
+	}
+
+	private ConfigurableApplicationContext startApplication(List<String> nodes, String... arguments) {
 		ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
-					"spring.application.name=real-quorum", "lock.node-timeout=300ms", "lock.lease-time=3s")
-			.run("--lock.nodes=" + this.quorum.nodes());
+					"spring.application.name=real-quorum")
+			.properties(Patience.properties())
+			.properties("lock.nodes=" + String.join(",", nodes))
+			.run(arguments);
 		this.applications.add(application);
 		Voters.awaitAll(application.getBean(LockManager.class));
 		return application;
@@ -234,11 +306,7 @@ class RegistryOnRedisTests {
 		@Bean
 		@Lazy
 		LockRegistryLeaderInitiator leaderInitiator(LockRegistry<?> registry) {
-			LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(registry,
-					new DefaultCandidate("id", "reports"));
-			initiator.setHeartBeatMillis(50);
-			initiator.setAutoStartup(false);
-			return initiator;
+			return initiator(registry, ROLE);
 		}
 
 	}

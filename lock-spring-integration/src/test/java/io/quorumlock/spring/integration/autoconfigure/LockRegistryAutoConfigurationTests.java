@@ -4,6 +4,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.integration.QuorumLockRegistry;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,10 +28,13 @@ class LockRegistryAutoConfigurationTests {
 
 	@Test
 	void registryComesWithTheLockManagerOfTheStarter() {
-		this.runner.withPropertyValues("lock.nodes=redis://localhost:1")
-			.run((context) -> assertThat(context).hasNotFailed()
-				.hasSingleBean(LockRegistry.class)
-				.hasSingleBean(QuorumLockRegistry.class));
+		try (RedisServer server = RedisServer.shared()) {
+			this.runner.withPropertyValues(Patience.properties())
+				.withPropertyValues("lock.nodes=" + server.uri())
+				.run((context) -> assertThat(context).hasNotFailed()
+					.hasSingleBean(LockRegistry.class)
+					.hasSingleBean(QuorumLockRegistry.class));
+		}
 	}
 
 	@Test
