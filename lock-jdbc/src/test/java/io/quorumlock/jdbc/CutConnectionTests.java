@@ -51,7 +51,8 @@ class CutConnectionTests {
 			var waiting = bob.acquireAsync(LeaseRequest.of("report")).toCompletableFuture();
 			for (int i = 0; i < 5; i++) {
 				database.execute("select pg_terminate_backend(pid) from pg_stat_activity "
-						+ "where pid <> pg_backend_pid() and backend_type = 'client backend' and datname = current_database()");
+						+ "where pid <> pg_backend_pid() and backend_type = 'client backend' "
+						+ "and datname = current_database()");
 				Voters.awaitAll(ann);
 				Voters.awaitAll(bob);
 				held.ensureHeld();
