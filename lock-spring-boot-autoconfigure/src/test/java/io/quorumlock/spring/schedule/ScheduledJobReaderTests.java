@@ -30,7 +30,8 @@ class ScheduledJobReaderTests {
 		assertThat(this.mistakes).isEmpty();
 		assertThat(job.schedules()).singleElement()
 			.isInstanceOfSatisfying(Schedule.Cron.class,
-					(cron) -> assertThat(cron.zone().getRules().getStandardOffset(Instant.now()))
+					(cron) -> assertThat(
+							cron.zone().getRules().getStandardOffset(Instant.parse("2026-01-01T00:00:00Z")))
 						.isEqualTo(ZoneId.of(offset)));
 	}
 
