@@ -1,6 +1,5 @@
 package io.quorumlock.spring.chaos;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +10,6 @@ import java.util.Optional;
  * have ended count.
  */
 final class JobFigures {
-
-	/** The time for a lease to end, for others to notice, and for a busy machine. */
-	static final Duration LONGEST_WAIT = Pod.LEASE_TIME.plusSeconds(5);
-
-	/** By how much a timer may be early. */
-	private static final long EARLY = 10;
 
 	private final Job job;
 
@@ -66,12 +59,18 @@ final class JobFigures {
 
 	private void judge(long tick) {
 		this.ticks++;
-		List<JobRun> next = this.ended.stream().filter((run) -> run.begunAt() >= tick - EARLY).toList();
-		long wait = next.isEmpty() ? Long.MAX_VALUE : next.get(0).begunAt() - tick;
-		this.longestWait = Math.max(this.longestWait, wait);
-		long runsOfTick = next.stream().takeWhile((run) -> run.begunAt() < tick - EARLY + this.job.period()).count();
-		if (wait > LONGEST_WAIT.toMillis()) {
+		List<JobRun> covering = this.ended.stream().filter((run) -> run.standsFor(tick)).toList();
+		if (covering.isEmpty()) {
 			this.errors.add(Instant.ofEpochMilli(tick) + " was lost");
+			return;
+		}
+		this.longestWait = Math.max(this.longestWait, covering.get(0).begunAt() - tick);
+		String several = Instant.ofEpochMilli(tick) + " had " + covering.size() + " runs: " + covering;
+		// Only the last of them can have been saved
+		boolean hasReasons = covering.stream().limit(covering.size() - 1L).allMatch((run) -> reason(run).isPresent());
+		long runsOfTick = covering.stream().filter((run) -> run.dueAt() == tick).count();
+		if (!hasReasons) {
+			this.errors.add(several + " without a reason");
 		}
 		else if (runsOfTick == 0) {
 			this.madeUpFor++;
@@ -80,10 +79,7 @@ final class JobFigures {
 			this.once++;
 		}
 		else {
-			Optional<Fault> reason = reason(next.get(0));
-			(reason.isPresent() ? this.repeated : this.errors)
-				.add(Instant.ofEpochMilli(tick) + " had " + runsOfTick + " runs: " + next.get(0) + ", " + next.get(1)
-						+ reason.map((fault) -> " due to " + fault).orElse(" without a reason"));
+			this.repeated.add(several + " due to " + reason(covering.get(0)).orElseThrow());
 		}
 	}
 

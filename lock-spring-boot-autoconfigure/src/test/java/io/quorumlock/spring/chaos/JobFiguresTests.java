@@ -28,7 +28,8 @@ class JobFiguresTests {
 	void seeThatTicksWereMadeUpFor() {
 		runs(1, 5);
 		run("a", 6000, 6010, 0);
-		runs(9, TICKS);
+		this.records.addRun(new JobRun(Job.LOCKED_EVERY_SECOND, "a", 6000, 9000, 9005, 9050, 9055).report());
+		runs(10, TICKS);
 		assertThat(figures().errors()).isEmpty();
 		assertThat(figures().toString()).contains("longest wait for a run 3005 ms", "17 with one run, 3 made up for",
 				"1 runs were cut short");
@@ -37,7 +38,7 @@ class JobFiguresTests {
 	@Test
 	void seeLostTicks() {
 		runs(1, 5);
-		runs(15, TICKS);
+		runs(8, TICKS);
 		assertThat(figures().errors()).containsExactly("1970-01-01T00:00:06Z was lost",
 				"1970-01-01T00:00:07Z was lost");
 	}
@@ -75,7 +76,8 @@ class JobFiguresTests {
 	void seeRunThatWentOnAfterItsLeaseHadEnded() {
 		runs(1, 4);
 		run("a", 5000, 5010, 8500);
-		runs(8, TICKS);
+		this.records.addRun(new JobRun(Job.LOCKED_EVERY_SECOND, "a", 6000, 8000, 8005, 8050, 8055).report());
+		runs(9, TICKS);
 		assertThat(figures().errors()).singleElement().asString().endsWith("overlap");
 		this.records.addFault(new Fault(Kind.PAUSE, "a", 5020, 8500));
 		assertThat(figures().errors()).isEmpty();
@@ -89,7 +91,8 @@ class JobFiguresTests {
 	}
 
 	private void run(String pod, long begunAt, long heldUntil, long endedAt) {
-		this.records.addRun(new JobRun(Job.LOCKED_EVERY_SECOND, pod, begunAt, heldUntil, endedAt).report());
+		long tick = begunAt / 1000 * 1000;
+		this.records.addRun(new JobRun(Job.LOCKED_EVERY_SECOND, pod, tick, tick, begunAt, heldUntil, endedAt).report());
 	}
 
 	private JobFigures figures() {

@@ -6,11 +6,13 @@ package io.quorumlock.spring.chaos;
  *
  * @param job the job
  * @param pod the pod
+ * @param firstTick the first tick that the run stands for
+ * @param dueAt the last tick that the run stands for
  * @param begunAt when the method was called
  * @param heldUntil when the lease was surely held for the last time, zero for never
  * @param endedAt when the method ended, zero if it did not
  */
-record JobRun(Job job, String pod, long begunAt, long heldUntil, long endedAt) {
+record JobRun(Job job, String pod, long firstTick, long dueAt, long begunAt, long heldUntil, long endedAt) {
 
 	private static final String PREFIX = "run ";
 
@@ -21,11 +23,12 @@ record JobRun(Job job, String pod, long begunAt, long heldUntil, long endedAt) {
 	static JobRun parse(String report) {
 		String[] parts = report.substring(PREFIX.length()).split(" ");
 		return new JobRun(Job.valueOf(parts[0]), parts[1], Long.parseLong(parts[2]), Long.parseLong(parts[3]),
-				Long.parseLong(parts[4]));
+				Long.parseLong(parts[4]), Long.parseLong(parts[5]), Long.parseLong(parts[6]));
 	}
 
 	String report() {
-		return PREFIX + this.job + " " + this.pod + " " + this.begunAt + " " + this.heldUntil + " " + this.endedAt;
+		return PREFIX + this.job + " " + this.pod + " " + this.firstTick + " " + this.dueAt + " " + this.begunAt + " "
+				+ this.heldUntil + " " + this.endedAt;
 	}
 
 	/** The same for all reports of a run. */
@@ -34,11 +37,15 @@ record JobRun(Job job, String pod, long begunAt, long heldUntil, long endedAt) {
 	}
 
 	JobRun heldAt(long time) {
-		return new JobRun(this.job, this.pod, this.begunAt, time, this.endedAt);
+		return new JobRun(this.job, this.pod, this.firstTick, this.dueAt, this.begunAt, time, this.endedAt);
 	}
 
 	JobRun endedAt(long time) {
-		return new JobRun(this.job, this.pod, this.begunAt, this.heldUntil, time);
+		return new JobRun(this.job, this.pod, this.firstTick, this.dueAt, this.begunAt, this.heldUntil, time);
+	}
+
+	boolean standsFor(long tick) {
+		return this.firstTick <= tick && tick <= this.dueAt;
 	}
 
 	long lastSeenAt() {

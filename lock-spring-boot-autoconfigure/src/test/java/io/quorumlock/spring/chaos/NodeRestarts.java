@@ -6,11 +6,13 @@ import io.quorumlock.spring.chaos.Fault.Kind;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * Kills a node now and then, and starts it again: never so soon after another one that
  * too few vote.
  */
+@RealTime
 final class NodeRestarts implements Callable<Void> {
 
 	/** How long a node does not vote after its start. */

@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -20,6 +19,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testkit.junit.RealTime;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
@@ -39,6 +39,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * The process of an instance with scheduled methods, which reports their runs until its
  * standard input ends.
  */
+@RealTime
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 @ImportAutoConfiguration({ AopAutoConfiguration.class, TaskSchedulingAutoConfiguration.class,
@@ -67,7 +68,8 @@ class Pod {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Pod.class)
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
-			.properties(isDatabase ? Map.of("lock.node-timeout", "450ms") : Map.of())
+			// As long as the lease time allows, so that a busy machine adds no faults
+			.properties("lock.node-timeout=450ms", "lock.min-node-timeout=450ms")
 			.initializers((starting) -> {
 				if (isDatabase) {
 					starting.getBeanFactory()
@@ -186,7 +188,9 @@ class Pod {
 
 		private void run(Job job) {
 			Lease lease = Lease.current();
-			JobRun run = new JobRun(job, this.pod, System.currentTimeMillis(), 0, 0);
+			ScheduledRun due = ScheduledRun.current();
+			JobRun run = new JobRun(job, this.pod, due.missedSince().orElse(due.dueAt()).toEpochMilli(),
+					due.dueAt().toEpochMilli(), System.currentTimeMillis(), 0, 0);
 			for (int step = 0; step < STEPS; step++) {
 				long time = System.currentTimeMillis();
 				run = lease.isHeld() ? run.heldAt(time) : run;

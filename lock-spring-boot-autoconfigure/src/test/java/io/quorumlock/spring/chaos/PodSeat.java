@@ -9,10 +9,12 @@ import java.util.concurrent.Semaphore;
 import io.quorumlock.spring.chaos.Fault.Kind;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.Nemesis;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * The place of one pod: the one that sits there stops, dies or stands still now and then.
  */
+@RealTime
 final class PodSeat implements Callable<Void>, AutoCloseable {
 
 	private static final List<Kind> KINDS = List.of(Kind.STOP, Kind.KILL, Kind.PAUSE);

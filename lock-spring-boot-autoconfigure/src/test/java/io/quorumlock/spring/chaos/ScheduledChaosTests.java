@@ -11,9 +11,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Pods start, stop, die and stand still, and nodes restart, while scheduled methods run:
  * each tick has one run. With {@code -Dpostgres}, the locks are in a database.
  */
+@RealTime
+@OpenEnded
 @Tag("once")
-@Tag("slow")
 class ScheduledChaosTests {
 
 	private static final Path LOGS = Path.of("target", "scheduled");
@@ -60,9 +64,14 @@ class ScheduledChaosTests {
 	void eachTickHasOneRun() throws Exception {
 		System.out.println("Scheduled methods with " + this.nemesis);
 		startPods();
+		// Until a run has been saved, nobody can know which ticks were missed
+		awaitRunsDueAfter(0);
 		long from = System.currentTimeMillis();
 		suffer();
-		long until = System.currentTimeMillis() - JobFigures.LONGEST_WAIT.toMillis();
+		long until = System.currentTimeMillis();
+		awaitRunsDueAfter(until);
+		Await.until("each kind of work has been reported",
+				() -> this.records.periods().stream().map(Period::work).distinct().count() == Pod.ITEMS.size() + 3);
 		this.records.write(LOGS.resolve("records.txt"));
 		List<JobFigures> figures = Arrays.stream(Job.values())
 			.map((job) -> new JobFigures(job, this.records, from, until))
@@ -79,6 +88,13 @@ class ScheduledChaosTests {
 		int ticks = figures.stream().mapToInt(JobFigures::ticks).sum();
 		assertThat(repeated).as("ticks with several runs")
 			.hasSizeLessThanOrEqualTo(Math.max(1, ticks / TICKS_FOR_A_REPEATED_ONE));
+	}
+
+	private void awaitRunsDueAfter(long time) {
+		for (Job job : Job.values()) {
+			Await.until(job + " has run",
+					() -> this.records.runs(job).stream().anyMatch((run) -> run.hasEnded() && run.dueAt() > time));
+		}
 	}
 
 	private void startPods() throws IOException {
