@@ -15,6 +15,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfi
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class AheadOfTimeTests {
 	@CompileWithForkedClassLoader
 	void processedApplicationLocksAndLeads() {
 		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			TestPropertyValues nodes = TestPropertyValues.of("lock.nodes=" + quorum.nodes(), "lock.node-timeout=1s");
+			TestPropertyValues nodes = TestPropertyValues.of(Patience.properties()).and("lock.nodes=" + quorum.nodes());
 			start(nodes, (context) -> {
 				Voters.awaitAll(context.getBean(LockManager.class));
 				Jobs jobs = context.getBean(Jobs.class);

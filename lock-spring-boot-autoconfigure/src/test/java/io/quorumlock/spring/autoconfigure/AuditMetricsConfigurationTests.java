@@ -10,6 +10,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LockAuditAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.metrics.AuditMetrics;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +35,7 @@ class AuditMetricsConfigurationTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class, LockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAuditAutoConfiguration.class))
-		.withPropertyValues("lock.nodes=redis://127.0.0.1:1", "lock.startup-check=none")
+		.withPropertyValues("lock.nodes=redis://127.0.0.1:" + FreePorts.next(), "lock.startup-check=none")
 		.withBean(MeterRegistry.class, SimpleMeterRegistry::new);
 
 	@Test
@@ -58,7 +59,8 @@ class AuditMetricsConfigurationTests {
 		new ApplicationContextRunner().withClassLoader(new FilteredClassLoader("io.micrometer.core"))
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
 					LockAuditAutoConfiguration.class))
-			.withPropertyValues("lock.nodes=redis://127.0.0.1:1", "lock.startup-check=none", "lock.audit.type=memory")
+			.withPropertyValues("lock.nodes=redis://127.0.0.1:" + FreePorts.next(), "lock.startup-check=none",
+					"lock.audit.type=memory")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(AuditMetrics.class));
 	}
 

@@ -15,6 +15,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContextManager;
@@ -29,7 +30,7 @@ class CachedTestContextsTests {
 
 	@Test
 	void contextOfTheTestThatRunsLeads() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(1)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(1)) {
 			nodes = quorum.nodes();
 			TestContextManager orders = new TestContextManager(OrderTest.class);
 			TestContextManager mail = new TestContextManager(MailTest.class);
@@ -50,11 +51,14 @@ class CachedTestContextsTests {
 		test.afterTestClass();
 	}
 
+	@ContextConfiguration(initializers = Unhurried.class)
 	abstract static class RealNodesTest {
 
 		@DynamicPropertySource
 		static void nodes(DynamicPropertyRegistry registry) {
 			registry.add("lock.nodes", () -> nodes);
+			registry.add("lock.leader.cooldown", () -> "0s");
+			registry.add("lock.leader.retry-interval", () -> "50ms");
 		}
 
 	}

@@ -3,7 +3,6 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
@@ -13,6 +12,7 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import jakarta.annotation.PreDestroy;
 import org.junit.jupiter.api.Test;
@@ -49,22 +49,23 @@ class ClosedWhileAtWorkTests {
 
 	@Test
 	void lockOfAPlainThreadIsFreeWhenItsWorkHasEndedAndNotBefore() {
-		try (RedisQuorum quorum = RedisQuorum.start(1)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(1)) {
 			ApplicationContextRunner instance = this.runner.withBean(Job.class)
-				.withPropertyValues("lock.nodes=" + quorum.nodes(), "lock.node-timeout=500ms");
+				.withInitializer(new Unhurried())
+				.withPropertyValues("lock.nodes=" + quorum.nodes());
 			instance.run((other) -> instance.run((context) -> {
 				Job job = context.getBean(Job.class);
 				LockManager manager = context.getBean(LockManager.class);
 				Thread work = new Thread(job::run);
 				work.start();
-				assertThat(job.begun().await(10, TimeUnit.SECONDS)).isTrue();
+				job.begun().await();
 				Thread closing = new Thread(
 						((ConfigurableApplicationContext) context.getSourceApplicationContext())::close);
 				closing.start();
 				Await.until("the locks are being closed", () -> isClosed(manager));
 				assertThat(other.getBean(Job.class).attempt()).isNull();
 				job.mayEnd().countDown();
-				closing.join(TimeUnit.SECONDS.toMillis(20));
+				closing.join();
 				assertThat(other.getBean(Job.class).attempt()).isTrue();
 			}));
 		}
@@ -132,7 +133,7 @@ class ClosedWhileAtWorkTests {
 
 		Executor() {
 			setWaitForTasksToCompleteOnShutdown(true);
-			setAwaitTerminationSeconds(20);
+			setAwaitTerminationMillis(Patience.MILLIS);
 		}
 
 		@Override
@@ -143,7 +144,7 @@ class ClosedWhileAtWorkTests {
 
 		static void awaitUninterruptibly(CountDownLatch latch) {
 			try {
-				latch.await(20, TimeUnit.SECONDS);
+				latch.await();
 			}
 			catch (InterruptedException ex) {
 				throw new AssertionError(ex);

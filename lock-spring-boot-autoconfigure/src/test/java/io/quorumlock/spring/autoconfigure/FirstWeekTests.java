@@ -2,7 +2,6 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
@@ -15,6 +14,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
@@ -38,7 +38,8 @@ class FirstWeekTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
-				JdbcLockAutoConfiguration.class, RedisLockAutoConfiguration.class, LockAutoConfiguration.class));
+				JdbcLockAutoConfiguration.class, RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
+		.withInitializer(new Unhurried());
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -111,9 +112,10 @@ class FirstWeekTests {
 				context.stop();
 				context.getBean(ScheduledJobs.class).run(runs.status().get(0).name());
 				Await.until("it leads no more", () -> !role.isLeader());
-				assertThat(calls.tryAcquire(500, TimeUnit.MILLISECONDS)).isFalse();
+				BackgroundCalls.awaitEnd(runs);
+				assertThat(calls.availablePermits()).isZero();
 				context.start();
-				assertThat(calls.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
+				calls.acquire();
 				Await.until("it leads again", role::isLeader);
 			});
 	}

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -115,7 +115,7 @@ class LeaderTransactionTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties(properties)
-			.properties(this.database.property(), "logging.level.root=warn", "spring.flyway.enabled=false")
+			.properties(this.database.property(), "logging.level.root=warn", "spring.main.banner-mode=off")
 			.initializers((each) -> {
 				each.getBeanFactory().registerSingleton("locks", new FakeLockManager());
 				each.getBeanFactory().registerSingleton("election", this.election);
@@ -125,7 +125,7 @@ class LeaderTransactionTests {
 		return context.getBean(Jobs.class);
 	}
 
-	@EnableAutoConfiguration
+	@Import(TransactionalApplication.class)
 	@Configuration(proxyBeanMethods = false)
 	static class Application {
 

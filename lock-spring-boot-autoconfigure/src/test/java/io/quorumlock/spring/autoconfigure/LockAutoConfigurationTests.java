@@ -28,6 +28,7 @@ import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FreePorts;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 
@@ -63,17 +64,20 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LockAutoConfigurationTests {
 
+	private final int closedPort = FreePorts.next();
+
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataRedisAutoConfiguration.class,
 				LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
-				LockHealthContributorAutoConfiguration.class, LeadershipHealthContributorAutoConfiguration.class));
+				LockHealthContributorAutoConfiguration.class, LeadershipHealthContributorAutoConfiguration.class))
+		.withPropertyValues("spring.data.redis.port=" + this.closedPort);
 
 	private final ApplicationContextRunner faked = this.runner.withBean(FakeLockManager.class)
 		.withBean(FakeLeaderElection.class);
 
 	@Test
 	void defaultsStartEvenWhileRedisIsDown() {
-		this.runner.withPropertyValues("spring.data.redis.port=1").run((context) -> {
+		this.runner.run((context) -> {
 			assertThat(context).hasNotFailed()
 				.hasSingleBean(LockManager.class)
 				.hasSingleBean(QuorumLockManager.class)
@@ -81,7 +85,7 @@ class LockAutoConfigurationTests {
 				.hasSingleBean(LockConnectionDetails.class)
 				.hasSingleBean(RoleCampaigns.class)
 				.hasBean("lockHealthContributor");
-			assertThat(context.getBean(LockConnectionDetails.class)).hasToString("[localhost:1]");
+			assertThat(context.getBean(LockConnectionDetails.class)).hasToString("[localhost:" + this.closedPort + "]");
 		});
 	}
 
@@ -117,11 +121,13 @@ class LockAutoConfigurationTests {
 
 	@Test
 	void usesOtherConnectionDetails() {
-		LockConnectionDetails details = () -> List.of(LockConnectionDetails.Node.of("a", 1),
-				LockConnectionDetails.Node.of("b", 2), LockConnectionDetails.Node.of("c", 3));
+		int port = FreePorts.next(3);
+		LockConnectionDetails details = () -> List.of(LockConnectionDetails.Node.of("127.0.0.1", port),
+				LockConnectionDetails.Node.of("127.0.0.1", port + 1),
+				LockConnectionDetails.Node.of("127.0.0.1", port + 2));
 		this.runner.withBean(LockConnectionDetails.class, () -> details)
 			.run((context) -> assertThat(context.getBean(LeaseNodes.class).nodes()).extracting((node) -> node.name())
-				.containsExactly("a:1", "b:2", "c:3"));
+				.containsExactly("127.0.0.1:" + port, "127.0.0.1:" + (port + 1), "127.0.0.1:" + (port + 2)));
 	}
 
 	@Test
@@ -333,10 +339,11 @@ class LockAutoConfigurationTests {
 
 	@Test
 	void lockPropertiesShowNoPassword() {
-		this.runner.withPropertyValues("lock.nodes=redis://user:p1anted-secret@localhost:1").run((context) -> {
-			assertThat(context.getBean(LockProperties.class).toString()).doesNotContain("p1anted-secret");
-			assertThat(context.getBean(LockConnectionDetails.class).toString()).doesNotContain("p1anted-secret");
-		});
+		this.runner.withPropertyValues("lock.nodes=redis://user:p1anted-secret@localhost:" + this.closedPort)
+			.run((context) -> {
+				assertThat(context.getBean(LockProperties.class).toString()).doesNotContain("p1anted-secret");
+				assertThat(context.getBean(LockConnectionDetails.class).toString()).doesNotContain("p1anted-secret");
+			});
 	}
 
 	// Public for the sake of filtered class loaders, whose proxies live elsewhere

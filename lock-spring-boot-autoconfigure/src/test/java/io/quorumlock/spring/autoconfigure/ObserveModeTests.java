@@ -14,6 +14,7 @@ import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.lock.BlockReason;
 import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
+import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -76,7 +77,7 @@ class ObserveModeTests {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 					RedisLockAutoConfiguration.class))
-			.withPropertyValues("lock.mode=observe", "spring.data.redis.port=1", "lock.wait-time=1d")
+			.withPropertyValues("lock.mode=observe", "spring.data.redis.port=" + FreePorts.next(), "lock.wait-time=1d")
 			.withBean(Findings.class)
 			.withBean(Orders.class)
 			.run((context) -> {

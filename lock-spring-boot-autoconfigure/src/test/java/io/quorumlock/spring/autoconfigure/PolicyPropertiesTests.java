@@ -12,6 +12,7 @@ import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.InitializingBean;
@@ -31,7 +32,7 @@ class PolicyPropertiesTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class))
-		.withPropertyValues("spring.data.redis.port=1", "lock.wait-time=0s")
+		.withPropertyValues("spring.data.redis.port=" + FreePorts.next(), "lock.wait-time=0s")
 		.withBean(Orders.class);
 
 	@Test

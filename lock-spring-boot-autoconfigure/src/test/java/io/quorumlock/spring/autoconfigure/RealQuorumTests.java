@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -25,10 +24,12 @@ import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -63,7 +64,7 @@ class RealQuorumTests {
 
 	@Test
 	void oneInstanceAtATimeOnThreeNodesAlsoWithoutOneOfThem() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			ConfigurableApplicationContext one = start(quorum);
 			ConfigurableApplicationContext two = start(quorum);
 			excludes(one, two);
@@ -81,12 +82,14 @@ class RealQuorumTests {
 
 	@Test
 	void nodeWithWhichTwoCouldWinIsNotUsedUntilTheOtherIsGone() {
-		try (RedisQuorum quorum = RedisQuorum.start(4)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(4)) {
 			List<String> uris = quorum.uris();
 			ConfigurableApplicationContext one = start("--lock.nodes=" + String.join(",", uris.subList(0, 3)));
+			Voters.awaitAll(one.getBean(LockManager.class));
 			ConfigurableApplicationContext two = start(
 					"--lock.nodes=" + String.join(",", uris.get(0), uris.get(1), uris.get(3)));
-			assertThat(details(two).toString()).contains("not used until instance ", "needs 2 of [127.0.0.1:");
+			Await.until("the conflict is seen", () -> details(two).toString().contains("not used until instance "));
+			assertThat(details(two).toString()).contains("needs 2 of [127.0.0.1:");
 			Await.until("the shared nodes vote", () -> health(two).getDetails().get("nodesVoting").equals(2));
 			assertThat(one.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
 			assertThat(two.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
@@ -97,20 +100,22 @@ class RealQuorumTests {
 
 	@Test
 	void nodeIsUsedAllTheSameIfThatIsWanted() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			start("--lock.nodes=" + quorum.uris().get(0));
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
+			Voters.awaitAll(start("--lock.nodes=" + quorum.uris().get(0)).getBean(LockManager.class));
 			ConfigurableApplicationContext two = start("--lock.nodes=" + quorum.nodes(),
 					"--lock.node-set-conflict=warn");
+			Voters.awaitAll(two.getBean(LockManager.class));
 			assertThat(details(two).toString()).doesNotContain("not used until");
 		}
 	}
 
 	@Test
 	void closingTheApplicationReleasesLeadershipWhileRedisIsConnected() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			ConfigurableApplicationContext one = start(quorum);
 			Events events = one.getBean(Events.class);
 			Await.until("the first leads", () -> one.getBean(Jobs.class).lead() != null);
+			Await.until("the first is told", () -> !events.of(LeadershipGranted.class).isEmpty());
 			ConfigurableApplicationContext two = start(quorum);
 			assertThat(two.getBean(Jobs.class).lead()).isNull();
 			Await.until("the second knows who leads",
@@ -120,8 +125,7 @@ class RealQuorumTests {
 						.map(Leader::instanceId)
 						.filter(instanceId(one)::equals)
 						.isPresent());
-			// A lease lasts 30 seconds, so if it were not released this would take too
-			// long
+			// A lease lasts an hour, so the second leads only if it is released
 			one.close();
 			Await.until("the second leads", () -> two.getBean(Jobs.class).lead() != null);
 			// The gate does not wait for those who are told
@@ -129,14 +133,15 @@ class RealQuorumTests {
 			long term = term(events.of(LeadershipGranted.class));
 			assertThat(term(events.of(LeadershipRevoked.class))).isEqualTo(term);
 			assertThat(term(two.getBean(Events.class).of(LeadershipGranted.class))).isGreaterThan(term);
-			assertThat(two.getBean(Events.class).of(LeaderChanged.class)).isNotEmpty();
+			Await.until("the second is told who leads",
+					() -> !two.getBean(Events.class).of(LeaderChanged.class).isEmpty());
 			assertThat(events.threads).doesNotContain("lock-watchdog").isNotEmpty();
 		}
 	}
 
 	@Test
 	void lockThatIsStillHeldWhenTheApplicationHasClosedStaysTaken() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			ConfigurableApplicationContext one = start(quorum);
 			ConfigurableApplicationContext two = start(quorum);
 			Lease lease = one.getBean(LockManager.class).tryAcquire(LeaseRequest.of("job", "a")).orElseThrow();
@@ -170,10 +175,11 @@ class RealQuorumTests {
 	 * thread could not go on.
 	 */
 	@Test
+	@Tag("slow")
 	@EnabledForJreRange(min = JRE.JAVA_21)
 	void manyVirtualThreadsWaitForOneLock() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			Jobs jobs = start("--lock.nodes=" + quorum.nodes(), "--lock.wait-time=60s").getBean(Jobs.class);
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
+			Jobs jobs = start(quorum).getBean(Jobs.class);
 			ExecutorService threads = (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor")
 				.invoke(null);
 			List<Future<?>> calls = new ArrayList<>();
@@ -181,7 +187,7 @@ class RealQuorumTests {
 				calls.add(threads.submit(() -> jobs.count("a")));
 			}
 			for (Future<?> call : calls) {
-				call.get(60, TimeUnit.SECONDS);
+				call.get();
 			}
 			threads.shutdown();
 			assertThat(jobs.counted()).isEqualTo(30);
@@ -195,13 +201,13 @@ class RealQuorumTests {
 		Thread thread = new Thread(() -> holder.getBean(Jobs.class).hold("a", entered, leave));
 		thread.start();
 		try {
-			assertThat(entered.await(10, TimeUnit.SECONDS)).isTrue();
+			entered.await();
 			assertThat(other.getBean(Jobs.class).attempt("a")).isNull();
 			assertThat(other.getBean(Jobs.class).attempt("b")).isEqualTo("ran b");
 		}
 		finally {
 			leave.countDown();
-			thread.join(TimeUnit.SECONDS.toMillis(10));
+			thread.join();
 		}
 		assertThat(other.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
 	}
@@ -232,9 +238,10 @@ class RealQuorumTests {
 	private ConfigurableApplicationContext start(String... args) {
 		ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
+			.initializers(Unhurried.withoutWaitingForNodes())
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
 					"spring.application.name=real-quorum", "lock.leader.retry-interval=100ms",
-					"lock.node-timeout=500ms",
+
 					// Another instance tries to get the lock at once
 					"lock.confirm-release=true")
 			.run(args);

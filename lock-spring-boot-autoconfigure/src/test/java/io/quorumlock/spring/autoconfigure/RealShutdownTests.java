@@ -1,18 +1,20 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.HeldLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
+import io.quorumlock.election.LeadershipState;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import io.quorumlock.testkit.Await;
@@ -20,6 +22,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
@@ -30,6 +33,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -43,7 +47,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RealShutdownTests {
 
-	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+	/** What happens in both applications, in its order. */
+	private final Log log = new Log();
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
@@ -57,42 +62,49 @@ class RealShutdownTests {
 
 	@Test
 	void requestAndJobOfTheLeaderRunToTheirEndBeforeAnotherInstanceLeads() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			ConfigurableApplicationContext one = start(quorum);
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
+			ConfigurableApplicationContext one = start(quorum, "first");
 			Work work = one.getBean(Work.class);
-			assertThat(work.job.begun.await(10, TimeUnit.SECONDS)).isTrue();
+			work.job.begun.await();
 			CompletableFuture<HttpResponse<String>> response = Requests.get(one, "/slow");
-			assertThat(work.request.begun.await(10, TimeUnit.SECONDS)).isTrue();
-			ConfigurableApplicationContext two = start(quorum);
+			work.request.begun.await();
+			ConfigurableApplicationContext two = start(quorum, "second");
 			two.getBean(Work.class).mayEnd();
 			Await.until("the second knows who leads",
 					() -> leadership(two).leader().map(Leader::instanceId).filter(instanceId(one)::equals).isPresent());
 			Thread closing = new Thread(one::close);
 			closing.start();
 			Await.until("the gates are closed", () -> !leadership(one).isLeader());
-			retry();
+			assertThat(holderOfTheRole(two)).isEqualTo(instanceId(one));
 			work.request.mayEnd.countDown();
-			assertThat(response.get(10, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
+			assertThat(response.get().statusCode()).isEqualTo(200);
 			assertThat(response.get().body()).isEqualTo("done");
-			assertThat(one.getBean(WebServerStopped.class).latch.await(10, TimeUnit.SECONDS)).isTrue();
-			retry();
+			one.getBean(WebServerStopped.class).latch.await();
+			Await.until("the first waits for its job",
+					() -> leadership(one).status().state() == LeadershipState.DRAINING);
+			assertThat(holderOfTheRole(two)).isEqualTo(instanceId(one));
 			work.job.mayEnd.countDown();
-			closing.join(TimeUnit.SECONDS.toMillis(10));
-			assertThat(closing.isAlive()).isFalse();
-			// A lease lasts 30 seconds, so it was released
-			Grants grants = two.getBean(Grants.class);
-			Await.until("the second leads", () -> grants.firstAt != 0);
-			assertThat(work.job.result).isEqualTo("done");
-			assertThat(grants.firstAt - work.request.endedAt).isPositive();
-			assertThat(grants.firstAt - work.job.endedAt).isPositive();
+			closing.join();
+			// A lease lasts an hour, so the second leads only if it was released
+			Await.until("the second leads", () -> this.log.lines.contains("second leads"));
+			assertThat(this.log.lines).containsSubsequence("first request done", "first job done", "second leads");
 		}
 	}
 
-	/** A successor that did not have to wait would have led by then. */
-	private static void retry() {
-		long start = System.nanoTime();
-		Await.until("the second has asked again",
-				() -> System.nanoTime() - start > RETRY_INTERVAL.multipliedBy(3).toNanos());
+	/** Asks the nodes, which know of a release before any successor does. */
+	private static String holderOfTheRole(ConfigurableApplicationContext application) {
+		return application.getBean(QuorumLockManager.class)
+			.engine()
+			.monitor()
+			.heldLocks()
+			.toCompletableFuture()
+			.join()
+			.locks()
+			.stream()
+			.filter((held) -> held.lock().isRole() && held.nodes() >= 2)
+			.map(HeldLock::holder)
+			.findAny()
+			.orElse("nobody");
 	}
 
 	private static Leadership leadership(ConfigurableApplicationContext application) {
@@ -103,11 +115,12 @@ class RealShutdownTests {
 		return application.getBean(LeaderElection.class).instanceId();
 	}
 
-	private ConfigurableApplicationContext start(RedisQuorum quorum) {
+	private ConfigurableApplicationContext start(RedisQuorum quorum, String instance) {
 		ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false", "server.port=0",
-					"spring.application.name=real-shutdown", "lock.node-timeout=500ms",
-					"lock.leader.retry-interval=" + RETRY_INTERVAL.toMillis() + "ms")
+					"spring.application.name=real-shutdown", "lock.instance-id=" + instance,
+					"lock.leader.retry-interval=100ms")
+			.initializers(new Unhurried(), (context) -> context.getBeanFactory().registerSingleton("log", this.log))
 			.run("--lock.nodes=" + quorum.nodes());
 		this.applications.add(application);
 		this.works.add(application.getBean(Work.class));
@@ -124,35 +137,52 @@ class RealShutdownTests {
 
 	}
 
+	static final class Log {
+
+		final List<String> lines = new CopyOnWriteArrayList<>();
+
+	}
+
 	static final class Slow {
 
 		final CountDownLatch begun = new CountDownLatch(1);
 
 		final CountDownLatch mayEnd = new CountDownLatch(1);
 
-		volatile String result;
+		private final Log log;
 
-		volatile long endedAt;
+		private final String name;
+
+		Slow(Log log, String name) {
+			this.log = log;
+			this.name = name;
+		}
 
 		String run() {
+			String result = "done";
 			this.begun.countDown();
 			try {
-				this.result = this.mayEnd.await(20, TimeUnit.SECONDS) ? "done" : "too slow";
+				this.mayEnd.await();
 			}
 			catch (InterruptedException ex) {
-				this.result = "interrupted";
+				result = "interrupted";
 			}
-			this.endedAt = System.nanoTime();
-			return this.result;
+			this.log.lines.add(this.name + " " + result);
+			return result;
 		}
 
 	}
 
 	static class Work {
 
-		final Slow request = new Slow();
+		final Slow request;
 
-		final Slow job = new Slow();
+		final Slow job;
+
+		Work(Log log, @Value("${lock.instance-id}") String instance) {
+			this.request = new Slow(log, instance + " request");
+			this.job = new Slow(log, instance + " job");
+		}
 
 		void mayEnd() {
 			this.request.mayEnd.countDown();
@@ -224,15 +254,11 @@ class RealShutdownTests {
 
 	}
 
-	static class Grants {
-
-		volatile long firstAt;
+	record Grants(Log log, Environment environment) {
 
 		@EventListener
 		void on(LeadershipGranted granted) {
-			if (this.firstAt == 0) {
-				this.firstAt = System.nanoTime();
-			}
+			this.log.lines.add(this.environment.getProperty("lock.instance-id") + " leads");
 		}
 
 	}

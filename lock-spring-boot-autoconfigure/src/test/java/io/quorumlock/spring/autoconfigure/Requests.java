@@ -5,7 +5,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import org.springframework.context.ApplicationContext;
@@ -33,7 +32,7 @@ public final class Requests {
 
 	private static HttpRequest.Builder request(ApplicationContext context, String path) {
 		String port = context.getEnvironment().getRequiredProperty("local.server.port");
-		return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(Duration.ofSeconds(30));
+		return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
 	}
 
 }

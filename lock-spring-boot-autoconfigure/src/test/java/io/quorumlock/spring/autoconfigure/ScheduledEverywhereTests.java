@@ -8,6 +8,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,8 @@ class ScheduledEverywhereTests {
 			.run((context) -> {
 				context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0],
 						context.getSourceApplicationContext(), Duration.ZERO));
-				assertThat(Jobs.created.await(1, TimeUnit.SECONDS)).isFalse();
+				BackgroundCalls.awaitEnd(context.getBean(ScheduledRuns.class));
+				assertThat(Jobs.created.getCount()).isOne();
 			});
 	}
 

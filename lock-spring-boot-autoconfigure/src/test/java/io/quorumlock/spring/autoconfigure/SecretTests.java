@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -26,7 +27,9 @@ import io.quorumlock.spring.autoconfigure.actuate.LockMetricsAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LocksEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.metrics.LockMetrics;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -72,21 +75,25 @@ class SecretTests {
 			Path audit = this.directory.resolve("locks.audit");
 			Stream<String> nodes = Stream.of(one, two, three)
 				.map((server) -> "redis://:" + SECRET + "@127.0.0.1:" + server.port());
-			runner(nodes.collect(Collectors.joining(",")), audit).run((context) -> {
+			runner(nodes.collect(Collectors.joining(",")), audit).withInitializer(new Unhurried()).run((context) -> {
 				LockManager locks = context.getBean(LockManager.class);
 				Lease lease = locks.acquire(LeaseRequest.of("orders", "42"));
 				this.seen.add(lease.toString());
 				context.getBean(LeaderElection.class).campaign("reports");
 				Await.until("it leads", () -> context.getBean(LeaderElection.class).leadership("reports").isLeader());
+				// The answer of a node comes after it has processed all earlier requests
+				Voters.awaitAll(locks);
 				Set<String> sessions = sessions(one.port());
 				assertThat(sessions).isNotEmpty();
 				lookEverywhere(context);
 				two.kill();
 				three.kill();
-				Throwable failure = catchThrowable(() -> locks.acquire(LeaseRequest.of("orders", "43")));
+				Throwable failure = catchThrowable(
+						() -> locks.acquire(LeaseRequest.of("orders", "43").withWaitTime(Duration.ZERO)));
 				this.seen.add(failure + " " + failure.getCause() + " " + List.of(failure.getSuppressed()));
 				lookEverywhere(context);
 				this.seen.add(Files.readString(audit));
+				lease.close();
 				assertThat(Stream.concat(this.seen.stream(), Stream.of(output.getAll())))
 					.allSatisfy((text) -> assertThat(text).doesNotContain(SECRET).doesNotContain(sessions));
 			});
@@ -97,6 +104,7 @@ class SecretTests {
 	void wrongSecretDoesNotAppearEither(CapturedOutput output) {
 		try (RedisServer redis = RedisServer.start("--requirepass", "p1anted-other")) {
 			runner("redis://:" + SECRET + "@127.0.0.1:" + redis.port(), this.directory.resolve("locks.audit"))
+				.withInitializer(Unhurried.withoutWaitingForNodes())
 				.withPropertyValues("lock.startup-check=fail")
 				.run((context) -> {
 					Throwable failure = context.getStartupFailure();
@@ -121,6 +129,7 @@ class SecretTests {
 					LocksEndpointAutoConfiguration.class, LockAuditAutoConfiguration.class,
 					AuditEventsEndpointAutoConfiguration.class, LeadershipEndpointAutoConfiguration.class,
 					LockHealthContributorAutoConfiguration.class))
+			.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + FreePorts.next())
 			.withPropertyValues("server.port=0", "management.endpoints.web.exposure.include=*", "lock.restart-guard=0",
 					"lock.nodes=" + nodes, "lock.audit.type=file", "lock.audit.file=" + audit);
 	}

@@ -28,7 +28,8 @@ class SettingTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class, LocksDisabledAutoConfiguration.class,
-				TransactionFenceAutoConfiguration.class));
+				TransactionFenceAutoConfiguration.class))
+		.withInitializer(Unhurried.withoutWaitingForNodes());
 
 	@ParameterizedTest
 	@ValueSource(strings = { "yes", "on", "1", "", "true ", "TRUE" })

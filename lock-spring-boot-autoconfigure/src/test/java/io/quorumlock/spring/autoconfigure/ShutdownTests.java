@@ -47,24 +47,25 @@ class ShutdownTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false", "server.port=0",
 					"test.hand-off=" + handOff)
+			.initializers(Unhurried.withoutWaitingForNodes())
 			.run();
 		Election election = context.getBean(Election.class);
 		Slow request = context.getBean(SlowController.class).work;
 		Slow job = context.getBean(SlowJob.class).work;
 		CompletableFuture<HttpResponse<String>> response = Requests.get(context, "/slow");
-		assertThat(request.begun.await(10, TimeUnit.SECONDS)).isTrue();
-		assertThat(job.begun.await(10, TimeUnit.SECONDS)).isTrue();
+		request.begun.await();
+		job.begun.await();
 		Thread closing = new Thread(context::close);
 		closing.start();
 		Await.until("the gates are closed", () -> election.log.contains("quiesced"));
 		assertThat(election.leadership("default").enter()).isEmpty();
 		request.mayEnd.countDown();
-		assertThat(response.get(10, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
+		assertThat(response.get().statusCode()).isEqualTo(200);
 		Await.until("the campaigns are being stopped", () -> election.log.contains("stopping"));
 		assertThat(election.log).containsExactly("quiesced", "request done", "stopping");
 		assertThat(closing.isAlive()).isTrue();
 		job.mayEnd.countDown();
-		closing.join(TimeUnit.SECONDS.toMillis(10));
+		closing.join();
 		assertThat(election.log).containsExactly("quiesced", "request done", "stopping", "job done", "stopped",
 				"connections closed");
 	}
@@ -113,7 +114,8 @@ class ShutdownTests {
 		String run() {
 			this.begun.countDown();
 			try {
-				return this.mayEnd.await(20, TimeUnit.SECONDS) ? "done" : "too slow";
+				this.mayEnd.await();
+				return "done";
 			}
 			catch (InterruptedException ex) {
 				return "interrupted";

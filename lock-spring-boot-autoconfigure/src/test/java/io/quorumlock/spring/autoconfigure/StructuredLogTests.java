@@ -49,7 +49,7 @@ class StructuredLogTests {
 
 	@Test
 	void lostLeaseIsAWarningWithFields() {
-		try (RedisServer redis = RedisServer.start()) {
+		try (RedisServer redis = RedisServer.shared()) {
 			runner(redis).run((context) -> {
 				try (JsonLines log = new JsonLines(context.getEnvironment())) {
 					assertThatExceptionOfType(LeaseLostException.class)
@@ -70,7 +70,7 @@ class StructuredLogTests {
 
 	@Test
 	void contendedCallIsNoWarning() {
-		try (RedisServer redis = RedisServer.start()) {
+		try (RedisServer redis = RedisServer.shared()) {
 			runner(redis).run((context) -> {
 				Orders orders = context.getBean(Orders.class);
 				ExecutorService threads = Executors.newSingleThreadExecutor();
@@ -94,7 +94,7 @@ class StructuredLogTests {
 
 	@Test
 	void nodeThatIsGoneIsOneWarningWithItsName() {
-		try (RedisServer redis = RedisServer.start()) {
+		try (RedisServer redis = RedisServer.shared()) {
 			runner(redis).run((context) -> {
 				try (JsonLines log = new JsonLines(context.getEnvironment())) {
 					redis.kill();
@@ -123,6 +123,7 @@ class StructuredLogTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataRedisAutoConfiguration.class,
 					LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
+			.withInitializer(new Unhurried())
 			.withPropertyValues("lock.nodes=" + redis.uri(), "lock.instance-id=shop-1", "lock.restart-guard=0")
 			.withBean(Orders.class);
 	}
@@ -213,6 +214,7 @@ class StructuredLogTests {
 		}
 
 		Map<String, Object> only(String level) {
+			Await.until("there is a line with the level " + level, () -> levels().contains(level));
 			List<Map<String, Object>> found = this.lines.stream().filter((line) -> level.equals(level(line))).toList();
 			assertThat(found).hasSize(1);
 			return found.get(0);

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -51,12 +51,12 @@ class TransactionTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lockOutside", "lockWithin" })
 	void noUpdateIsLostBetweenTwoInstances(String way) {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			String nodes = "lock.nodes=" + quorum.nodes();
 			List<CompletableFuture<Void>> workers = new ArrayList<>();
 			for (int i = 0; i < 2; i++) {
 				Consumer<Orders> call = way.equals("lockOutside") ? Orders::lockOutside : Orders::lockWithin;
-				Orders orders = start(nodes, "lock.wait-time=60s").getBean(Orders.class);
+				Orders orders = start(nodes).getBean(Orders.class);
 				workers.add(CompletableFuture.runAsync(() -> {
 					for (int time = 0; time < TIMES; time++) {
 						call.accept(orders);
@@ -165,8 +165,9 @@ class TransactionTests {
 
 	private ConfigurableApplicationContext start(FakeLockManager locks, String... properties) {
 		SpringApplicationBuilder builder = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.initializers(new Unhurried())
 			.properties(properties)
-			.properties(this.database.property(), "logging.level.root=warn", "spring.flyway.enabled=false");
+			.properties(this.database.property(), "logging.level.root=warn", "spring.main.banner-mode=off");
 		if (locks != null) {
 			builder.initializers((context) -> context.getBeanFactory().registerSingleton("locks", locks));
 		}
@@ -175,7 +176,7 @@ class TransactionTests {
 		return context;
 	}
 
-	@EnableAutoConfiguration
+	@Import(TransactionalApplication.class)
 	@Configuration(proxyBeanMethods = false)
 	static class Application {
 

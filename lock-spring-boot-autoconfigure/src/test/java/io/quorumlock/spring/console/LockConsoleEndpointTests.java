@@ -1,7 +1,6 @@
 package io.quorumlock.spring.console;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +12,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.actuate.LeadershipEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockConsoleEndpointAutoConfiguration;
@@ -20,8 +20,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LocksEndpointAutoConfiguration
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -45,16 +44,11 @@ class LockConsoleEndpointTests {
 	private static final String[] UNRESTRICTED = { "management.endpoint.locks.access=UNRESTRICTED",
 			"management.endpoint.leadership.access=UNRESTRICTED" };
 
-	private static RedisQuorum quorum;
+	private final RedisQuorum quorum = RedisQuorum.shared(3);
 
-	@BeforeAll
-	static void start() {
-		quorum = RedisQuorum.start(3);
-	}
-
-	@AfterAll
-	static void stop() {
-		quorum.close();
+	@AfterEach
+	void close() {
+		this.quorum.close();
 	}
 
 	@Test
@@ -62,7 +56,7 @@ class LockConsoleEndpointTests {
 		runBoth((holder, asked) -> {
 			Lease lease = acquire(holder, LeaseRequest.of("orders", "<b>42</b>"));
 			CompletionStage<Lease> waiter = asked.getBean(LockManager.class)
-				.acquireAsync(LeaseRequest.of("orders", "<b>42</b>").withWaitTime(Duration.ofSeconds(30)));
+				.acquireAsync(LeaseRequest.of("orders", "<b>42</b>"));
 			String row = "<tr data-lock=\"orders/&lt;b&gt;42&lt;/b&gt;\">.*?</tr>";
 			Await.until("the waiter", () -> find(row, page(asked), ">asked</span> for") != null);
 			assertThat(find(row, page(asked), "")).contains(">holder</span>").doesNotContain("<b>", "<button");
@@ -82,6 +76,8 @@ class LockConsoleEndpointTests {
 			String button = find("<button[^>]*data-post=\"locks/orders\"[^>]*>", page(asked), "data-arg-key=\"42\"");
 			FencingToken token = lease.fencingToken();
 			assertThat(button).contains("data-arg-token=\"" + token + '"');
+			Await.until("both listen",
+					() -> this.quorum.server(0).execute("PUBLISH lock:{0}:v1:channel:locks:shop nothing").equals(":2"));
 			HttpResponse<String> answer = Requests.post(asked, "/actuator/locks/orders",
 					"{\"key\": \"42\", \"scope\": \"APPLICATION\", \"token\": \"" + token + "\"}");
 			assertThat(answer.statusCode()).isEqualTo(202);
@@ -90,6 +86,8 @@ class LockConsoleEndpointTests {
 			Await.until("a leader",
 					() -> find("<tr data-role=\"reports\">.*?</tr>", page(asked), ">holder</span> for") != null);
 			assertThat(page(asked)).contains("data-post=\"leadership/reports\"");
+			Await.until("the asked instance knows the leader",
+					() -> asked.getBean(LeaderElection.class).leadership("reports").leader().isPresent());
 			String term = find("data-arg-expected-term=\"\\d+\"", page(asked), "").replaceAll("\\D", "");
 			assertThat(Requests
 				.post(asked, "/actuator/leadership/reports",
@@ -118,9 +116,10 @@ class LockConsoleEndpointTests {
 	@Test
 	void linksFollowTheConfiguredPaths() {
 		run("asked", (context) -> {
-			acquire(context, LeaseRequest.of("orders"));
+			Lease lease = acquire(context, LeaseRequest.of("orders"));
 			String page = Requests.get(context, "/actuator/ops/console").join().body();
 			assertThat(page).contains("href=\"console/console.css\"").contains("data-post=\"../taken/orders\"");
+			lease.close();
 		}, "management.endpoints.web.path-mapping.lockconsole=ops/console",
 				"management.endpoints.web.path-mapping.locks=taken", UNRESTRICTED[0]);
 	}
@@ -147,20 +146,21 @@ class LockConsoleEndpointTests {
 		return (matcher.find() && matcher.group().contains(content)) ? matcher.group() : null;
 	}
 
-	private static void runBoth(Walk walk, String... properties) {
+	private void runBoth(Walk walk, String... properties) {
 		run("holder", (holder) -> run("asked", (asked) -> walk.run(holder, asked), properties), properties);
 	}
 
-	private static void run(String id, ContextConsumer<AssertableWebApplicationContext> walk, String... properties) {
+	private void run(String id, ContextConsumer<AssertableWebApplicationContext> walk, String... properties) {
 		new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
 			.withInitializer(new ServerPortInfoApplicationContextInitializer())
+			.withInitializer(new Unhurried())
 			.withUserConfiguration(WebServer.class)
 			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
 					RedisLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class,
 					LeadershipEndpointAutoConfiguration.class, LockConsoleEndpointAutoConfiguration.class))
 			.withPropertyValues("server.port=0", "management.endpoints.web.exposure.include=*",
-					"lock.nodes=" + quorum.nodes(), "lock.namespace=shop", "lock.instance-id=" + id,
-					"lock.restart-guard=0", "lock.node-timeout=1s", "lock.leader.enabled=" + id.equals("holder"))
+					"lock.nodes=" + this.quorum.nodes(), "lock.namespace=shop", "lock.instance-id=" + id,
+					"lock.leader.enabled=" + id.equals("holder"))
 			.withPropertyValues(properties)
 			.run(walk);
 	}

@@ -16,6 +16,7 @@ import io.quorumlock.event.LeaseEvent.Source;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,7 @@ class LockEventPublisherTests {
 			publisher.onEvent(new NodeEvent.Renewed("a:1", Duration.ofSeconds(9), LEASE_TIME));
 			publisher.onEvent(new NodeEvent.Restarted("a:1", LEASE_TIME));
 			publisher.onEvent(new NodeEvent.QuarantineEnded("a:1"));
+			awaitPublished(9);
 		}
 		assertThat(audited()).map(AuditEvent::getType)
 			.containsExactly("LOCK_ACQUIRED", "LOCK_RELEASED", "LOCK_HANDED_ON", "LOCK_LOST", "NODE_RENEWED_LATE",
@@ -71,6 +73,7 @@ class LockEventPublisherTests {
 			publisher.onEvent(acquired(7, Source.HANDED_ON));
 			publisher.onEvent(acquired(8, Source.NODES));
 			publisher.onEvent(acquired(9, Source.NODES));
+			awaitPublished(6);
 		}
 		assertThat(audited()).map(AuditEvent::getType)
 			.containsExactly("QUORUM_LOST", "LOCK_HANDED_ON", "QUORUM_RESTORED", "LOCK_ACQUIRED", "LOCK_ACQUIRED");
@@ -88,6 +91,7 @@ class LockEventPublisherTests {
 		})) {
 			publisher.onEvent(acquired(7, Source.NODES));
 			publisher.onEvent(acquired(8, Source.NODES));
+			awaitPublished(2);
 		}
 		assertThat(attempts).hasValue(2);
 		assertThat(audited()).hasSize(2);
@@ -106,7 +110,7 @@ class LockEventPublisherTests {
 			for (int token = 1; token <= 5; token++) {
 				publisher.onEvent(acquired(token, Source.NODES));
 			}
-			publisher.close();
+			awaitPublished(5);
 			assertThat(errors.messages()).singleElement().asString().contains("Cannot write audit events");
 		}
 		assertThat(this.published).filteredOn(LockEvent.class::isInstance).hasSize(5);
@@ -130,6 +134,7 @@ class LockEventPublisherTests {
 				publisher.onEvent(acquired(token, Source.NODES));
 			}
 			go.countDown();
+			awaitPublished(10_001);
 		}
 		List<AuditEvent> audited = audited();
 		assertThat(audited).hasSize(10_002);
@@ -138,12 +143,18 @@ class LockEventPublisherTests {
 	}
 
 	@Test
-	void worksWithoutTheActuator() {
+	void closingPublishesTheEventsSoFarAlsoWithoutTheActuator() {
 		LockEventPublisher publisher = new LockEventPublisher(this.published::add, null, Ticker.system());
 		try (publisher) {
 			publisher.onEvent(acquired(7, Source.NODES));
 		}
 		assertThat(this.published).hasSize(1);
+	}
+
+	/** Closing the publisher waits for the events for only two seconds. */
+	private void awaitPublished(int events) {
+		Await.until(events + " events are published",
+				() -> this.published.stream().filter(LockEvent.class::isInstance).count() >= events);
 	}
 
 	private static LockEventPublisher publisher(ApplicationEventPublisher publisher) {

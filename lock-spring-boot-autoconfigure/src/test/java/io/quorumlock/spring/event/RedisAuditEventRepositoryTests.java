@@ -2,20 +2,23 @@ package io.quorumlock.spring.event;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.data.domain.Range;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.stream.RecordId;
 import org.springframework.data.redis.connection.stream.StreamRecords;
+import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,11 +31,11 @@ class RedisAuditEventRepositoryTests {
 
 	private static final String KEY = "audit";
 
-	private final RedisServer server = RedisServer.start();
+	private final RedisServer server = RedisServer.shared();
 
 	private final LettuceConnectionFactory connections = new LettuceConnectionFactory(
 			new RedisStandaloneConfiguration("127.0.0.1", this.server.port()),
-			LettuceClientConfiguration.builder().commandTimeout(Duration.ofSeconds(1)).build());
+			LettuceClientConfiguration.builder().commandTimeout(Patience.LIMIT).build());
 
 	private StringRedisTemplate redis;
 
@@ -51,12 +54,23 @@ class RedisAuditEventRepositoryTests {
 
 	@Test
 	void eventThatMayHaveBeenWrittenBreaksNoChain() {
+		AtomicBoolean replyIsLost = new AtomicBoolean();
+		this.redis = new StringRedisTemplate(this.connections) {
+
+			@Override
+			public <T> T execute(RedisCallback<T> action, boolean exposeConnection, boolean pipeline) {
+				T reply = super.execute(action, exposeConnection, pipeline);
+				if (replyIsLost.getAndSet(false)) {
+					throw new QueryTimeoutException("The reply was lost");
+				}
+				return reply;
+			}
+
+		};
 		RedisAuditEventRepository repository = repository();
 		repository.add(event("a"));
-		this.server.execute("CLIENT PAUSE 2500 WRITE");
-		assertThatExceptionOfType(RuntimeException.class).isThrownBy(() -> repository.add(event("b")));
-		// On a connection of its own: what comes later on this one waits as well
-		Await.until("it is written after all", () -> this.server.execute("XLEN " + KEY).equals(":2"));
+		replyIsLost.set(true);
+		assertThatExceptionOfType(QueryTimeoutException.class).isThrownBy(() -> repository.add(event("b")));
 		repository.add(event("c"));
 		repository.add(event("d"));
 		assertThat(repository.find(null, null, null)).map(AuditEvent::getPrincipal)
@@ -103,7 +117,7 @@ class RedisAuditEventRepositoryTests {
 	}
 
 	private RedisAuditEventRepository repository() {
-		return new RedisAuditEventRepository(this.redis, KEY, 1000, Duration.ofMinutes(1));
+		return new RedisAuditEventRepository(this.redis, KEY, 1000, Duration.ofDays(1));
 	}
 
 	private static AuditEvent event(String principal) {

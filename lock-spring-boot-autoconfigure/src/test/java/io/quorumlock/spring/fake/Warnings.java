@@ -1,6 +1,7 @@
 package io.quorumlock.spring.fake;
 
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -23,6 +24,8 @@ public final class Warnings implements AutoCloseable {
 		this.logger = (Logger) LoggerFactory.getLogger(type);
 		this.level = this.logger.getLevel();
 		this.logger.setLevel(Level.WARN);
+		// Other threads log while a test reads the messages
+		this.appender.list = new CopyOnWriteArrayList<>();
 		this.logger.addAppender(this.appender);
 		this.appender.start();
 	}

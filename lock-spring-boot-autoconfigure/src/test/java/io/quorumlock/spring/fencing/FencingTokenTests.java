@@ -13,14 +13,17 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -57,9 +60,10 @@ class FencingTokenTests {
 
 	@Test
 	void otherServiceRefusesAFormerHolder() {
-		try (ConfigurableApplicationContext service = new SpringApplicationBuilder(Warehouse.class).run(
-				"--server.port=0", "--spring.datasource.url=jdbc:h2:mem:warehouse",
-				"--spring.application.name=warehouse", "--lock.nodes=datasource", "--lock.restart-guard=0")) {
+		try (ConfigurableApplicationContext service = new SpringApplicationBuilder(Warehouse.class)
+			.initializers(new Unhurried())
+			.run("--server.port=0", "--spring.datasource.url=jdbc:h2:mem:warehouse",
+					"--spring.application.name=warehouse", "--lock.nodes=datasource", "--lock.restart-guard=0")) {
 			RestClient client = RestClient.builder()
 				.baseUrl("http://localhost:" + service.getEnvironment().getProperty("local.server.port"))
 				.requestInterceptor(this.tokens)
@@ -79,7 +83,7 @@ class FencingTokenTests {
 
 	@Test
 	void redisRefusesAFormerHolder() throws Exception {
-		try (RedisServer server = RedisServer.start()) {
+		try (RedisServer server = RedisServer.shared()) {
 			LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", server.port());
 			connections.start();
 			StringRedisTemplate redis = new StringRedisTemplate(connections);
@@ -101,6 +105,7 @@ class FencingTokenTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void fencesOutlastEvictionAndWorkForAnyKeyOfACluster() throws Exception {
 		try (RedisServer server = RedisServer.startMember(true)) {
 			LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", server.port());
@@ -172,7 +177,7 @@ class FencingTokenTests {
 	 * The other service.
 	 */
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@EnableAutoConfiguration(exclude = DataRedisAutoConfiguration.class)
 	@RestController
 	static class Warehouse {
 

@@ -18,12 +18,18 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -37,6 +43,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dseconds} says for how long this is measured, after a sixth of it to warm up,
  * and {@code -Drate} how many locks are taken in a second.
  */
+@RealTime
+@OpenEnded
+@Tag("once")
 class LoadTests {
 
 	private static final Duration LONGEST_SCRAPE = Duration.ofMillis(50);
@@ -52,7 +61,7 @@ class LoadTests {
 
 	@Test
 	void scrapesStayShortAndSeriesFew() throws Exception {
-		try (RedisQuorum quorum = RedisQuorum.start(3); ConfigurableApplicationContext application = start(quorum)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3); ConfigurableApplicationContext application = start(quorum)) {
 			// The metrics of the web server begin with the first scrape
 			scrapes(application, 1);
 			measure(application);
@@ -61,6 +70,9 @@ class LoadTests {
 
 	private void measure(ConfigurableApplicationContext application) throws IOException, InterruptedException {
 		try (PacedCalls calls = new PacedCalls(this.rate, calls(application))) {
+			// The series of a lock name begin with its first call, and later calls must
+			// add none
+			Await.until("some calls have ended", () -> calls.completed() >= 100);
 			List<Scrape> warmUp = scrapes(application, Math.max(1, this.seconds / 6));
 			long before = calls.completed();
 			long start = System.nanoTime();
@@ -103,6 +115,7 @@ class LoadTests {
 
 	private static ConfigurableApplicationContext start(RedisQuorum quorum) {
 		return new SpringApplicationBuilder(ShopApplication.class).bannerMode(Banner.Mode.OFF)
+			.initializers(new Unhurried())
 			.run("--server.port=0", "--management.endpoints.web.exposure.include=prometheus",
 					"--lock.nodes=" + quorum.nodes());
 	}
@@ -120,7 +133,7 @@ class LoadTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
+	@EnableAutoConfiguration(exclude = { DataSourceAutoConfiguration.class, DataRedisAutoConfiguration.class })
 	static class ShopApplication {
 
 		@Bean

@@ -5,10 +5,14 @@ import java.util.List;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,13 +22,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The stack ends at every possible line, also during the first locks of a process.
  */
-@Tag("slow")
+@RealTime
+@Tag("once")
 class StackOverflowTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "same", "other", "between" })
 	void noLockStaysTaken(String first) {
-		try (RedisServer server = RedisServer.start()) {
+		try (RedisServer server = RedisServer.shared()) {
 			ProcessBuilder command = ChildJvm.command(Recursion.class, List.of("-XX:+UseSerialGC", "-Xss400k"));
 			command.command().addAll(List.of(server.uri(), first));
 			try (ChildJvm process = ChildJvm.start("recursion", command, (line) -> !line.contains("overflows"))) {
@@ -38,7 +43,7 @@ class StackOverflowTests {
 		private static Recursion proxy;
 
 		public static void main(String[] arguments) throws InterruptedException {
-			try (QuorumLockManager locks = RedisLocks.connect(arguments[0])) {
+			try (QuorumLockManager locks = connect(arguments[0])) {
 				proxy = LockedProxies.of(locks, new Recursion());
 				int overflows = 0;
 				for (int offset = 0; offset < 40; offset++) {
@@ -58,6 +63,19 @@ class StackOverflowTests {
 				System.out
 					.println(overflows + " overflows, " + locks.engine().monitor().locks().size() + " locks left");
 			}
+		}
+
+		private static QuorumLockManager connect(String uri) {
+			QuorumSettings usual = QuorumSettings.defaults("application", "recursion", 1);
+			return RedisLocks.builder()
+				.nodes(uri)
+				.settings(new QuorumSettings(usual.namespace(), usual.instanceId(), 1, Patience.LEASE_TIME,
+						Patience.LIMIT, null, Patience.NODE_TIMEOUT, Patience.NODE_TIMEOUT, usual.drift(),
+						usual.retry(), Patience.LEASE_TIME))
+				.nodeSettings(RedisNodeSettings.defaults()
+					.withNodeTimeout(Patience.NODE_TIMEOUT)
+					.withPatience(Patience.LIMIT, Patience.LIMIT))
+				.connect();
 		}
 
 		private static void below(int frames, Runnable task) {

@@ -1,12 +1,10 @@
 package io.quorumlock.spring.metrics;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -16,13 +14,15 @@ import java.util.stream.Stream;
 
 import io.micrometer.common.docs.KeyName;
 import io.quorumlock.spring.observation.LockObservation;
+import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests that the alerts, the dashboard and the documentation know the metrics that there
@@ -113,13 +113,12 @@ class OperationsFilesTests {
 	}
 
 	@Test
+	@Installed("promtool")
+	@Tag("once")
 	void rulesDoWhatTheirTestsSay() throws IOException, InterruptedException {
-		Optional<Path> promtool = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-			.map((directory) -> Path.of(directory, "promtool"))
-			.filter(Files::isExecutable)
-			.findFirst();
-		assumeThat(promtool).as("promtool is on the PATH").isPresent();
-		Process process = new ProcessBuilder(promtool.orElseThrow().toString(), "test", "rules", "lock-rules-test.yml")
+
+		Process process = new ProcessBuilder(Programs.find("promtool").orElseThrow().toString(), "test", "rules",
+				"lock-rules-test.yml")
 			.directory(RULES.getParent().toFile())
 			.redirectErrorStream(true)
 			.start();

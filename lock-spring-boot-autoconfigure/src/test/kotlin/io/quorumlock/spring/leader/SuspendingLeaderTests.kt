@@ -6,6 +6,7 @@ import io.quorumlock.annotation.NotLeaderException
 import io.quorumlock.annotation.OnFollower
 import io.quorumlock.annotation.OnLeaseLost
 import io.quorumlock.spring.fake.FakeLeaderElection
+import io.quorumlock.testkit.Await
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.delay
@@ -15,12 +16,10 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.Timeout
 
 /**
  * Tests for suspending functions for the leader: the permit is held until they have returned, not until they suspend.
  */
-@Timeout(60)
 internal class SuspendingLeaderTests {
 
 	private val election = FakeLeaderElection()
@@ -50,6 +49,7 @@ internal class SuspendingLeaderTests {
 		target.running.await()
 		call.cancel()
 		call.join()
+		Await.until("the permit is back") { election.permits.isEmpty() }
 		assertThat(election.lastPermit().releases()).isOne()
 	}
 

@@ -7,6 +7,7 @@ import io.quorumlock.LockNotAcquiredException
 import io.quorumlock.annotation.DistributedLock
 import io.quorumlock.annotation.OnContention
 import io.quorumlock.spring.fake.FakeLockManager
+import io.quorumlock.testkit.Await
 import io.quorumlock.time.Ticker
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Dispatchers
@@ -46,7 +47,8 @@ internal class SuspendingFunctionTests {
 		target.running.await()
 		call.cancel()
 		call.join()
-		assertThat(locks.isHeld(JOB)).isFalse()
+		Await.until("the lock is free") { !locks.isHeld(JOB) }
+		assertThat(locks.lastLease().releases()).isOne()
 	}
 
 	@Test

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.lock
 
+import io.quorumlock.Lease
+import io.quorumlock.LeaseRequest
 import io.quorumlock.annotation.DistributedLock
 import io.quorumlock.job.ScheduledRun
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration
@@ -13,8 +15,10 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration
 import org.springframework.boot.test.context.runner.ApplicationContextRunner
 import org.springframework.scheduling.annotation.EnableScheduling
 import org.springframework.scheduling.annotation.Scheduled
+import org.springframework.scheduling.config.ScheduledTaskHolder
+import java.time.Year
+import java.time.ZoneId
 import java.util.concurrent.CompletableFuture
-import java.util.concurrent.TimeUnit
 
 /** Suspending functions that Spring's scheduler calls. */
 internal class SuspendingScheduledTests {
@@ -23,10 +27,28 @@ internal class SuspendingScheduledTests {
 	fun functionKnowsItsDueTime() {
 		ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration::class.java, LockAutoConfiguration::class.java))
-			.withUserConfiguration(FakeLockManager::class.java, FakeLeaderElection::class.java, Reports::class.java)
+			.withUserConfiguration(HeldBackLocks::class.java, FakeLeaderElection::class.java, Reports::class.java)
 			.run { context ->
-				assertThat(context.getBean(Reports::class.java).seen.get(20, TimeUnit.SECONDS).dueAt().nano).isZero()
+				context.getBean(ScheduledTaskHolder::class.java).scheduledTasks.single().task.runnable.run()
+				context.getBean(HeldBackLocks::class.java).mayGrant.complete(Unit)
+				val due = context.getBean(Reports::class.java).seen.get().dueAt().atZone(ZoneId.systemDefault())
+				assertThat(due).isEqualTo(Year.from(due).atDay(1).atStartOfDay(due.zone))
 			}
+	}
+
+	/**
+	 * Grants a lock only after the scheduler's call has returned, which is the usual order. If the lock comes
+	 * sooner, the library starts the function without its run, and `dueAt()` is the present time.
+	 */
+	class HeldBackLocks : FakeLockManager() {
+
+		val mayGrant = CompletableFuture<Unit>()
+
+		override fun acquire(request: LeaseRequest): Lease {
+			mayGrant.join()
+			return super.acquire(request)
+		}
+
 	}
 
 	@EnableScheduling
@@ -34,7 +56,7 @@ internal class SuspendingScheduledTests {
 
 		open val seen = CompletableFuture<ScheduledRun>()
 
-		@Scheduled(cron = "* * * * * *")
+		@Scheduled(cron = "@yearly")
 		@DistributedLock("reports")
 		open suspend fun write() {
 			val run = ScheduledRun.current()

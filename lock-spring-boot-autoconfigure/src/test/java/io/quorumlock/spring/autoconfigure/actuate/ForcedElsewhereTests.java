@@ -11,8 +11,10 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.actuate.autoconfigure.audit.AuditEventsEndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableWebApplicationContext;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.server.context.ServerPortInfoApplicationContextInitializer;
@@ -65,9 +66,13 @@ class ForcedElsewhereTests {
 
 	@Test
 	void onlyInstancesWithUnrestrictedAccessListen() {
-		run(UNRESTRICTED, (asker, holder, quorum) -> Await.until("both listen", () -> listeners(quorum).equals(":2")));
-		run("management.endpoint.locks.access=READ_ONLY",
-				(asker, holder, quorum) -> Await.until("one listens", () -> listeners(quorum).equals(":1")));
+		run("management.endpoint.locks.access=READ_ONLY", (asker, holder, quorum) -> {
+			Await.until("one listens", () -> !listeners(quorum).equals(":0"));
+			// A subscription of the holder would have reached the nodes before this
+			// question
+			Voters.awaitAll(holder.getBean(LockManager.class));
+			assertThat(listeners(quorum)).isEqualTo(":1");
+		});
 	}
 
 	private static String listeners(RedisQuorum quorum) {
@@ -75,7 +80,7 @@ class ForcedElsewhereTests {
 	}
 
 	private static void run(String holdersAccess, Walk walk) {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			runner(quorum, "shop-1").withPropertyValues(UNRESTRICTED)
 				.run((asker) -> runner(quorum, "shop-2").withPropertyValues(holdersAccess)
 					.run((holder) -> walk.take(asker, holder, quorum)));
@@ -85,9 +90,10 @@ class ForcedElsewhereTests {
 	private static WebApplicationContextRunner runner(RedisQuorum quorum, String instance) {
 		return new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
 			.withInitializer(new ServerPortInfoApplicationContextInitializer())
+			.withInitializer(new Unhurried())
 			.withUserConfiguration(WebServer.class)
-			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataRedisAutoConfiguration.class,
-					LockAutoConfiguration.class, RedisLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class,
+			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
+					RedisLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class,
 					LockAuditAutoConfiguration.class, AuditEventsEndpointAutoConfiguration.class))
 			.withPropertyValues("server.port=0", "management.endpoints.web.exposure.include=*",
 					"lock.nodes=" + quorum.nodes(), "lock.namespace=shop", "lock.audit.type=memory",

@@ -13,11 +13,11 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LockAuditAutoConfigurationTests {
 
-	private static RedisQuorum quorum;
+	private final RedisQuorum quorum = RedisQuorum.shared(3);
 
 	@TempDir
 	private Path directory;
@@ -49,17 +49,13 @@ class LockAuditAutoConfigurationTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockMetricsAutoConfiguration.class, LockAuditAutoConfiguration.class))
-		.withPropertyValues("lock.nodes=" + String.join(",", quorum.uris()),
-				"spring.data.redis.url=" + quorum.uris().get(0), "lock.instance-id=shop-1");
+		.withInitializer(new Unhurried())
+		.withPropertyValues("lock.nodes=" + String.join(",", this.quorum.uris()),
+				"spring.data.redis.url=" + this.quorum.uris().get(0), "lock.instance-id=shop-1");
 
-	@BeforeAll
-	static void start() {
-		quorum = RedisQuorum.start(3);
-	}
-
-	@AfterAll
-	static void stop() {
-		quorum.close();
+	@AfterEach
+	void close() {
+		this.quorum.close();
 	}
 
 	@Test
@@ -78,6 +74,10 @@ class LockAuditAutoConfigurationTests {
 		Path file = this.directory.resolve("locks.audit");
 		this.runner.withPropertyValues("lock.audit.type=file", "lock.audit.file=" + file).run((context) -> {
 			Lease lease = context.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "43"));
+			// The shutdown waits for only two seconds, so the release is all that is left
+			// to write
+			Await.until("the acquisition is written",
+					() -> !context.getBean(AuditEventRepository.class).find(null, null, "LOCK_ACQUIRED").isEmpty());
 			context.getSourceApplicationContext(ConfigurableApplicationContext.class)
 				.addApplicationListener((ContextClosedEvent event) -> lease.close());
 		});

@@ -15,6 +15,8 @@ import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.schedule.BackgroundCalls;
+import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -82,6 +84,8 @@ class LockJobsEndpointTests {
 	@Test
 	void mistakeInACommandNeverRunsTheMethod() {
 		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
+			AtomicInteger runs = context.getBean(Reports.class).runs();
+			Await.until("the method has run", () -> get(context, PATH).at("/jobs/0/last").isObject());
 			for (String body : List.of("{'action':'stop'}", "{'acton':'pause'}", "{'action':'pause','for':'2h'}",
 					"{'until':'2h'}", "{'action':'pause','until':'soon'}", "{'action':'pause','until':'30'}",
 					"{'action':'pause','until':'2020-01-01T00:00:00Z'}")) {
@@ -89,6 +93,8 @@ class LockJobsEndpointTests {
 				assertThat(answer.statusCode()).as(body).isEqualTo(400);
 				assertThat(answer.body()).containsAnyOf("'action'", "'until'");
 			}
+			BackgroundCalls.awaitEnd(context.getBean(ScheduledRuns.class));
+			assertThat(runs).hasValue(1);
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:"
 					+ context.getEnvironment().getProperty("local.server.port") + PATH + "/" + NAME));
 			HttpClient client = HttpClient.newHttpClient();

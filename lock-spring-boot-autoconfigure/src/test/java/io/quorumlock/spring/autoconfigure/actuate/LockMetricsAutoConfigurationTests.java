@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.actuate;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -24,7 +25,7 @@ class LockMetricsAutoConfigurationTests {
 			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class,
 					PrometheusMetricsExportAutoConfiguration.class, CompositeMeterRegistryAutoConfiguration.class,
 					LockAutoConfiguration.class, RedisLockAutoConfiguration.class, LockMetricsAutoConfiguration.class))
-			.withPropertyValues("lock.nodes=redis://127.0.0.1:1", "lock.startup-check=none")
+			.withPropertyValues("lock.nodes=redis://127.0.0.1:" + FreePorts.next(), "lock.startup-check=none")
 			.run((context) -> {
 				String metrics = context.getBean(PrometheusMeterRegistry.class).scrape();
 				assertThat(metrics.lines().filter((line) -> line.startsWith("# HELP lock_"))).isNotEmpty()

@@ -18,9 +18,11 @@ import io.quorumlock.LockScope;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.actuate.autoconfigure.audit.AuditEventsEndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableWebApplicationContext;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.server.context.ServerPortInfoApplicationContextInitializer;
@@ -140,15 +141,15 @@ class OperationsWalkTests {
 	}
 
 	private void run(Walk walk, String... properties) {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
 				.withInitializer(new ServerPortInfoApplicationContextInitializer())
+				.withInitializer(new Unhurried())
 				.withUserConfiguration(WebServer.class)
 				.withBean(OrderService.class)
-				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataRedisAutoConfiguration.class,
-						LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
-						LocksEndpointAutoConfiguration.class, LockAuditAutoConfiguration.class,
-						AuditEventsEndpointAutoConfiguration.class))
+				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
+						RedisLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class,
+						LockAuditAutoConfiguration.class, AuditEventsEndpointAutoConfiguration.class))
 				.withPropertyValues("server.port=0", "management.endpoints.web.exposure.include=*",
 						"lock.nodes=" + String.join(",", quorum.uris()), "lock.namespace=shop",
 						"lock.instance-id=shop-1", "lock.audit.type=memory", "lock.locks.orders.max-hold=10m")
@@ -180,10 +181,11 @@ class OperationsWalkTests {
 			answer = answer.replace(nodes.get(node), "redis-" + (node + 1) + ":6379");
 		}
 		answer = answer.replace(OrderService.class.getName(), "com.example.OrderService")
+			.replace("\"" + Patience.LEASE_TIME + "\"", "\"PT30S\"")
 			.replaceAll("\\d{16}", "1795316400123456")
 			.replaceAll("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z", "2026-11-22T03:00:00.123Z")
-			.replaceAll("\"held\" : \"PT[0-9.]+S\"", "\"held\" : \"PT0.25S\"")
-			.replaceAll("\"remaining\" : \"PT[0-9.]+S\"", "\"remaining\" : \"PT29.5S\"")
+			.replaceAll("\"held\" : \"PT[0-9.HMS]+\"", "\"held\" : \"PT0.25S\"")
+			.replaceAll("\"remaining\" : \"PT[0-9.HMS]+\"", "\"remaining\" : \"PT29.5S\"")
 			.replaceAll("\"held\" : \"\\d+ ms\"", "\"held\" : \"5 ms\"");
 		assertThat(Files.readString(PAGE)).contains("$ " + command + "\n" + answer + "\n----");
 	}

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,8 @@ class ComposeFileTests {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))
-				.withPropertyValues("lock.startup-check=fail", "lock.node-timeout=1s", "lock.nodes=" + server.uri())
+				.withInitializer(new Unhurried())
+				.withPropertyValues("lock.startup-check=fail", "lock.nodes=" + server.uri())
 				.run((context) -> assertThat(context).hasNotFailed());
 		}
 		assertThat(nodes()).allSatisfy((node) -> {

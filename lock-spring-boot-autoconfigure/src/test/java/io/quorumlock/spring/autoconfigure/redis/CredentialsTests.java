@@ -9,6 +9,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.redis.LockCredentialsProvider.Credentials;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
@@ -42,12 +43,15 @@ class CredentialsTests {
 		this.runner = new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 					RedisLockAutoConfiguration.class))
-			.withPropertyValues("lock.node-timeout=1s", "lock.startup-check=none");
+			.withInitializer(Unhurried.withoutWaitingForNodes())
+			.withPropertyValues("lock.startup-check=none");
 	}
 
 	@AfterEach
 	void stop() {
-		this.server.close();
+		if (this.server != null) {
+			this.server.close();
+		}
 	}
 
 	@Test
@@ -110,10 +114,10 @@ class CredentialsTests {
 					String reason = "no credentials: the provider failed with java.lang.IllegalStateException";
 					Await.until("it is told", () -> detail(context).contains(reason));
 					assertThat(detail(context)).doesNotContain("p1anted-secret");
-					assertThat(warnings.messages()).singleElement()
-						.asString()
-						.contains(reason)
-						.doesNotContain("p1anted-secret");
+					Await.until("it is logged", () -> warnings.messages().toString().contains(reason));
+					assertThat(warnings.messages()).noneMatch((message) -> message.contains("p1anted-secret"))
+						.filteredOn((message) -> message.contains(reason))
+						.hasSize(1);
 					fails.set(false);
 					votes(context);
 				});

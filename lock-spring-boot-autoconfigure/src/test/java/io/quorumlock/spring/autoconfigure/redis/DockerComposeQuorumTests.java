@@ -8,11 +8,14 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.testing.Voters;
+import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
@@ -47,17 +50,20 @@ class DockerComposeQuorumTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class))
-		.withPropertyValues("lock.node-timeout=1s", "lock.nodes=redis://unused:1");
+		.withInitializer(new Unhurried())
+		.withPropertyValues("lock.nodes=redis://127.0.0.1:" + FreePorts.next());
 
 	@Test
+	@Tag("slow")
 	void containerWithAServiceConnectionIsTheNodeAndVotesAtOnce() {
-		try (RedisServer server = RedisServer.start()) {
+		try (RedisServer server = RedisServer.shared()) {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(ServiceConnectionAutoConfiguration.class,
 						DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))
 				.withBean(RedisServer.class, () -> server, (bean) -> bean.setDestroyMethodName(""))
 				.withUserConfiguration(Containers.class)
+				.withInitializer(new Unhurried())
 				.run((context) -> {
 					assertThat(context.getBean(LeaseNodes.class).settings().restartGuard()).isZero();
 					context.getBean(LockManager.class).acquire(LeaseRequest.of("job")).close();
@@ -67,10 +73,10 @@ class DockerComposeQuorumTests {
 
 	@Test
 	void servicesOfDockerComposeMakeAQuorum() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			List<RunningService> services = Stream
 				.concat(quorum.servers().stream().map((server) -> service(server.port(), Map.of(LABEL, "lock"))),
-						Stream.of(service(1, Map.of())))
+						Stream.of(service(FreePorts.next(), Map.of())))
 				.toList();
 			this.runner.withInitializer((context) -> ready(context, services)).run((context) -> {
 				assertThat(context.getBean(LockConnectionDetails.class).getNodes()).extracting(Node::port)

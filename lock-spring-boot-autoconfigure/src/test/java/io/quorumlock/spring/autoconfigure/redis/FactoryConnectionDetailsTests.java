@@ -5,6 +5,8 @@ import java.util.Set;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +31,8 @@ class FactoryConnectionDetailsTests {
 	@Test
 	void locksAreOnTheServerOfTheApplicationsOwnFactory() {
 		try (RedisServer server = RedisServer.start("--requirepass", "p1anted-secret")) {
-			this.runner.withPropertyValues("lock.restart-guard=0")
+			this.runner.withInitializer(new Unhurried())
+				.withPropertyValues("lock.restart-guard=0")
 				.withBean(RedisConnectionFactory.class, () -> factory(server.port()))
 				.run((context) -> {
 					context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close();
@@ -43,7 +46,8 @@ class FactoryConnectionDetailsTests {
 	void ownFactoryForSentinelsIsNotTakenForLocalhost() {
 		this.runner
 			.withBean(RedisConnectionFactory.class,
-					() -> new LettuceConnectionFactory(new RedisSentinelConfiguration("main", Set.of("127.0.0.1:1"))))
+					() -> new LettuceConnectionFactory(
+							new RedisSentinelConfiguration("main", Set.of("127.0.0.1:" + FreePorts.next()))))
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("connects to several servers"));
 	}
 

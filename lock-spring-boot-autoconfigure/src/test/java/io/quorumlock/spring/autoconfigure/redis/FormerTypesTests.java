@@ -11,15 +11,19 @@ import io.quorumlock.spring.autoconfigure.LockConnectionDetails;
 import io.quorumlock.spring.autoconfigure.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.LockCredentialsProvider;
 import io.quorumlock.spring.autoconfigure.LockCredentialsProvider.Credentials;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisServer;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 
@@ -38,7 +42,8 @@ class FormerTypesTests {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
 						JdbcLockAutoConfiguration.class, FormerTypesAutoConfiguration.class))
-				.withPropertyValues("lock.node-timeout=1s", "lock.startup-check=none")
+				.withInitializer(Unhurried.withoutWaitingForNodes())
+				.withPropertyValues("lock.startup-check=none")
 				.withBean(DataSource.class, JdbcDataSource::new)
 				.withBean(LockConnectionDetails.class, () -> () -> List.of(Node.of("127.0.0.1", server.port())))
 				.withBean(LockCredentialsProvider.class, () -> (node) -> {
@@ -59,9 +64,11 @@ class FormerTypesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void autoConfigurationIsExcludedByItsFormerName() {
 		ApplicationContextRunner runner = new ApplicationContextRunner().withUserConfiguration(Application.class)
-			.withPropertyValues("spring.liquibase.enabled=false", "lock.nodes=redis://127.0.0.1:1");
+			.withInitializer(Unhurried.withoutWaitingForNodes())
+			.withPropertyValues("spring.liquibase.enabled=false", "lock.nodes=redis://127.0.0.1:" + FreePorts.next());
 		runner.run((context) -> assertThat(context).hasSingleBean(LockHealthContributorAutoConfiguration.class));
 		runner
 			.withPropertyValues("spring.autoconfigure.exclude="
@@ -71,7 +78,7 @@ class FormerTypesTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@EnableAutoConfiguration(exclude = DataRedisAutoConfiguration.class)
 	static class Application {
 
 	}

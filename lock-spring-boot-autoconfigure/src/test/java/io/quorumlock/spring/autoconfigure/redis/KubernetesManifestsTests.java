@@ -14,7 +14,9 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +26,7 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.server.context.ServerPortInfoApplicationContextInitializer;
@@ -103,7 +106,8 @@ class KubernetesManifestsTests {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))
-				.withPropertyValues("lock.startup-check=fail", "lock.node-timeout=1s", "lock.nodes=" + server.uri())
+				.withInitializer(new Unhurried())
+				.withPropertyValues("lock.startup-check=fail", "lock.nodes=" + server.uri())
 				.run((context) -> assertThat(context).hasNotFailed());
 			RedisClient client = RedisClient.create(RedisURI.create(server.uri()));
 			try {
@@ -142,6 +146,7 @@ class KubernetesManifestsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void probesAskForHealthGroupsThatThereAre() {
 		List<DeployedYaml> probes = Stream.of("startupProbe", "livenessProbe", "readinessProbe")
 			.map((probe) -> container(deployment()).get(probe, "httpGet"))
@@ -203,7 +208,7 @@ class KubernetesManifestsTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@EnableAutoConfiguration(exclude = { DataRedisAutoConfiguration.class, DataSourceAutoConfiguration.class })
 	static class Application {
 
 	}

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.properties.bind.Binder;
@@ -19,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class NodeUriFuzzTests {
 
-	private static final int INPUTS = 20_000;
+	private static final int INPUTS = Cases.count(4000, 20_000);
 
 	private static final String SECRET = "p1anted";
 
@@ -43,7 +44,7 @@ class NodeUriFuzzTests {
 	private static final NodeDefaults DEFAULTS = new NodeDefaults(
 			Binder.get(new MockEnvironment()).bindOrCreate("lock", LockProperties.class), null);
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	@Test
 	void valueIsThatOfAServerOrRefused() {
@@ -58,12 +59,13 @@ class NodeUriFuzzTests {
 			}
 			catch (InvalidLockPropertyException ex) {
 				refused++;
-				assertThat(ex.getMessage()).startsWith("Property 'lock.nodes[0]'")
+				assertThat(ex.getMessage()).as("with seed %d", Cases.seed())
+					.startsWith("Property 'lock.nodes[0]'")
 					.doesNotContain(SECRET)
 					.hasSizeLessThan(800);
 			}
 		}
-		assertThat(refused).isBetween(INPUTS / 5, INPUTS * 19 / 20);
+		assertThat(refused).as("refused with seed %d", Cases.seed()).isBetween(INPUTS / 5, INPUTS * 19 / 20);
 	}
 
 	private String next() {

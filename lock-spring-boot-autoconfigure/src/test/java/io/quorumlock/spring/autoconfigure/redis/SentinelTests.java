@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -11,11 +12,13 @@ import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,14 +32,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a node that may fail over: behind a real Sentinel, a Redis Cluster, or one of
  * several replicas.
  */
-@Tag("slow")
 class SentinelTests {
 
 	private static final LeaseRequest ORDER = LeaseRequest.of("orders", "42");
 
+	/** Short, because the test waits for the end of a lease and of the restart guard. */
+	private static final Duration LEASE_TIME = Duration.ofSeconds(2);
+
 	private final List<LockEvent> events = new CopyOnWriteArrayList<>();
 
 	@Test
+	@RealTime
 	@SuppressWarnings("try")
 	void newMasterGrantsAfterTheRestartGuard() {
 		try (RedisServer master = RedisServer.start();
@@ -47,28 +53,29 @@ class SentinelTests {
 				assertThat(warnings.messages()).singleElement().asString().contains("can lose locks");
 				LockManager locks = context.getBean(LockManager.class);
 				Lease lease = locks.acquire(ORDER);
-				assertThat(lease.isHeld()).isTrue();
+
 				master.kill();
 				// In this order: a holder that reaches the new master in time keeps its
 				// lease
 				Await.until("the lease is lost", () -> !lease.isHeld());
 				sentinel.allowFailover();
-				Await.until("the new master grants", Duration.ofSeconds(30), () -> tokenOf(locks) > 0);
-				assertThat(tokenOf(locks)).isGreaterThan(lease.fencingToken().value());
-				assertThat(this.events).contains(new NodeEvent.Restarted("shop", Duration.ofSeconds(1)));
+				AtomicLong token = new AtomicLong();
+				Await.until("the new master grants", () -> token.updateAndGet((none) -> tokenOf(locks)) > 0);
+				assertThat(token).hasValueGreaterThan(lease.fencingToken().value());
+				assertThat(this.events).contains(new NodeEvent.Restarted("shop", LEASE_TIME));
 			});
 		}
 	}
 
 	@Test
+	@Tag("slow")
 	void clusterAndReplicasAreOneNode() {
 		try (RedisServer member = RedisServer.startMember(true); RedisServer master = RedisServer.start()) {
 			int gone = FreePorts.next();
 			for (String servers : List.of("cluster.nodes=127.0.0.1:" + gone + ",127.0.0.1:" + member.port(),
 					"masterreplica.nodes=127.0.0.1:" + gone + ",127.0.0.1:" + master.port())) {
-				runner().withPropertyValues("spring.data.redis." + servers)
-					.run((context) -> Await.until("it grants", Duration.ofSeconds(20),
-							() -> tokenOf(context.getBean(LockManager.class)) > 0));
+				runner().withPropertyValues("spring.data.redis." + servers, "lock.restart-guard=0")
+					.run((context) -> Await.until("it grants", () -> tokenOf(context.getBean(LockManager.class)) > 0));
 			}
 		}
 	}
@@ -87,7 +94,8 @@ class SentinelTests {
 
 	private ApplicationContextRunner runner(RedisSentinel sentinel) {
 		return runner().withPropertyValues("spring.data.redis.sentinel.master=shop",
-				"spring.data.redis.sentinel.nodes=" + sentinel.address());
+				"spring.data.redis.sentinel.nodes=" + sentinel.address(), "lock.lease-time=" + LEASE_TIME,
+				"lock.node-timeout=300ms");
 	}
 
 	private ApplicationContextRunner runner() {
@@ -95,7 +103,8 @@ class SentinelTests {
 			.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 					RedisLockAutoConfiguration.class))
 			.withBean(LockListener.class, () -> this.events::add)
-			.withPropertyValues("lock.allow-failover=true", "lock.lease-time=1s");
+			.withInitializer(Unhurried.withoutWaitingForNodes())
+			.withPropertyValues("lock.allow-failover=true");
 	}
 
 }

@@ -7,7 +7,9 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.testkit.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.testcontainers.DockerClientFactory;
@@ -25,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a quorum of three containers, given to the application as one
  * {@link LockConnectionDetails}.
  */
+@Tag("installed")
+@Tag("once")
 @EnabledIf(value = "dockerIsThere", disabledReason = "No Docker engine was found on this machine")
 class TestcontainersQuorumTests {
 
@@ -40,7 +44,8 @@ class TestcontainersQuorumTests {
 			ApplicationContextRunner runner = new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))
-				.withPropertyValues("lock.node-timeout=500ms")
+				.withInitializer(Unhurried.withoutWaitingForNodes())
+				.withPropertyValues("lock.restart-guard=0")
 				.withBean(LockConnectionDetails.class, () -> () -> servers.stream()
 					.map((server) -> LockConnectionDetails.Node.of(server.getHost(), server.getMappedPort(6379)))
 					.toList());

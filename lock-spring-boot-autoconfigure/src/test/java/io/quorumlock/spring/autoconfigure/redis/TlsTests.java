@@ -8,16 +8,16 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -34,9 +34,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for connections to nodes that accept encrypted ones only.
  */
-@EnabledIf(value = "serverKnowsTls", disabledReason = "The redis-server here was built without TLS")
-@Tag("slow")
+@Installed(TlsTests.PROGRAM)
 class TlsTests {
+
+	/** The bundled Redis was built without TLS. */
+	static final String PROGRAM = "redis-server-7";
 
 	private static GeneratedCertificate right;
 
@@ -49,16 +51,8 @@ class TlsTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, DataRedisAutoConfiguration.class,
 				LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
-		.withPropertyValues("lock.node-timeout=1s", "lock.startup-check=none", trust("right", right),
-				trust("wrong", wrong));
-
-	static boolean serverKnowsTls() {
-		return binary().knowsTls();
-	}
-
-	private static RedisBinary binary() {
-		return RedisBinary.installed().or(() -> RedisBinary.installed("valkey-server")).orElseGet(RedisBinary::bundled);
-	}
+		.withInitializer(Unhurried.withoutWaitingForNodes())
+		.withPropertyValues("lock.startup-check=none", trust("right", right), trust("wrong", wrong));
 
 	@BeforeAll
 	static void start(@TempDir Path directory) throws Exception {
@@ -70,7 +64,9 @@ class TlsTests {
 
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (server != null) {
+			server.close();
+		}
 	}
 
 	@Test
@@ -132,8 +128,7 @@ class TlsTests {
 						"spring.ssl.bundle.pem.mutual.keystore.certificate=" + right.certificate().toUri(),
 						"spring.ssl.bundle.pem.mutual.keystore.private-key=" + right.key().toUri())
 				.run(TlsTests::locks);
-			runner.withPropertyValues("lock.ssl.bundle=right")
-				.run((context) -> assertThat(health(context).voting()).isFalse());
+			runner.withPropertyValues("lock.ssl.bundle=right").run(TlsTests::refuses);
 		}
 	}
 
@@ -166,8 +161,8 @@ class TlsTests {
 	@Test
 	void plainConnectionsAreNotAccepted() {
 		this.runner.withPropertyValues(node("redis", "")).run((context) -> {
+			Await.until("the reason is told", () -> health(context).detail().contains("it may accept only TLS"));
 			assertThat(health(context).voting()).isFalse();
-			assertThat(health(context).detail()).contains("it may accept only TLS");
 		});
 	}
 
@@ -189,7 +184,7 @@ class TlsTests {
 		List<String> all = new ArrayList<>(List.of("--tls-port", Integer.toString(port), "--tls-cert-file",
 				certificate.certificate().toString(), "--tls-key-file", certificate.key().toString()));
 		all.addAll(List.of(options));
-		return RedisServer.start(binary(), all.toArray(String[]::new));
+		return RedisServer.start(RedisBinary.installed(PROGRAM).orElseThrow(), all.toArray(String[]::new));
 	}
 
 	private static String node(String scheme, String parameters) {

@@ -7,12 +7,13 @@ import java.time.Duration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorumlock.LockManager;
-import io.quorumlock.redis.server.ServerInfo;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.redis.server.ServerInfo;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.actuate.LockMetricsAutoConfiguration;
-import io.quorumlock.spring.metrics.LockMetrics;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.metrics.LockMetrics;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
@@ -37,11 +38,12 @@ class VotingNodesTests {
 
 	@Test
 	void nodeThatIsGoneDoesNotVote() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class, LockMetricsAutoConfiguration.class))
 				.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+				.withInitializer(new Unhurried())
 				.withPropertyValues("lock.nodes=" + quorum.nodes())
 				.run((context) -> {
 					MeterRegistry meters = context.getBean(MeterRegistry.class);
@@ -64,6 +66,7 @@ class VotingNodesTests {
 			Await.until("the replica follows", () -> replicas(server).equals("1"));
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
+				.withInitializer(new Unhurried())
 				.withPropertyValues("lock.nodes=redis://127.0.0.1:" + server.port(), "lock.allow-failover=" + accepted)
 				.run((context) -> {
 					assertThat(context).hasSingleBean(LockManager.class);
@@ -76,7 +79,7 @@ class VotingNodesTests {
 
 	@Test
 	void roleIsShownThoughNobodyCanLeadIt() {
-		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			quorum.server(0).kill();
 			quorum.server(1).kill();
 			new ApplicationContextRunner()
@@ -85,6 +88,7 @@ class VotingNodesTests {
 						LockMetricsAutoConfiguration.class))
 				.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
 				.withBean(Reports.class)
+				.withInitializer(Unhurried.withoutWaitingForNodes())
 				.withPropertyValues("lock.nodes=" + quorum.nodes())
 				.run((context) -> {
 					context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0],
