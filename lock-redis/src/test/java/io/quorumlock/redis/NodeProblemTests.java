@@ -94,7 +94,9 @@ class NodeProblemTests {
 			assertThat(fixture.answers(new Operation.QueryStatus(0)))
 				.containsExactly(new Answer.Failed("refused: NOPERM, the user lacks permissions on the keys lock:*"));
 		}
-		assertThat(problemOf("~lock:*", "+info", "+script|load", "+evalsha", "+time")).isEqualTo(
+		// Redis names the command since version 7
+		assertThat(problemOf("~lock:*", "+info", "+script|load", "+evalsha", "+time")).isIn(
+				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run HGET"),
 				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user lacks permissions on the keys lock:*"));
 	}
 
