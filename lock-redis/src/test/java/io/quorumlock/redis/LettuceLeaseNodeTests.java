@@ -114,7 +114,7 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void batchesInFlightWhenTheConnectionIsLostAreUnansweredAndNeverRunAgain() {
+	void batchesInFlightWhenTheConnectionIsLostAreUnansweredAndNeverRunAgain() throws Exception {
 		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected();
 				LogRecorder log = new LogRecorder()) {
 			fixture.run(OPEN);
@@ -128,7 +128,7 @@ class LettuceLeaseNodeTests {
 			this.network.reset();
 			this.server.flushAll();
 			for (CompletableFuture<BatchResult> each : flying) {
-				assertThat(each.join()).isInstanceOfSatisfying(Answer.Unanswered.class,
+				assertThat(each.get()).isInstanceOfSatisfying(Answer.Unanswered.class,
 						(batch) -> assertThat(batch.reason()).isNotBlank());
 			}
 			this.network.heal();
@@ -193,7 +193,7 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void manyBatchesAreInFlightAtOnceAndKeepTheirOrder() {
+	void manyBatchesAreInFlightAtOnceAndKeepTheirOrder() throws Exception {
 		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
 			fixture.run(OPEN);
 			this.network.stall();
@@ -205,13 +205,13 @@ class LettuceLeaseNodeTests {
 			this.network.heal();
 			// Out of order, a lower token would be stale
 			for (CompletableFuture<BatchResult> each : flying) {
-				assertThat(each.join()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Granted())));
+				assertThat(each.get()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Granted())));
 			}
 		}
 	}
 
 	@Test
-	void stalledServerAnswersLate() {
+	void stalledServerAnswersLate() throws Exception {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
@@ -219,7 +219,7 @@ class LettuceLeaseNodeTests {
 			assertThat(result).isNotDone();
 			assertThat(fixture.node.connected()).isTrue();
 			this.network.heal();
-			assertThat(result.join()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Ok())));
+			assertThat(result.get()).isEqualTo(new BatchResult.Answered(List.of(new Answer.Ok())));
 		}
 	}
 
@@ -232,7 +232,7 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void busyServerKeepsItsConnection() {
+	void busyServerKeepsItsConnection() throws Exception {
 		try (NodeFixture fixture = idleNode();
 				StatefulRedisConnection<String, String> own = TestClient.connect(this.server);
 				FaultProxy slower = FaultProxy.start(this.server.port());
@@ -246,7 +246,7 @@ class LettuceLeaseNodeTests {
 			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
 			Await.until("another connection is under way", () -> !before.containsAll(clients(own)));
 			this.network.heal();
-			assertThat(result.join()).isInstanceOf(BatchResult.Answered.class);
+			assertThat(result.get()).isInstanceOf(BatchResult.Answered.class);
 			slower.heal();
 			Await.until("the other connection is given up", () -> before.containsAll(clients(own)));
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
@@ -259,25 +259,25 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void forgottenConnectionIsReplacedAfterTheNodeTimeout() {
+	void forgottenConnectionIsReplacedAfterTheNodeTimeout() throws Exception {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.forget();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
 			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
-			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(result.get()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
 		}
 	}
 
 	@Test
-	void silentConnectionIsCutAndReplaced() {
+	void silentConnectionIsCutAndReplaced() throws Exception {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(acquire(1, "n", 5));
 			fixture.timeouts.advance(PatientNodes.SILENCE.minusMillis(1));
 			assertThat(fixture.node.connected()).isTrue();
 			fixture.timeouts.advance(Duration.ofMillis(1));
-			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(result.get()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(fixture.node.status()).isEqualTo("no answer for too long");
 			this.network.heal();
 			Await.until("the node is connected again", fixture.node::connected);
@@ -300,12 +300,12 @@ class LettuceLeaseNodeTests {
 	}
 
 	@Test
-	void closeAnswersWhatIsInFlight() {
+	void closeAnswersWhatIsInFlight() throws Exception {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
 			fixture.node.close();
-			assertThat(result.join()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(result.get()).isInstanceOf(Answer.Unanswered.class);
 		}
 	}
 
