@@ -11,6 +11,7 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
+@Tag("once")
+@Tag("slow")
 class ShedLockOnDatabaseTests {
 
 	@Test

@@ -216,6 +216,8 @@ class ShedLockOnRedisTests {
 	}
 
 	@Test
+	@Tag("once")
+	@Tag("slow")
 	void manyThreadsOfTwoApplicationsCountWithoutLosingOne() throws Exception {
 		int[] counter = { 0 };
 		ExecutorService threads = Executors.newFixedThreadPool(6);

@@ -8,6 +8,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
+@Tag("once")
+@Tag("slow")
 class RegistryOnDatabaseTests {
 
 	@Test
