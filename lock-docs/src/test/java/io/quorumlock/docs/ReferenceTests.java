@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,6 +35,9 @@ class ReferenceTests {
 	private static final Pattern WEB = Pattern.compile("https?://[^\\s\\[\\])>`\"']+");
 
 	private static final Pattern ANCHOR = Pattern.compile("^\\[#([\\w-]+)]$", Pattern.MULTILINE);
+
+	/** In Markdown, each heading is an anchor. */
+	private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
 
 	/** {@code `SomeTests`}, {@code `SomeTests.method`}, followed by {@code `.other`}. */
 	private static final Pattern TEST = Pattern.compile("`(\\w+Tests)(\\.\\w+)?`((?:, `\\.\\w+`)*)");
@@ -75,9 +79,9 @@ class ReferenceTests {
 	}
 
 	private static Set<String> anchors(Path file) {
-		return ANCHOR.matcher(Page.read(file).text())
+		return (file.toString().endsWith(".md") ? HEADING : ANCHOR).matcher(Page.read(file).text())
 			.results()
-			.map((anchor) -> anchor.group(1))
+			.map((anchor) -> anchor.group(1).toLowerCase(Locale.ROOT).replace(' ', '-'))
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
