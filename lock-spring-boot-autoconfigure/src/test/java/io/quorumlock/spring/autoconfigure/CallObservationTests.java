@@ -76,6 +76,7 @@ class CallObservationTests {
 	}
 
 	@Test
+	@SuppressWarnings("deprecation") // The only constructor on Spring Boot 3.5
 	void observationsMakeNoMeters() {
 		this.runner.withBean(MeterRegistry.class, SimpleMeterRegistry::new).run((context) -> {
 			MeterRegistry meters = context.getBean(MeterRegistry.class);

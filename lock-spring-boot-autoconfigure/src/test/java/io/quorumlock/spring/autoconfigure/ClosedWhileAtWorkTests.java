@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
@@ -59,8 +58,7 @@ class ClosedWhileAtWorkTests {
 				Thread work = new Thread(job::run);
 				work.start();
 				job.begun().await();
-				Thread closing = new Thread(
-						((ConfigurableApplicationContext) context.getSourceApplicationContext())::close);
+				Thread closing = new Thread(context.getSourceApplicationContext()::close);
 				closing.start();
 				Await.until("the locks are being closed", () -> isClosed(manager));
 				assertThat(other.getBean(Job.class).attempt()).isNull();

@@ -21,7 +21,7 @@ record JobRun(Job job, String pod, long firstTick, long dueAt, long begunAt, lon
 	}
 
 	static JobRun parse(String report) {
-		String[] parts = report.substring(PREFIX.length()).split(" ");
+		String[] parts = report.substring(PREFIX.length()).split(" ", -1);
 		return new JobRun(Job.valueOf(parts[0]), parts[1], Long.parseLong(parts[2]), Long.parseLong(parts[3]),
 				Long.parseLong(parts[4]), Long.parseLong(parts[5]), Long.parseLong(parts[6]));
 	}

@@ -3,7 +3,6 @@ package io.quorumlock.spring.fencing;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.FencingToken;
@@ -53,10 +52,7 @@ class FencingTokenTests {
 
 	private static final LockName LOCK = LockName.of("orders", List.of("42", "ä;/1"));
 
-	private static final Function<LockName, List<String>> NAMES = (
-			lock) -> lock.keys().stream().map((key) -> "shop/" + lock.name() + "/" + key).toList();
-
-	private final FencingTokenInterceptor tokens = new FencingTokenInterceptor(NAMES);
+	private final FencingTokenInterceptor tokens = new FencingTokenInterceptor(FencingTokenTests::names);
 
 	@Test
 	void otherServiceRefusesAFormerHolder() {
@@ -156,7 +152,7 @@ class FencingTokenTests {
 		assertThat(sent.get()).isNull();
 		under(7, () -> call.blockOptional().isPresent());
 		assertThat(FencingTokenHeader.parse(sent.get()))
-			.isEqualTo(new FencingTokenHeader(new FencingToken(7), NAMES.apply(LOCK)));
+			.isEqualTo(new FencingTokenHeader(new FencingToken(7), names(LOCK)));
 		call.contextWrite((context) -> ReactiveLease.with(context, new SharedLease(this, lease(8)))).block();
 		assertThat(sent.get()).startsWith("8;");
 	}
@@ -166,6 +162,10 @@ class FencingTokenTests {
 		try (scope) {
 			return work.get();
 		}
+	}
+
+	private static List<String> names(LockName lock) {
+		return lock.keys().stream().map((key) -> "shop/" + lock.name() + "/" + key).toList();
 	}
 
 	private static Lease lease(long token) {

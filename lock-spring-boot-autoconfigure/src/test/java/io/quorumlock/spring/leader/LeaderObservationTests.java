@@ -49,6 +49,7 @@ class LeaderObservationTests {
 	}
 
 	@Test
+	@SuppressWarnings("FutureReturnValueIgnored")
 	void followersLeaveNoTrace() {
 		this.jobs.report();
 		this.jobs.stage();

@@ -88,7 +88,8 @@ class LoadTests {
 			assertThat(last.series()).as("time series").isEqualTo(first.series());
 			if (MEASURED) {
 				assertThat(perSecond).as("locks in a second").isGreaterThan(0.99 * this.rate);
-				assertThat(times.max()).as("the longest scrape").isLessThanOrEqualTo(LONGEST_SCRAPE.toMillis());
+				assertThat(times.max()).as("the longest scrape")
+					.isLessThanOrEqualTo((double) LONGEST_SCRAPE.toMillis());
 			}
 		}
 	}

@@ -474,6 +474,7 @@ class DistributedLockTests {
 	static class SwappedTransfers implements Transfers {
 
 		@Override
+		@SuppressWarnings("OverridingMethodInconsistentArgumentNamesChecker")
 		public void byAnnotatedName(String to, String from) {
 		}
 

@@ -149,6 +149,7 @@ class LossTests {
 
 	@DistributedLock("job")
 	@Retention(RetentionPolicy.RUNTIME)
+	@SuppressWarnings("deprecation")
 	@interface Interrupted {
 
 		@AliasFor(annotation = DistributedLock.class)

@@ -22,6 +22,7 @@ class RunHistoryTests {
 	private final SplittableRandom random = new SplittableRandom(36);
 
 	@Test
+	@SuppressWarnings("EnumOrdinal")
 	void historyIsReadAsItWasSavedAndStaysWithinItsRoom() {
 		RunHistory history = RunHistory.EMPTY;
 		for (int i = 1; i <= 300; i++) {

@@ -8,9 +8,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockConnectionDetails;
-import io.quorumlock.spring.autoconfigure.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.LockCredentialsProvider;
-import io.quorumlock.spring.autoconfigure.LockCredentialsProvider.Credentials;
 import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
@@ -45,10 +43,11 @@ class FormerTypesTests {
 				.withInitializer(Unhurried.withoutWaitingForNodes())
 				.withPropertyValues("lock.startup-check=none")
 				.withBean(DataSource.class, JdbcDataSource::new)
-				.withBean(LockConnectionDetails.class, () -> () -> List.of(Node.of("127.0.0.1", server.port())))
+				.withBean(LockConnectionDetails.class,
+						() -> () -> List.of(LockConnectionDetails.Node.of("127.0.0.1", server.port())))
 				.withBean(LockCredentialsProvider.class, () -> (node) -> {
 					assertThat(node.name()).isEqualTo("127.0.0.1:" + server.port());
-					return new Credentials("app", "p1anted-secret");
+					return new LockCredentialsProvider.Credentials("app", "p1anted-secret");
 				})
 				.run((context) -> {
 					LockManager locks = context.getBean(LockManager.class);

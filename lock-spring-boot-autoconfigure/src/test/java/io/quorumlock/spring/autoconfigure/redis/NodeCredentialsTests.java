@@ -33,7 +33,7 @@ class NodeCredentialsTests {
 	void providerThatHangsHoldsOneThreadPerNode() {
 		CompletableFuture<Node> first = this.credentials.ask(ONE);
 		CompletableFuture<Node> second = this.credentials.ask(ONE);
-		this.credentials.ask(Node.of("two", 6379));
+		assertThat(this.credentials.ask(Node.of("two", 6379))).isNotDone();
 		assertThat(this.threads).hasSize(2);
 		second.cancel(true);
 		this.threads.remove().run();

@@ -60,6 +60,7 @@ class KeyTextTests {
 	}
 
 	@Test
+	@SuppressWarnings("JavaUtilDate")
 	void datesMeetInEveryZoneAndKeepTheirFormerKey() {
 		TimeZone before = TimeZone.getDefault();
 		try {
