@@ -87,7 +87,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- The simulation, which comes early in this order, computes while tests on real processes wait -->
+					<!-- No other module can be built meanwhile. The simulation, which takes longest, comes early in this order -->
 					<forkCount>2</forkCount>
 					<runOrder>reversealphabetical</runOrder>
 				</configuration>

@@ -97,8 +97,7 @@
 			<plugin>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Most tests wait for due times -->
-					<forkCount>2</forkCount>
+					<forkCount>${tests.forks}</forkCount>
 				</configuration>
 			</plugin>
 		</plugins>

@@ -300,7 +300,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Many tests wait for real processes -->
+					<!-- No other module can be built meanwhile -->
 					<forkCount>2</forkCount>
 				</configuration>
 			</plugin>

@@ -113,8 +113,8 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Many tests wait for real processes; in this order the two longest begin together -->
-					<forkCount>2</forkCount>
+					<!-- In this order the two longest tests in real time begin together -->
+					<forkCount>${tests.forks}</forkCount>
 					<runOrder>alphabetical</runOrder>
 				</configuration>
 			</plugin>

@@ -3,6 +3,7 @@ package io.quorumlock.node;
 import java.util.SplittableRandom;
 
 import io.quorumlock.testing.RandomText;
+import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +14,7 @@ class StoredFormatTests {
 
 	private static final int TEXTS = 10_000;
 
-	private final SplittableRandom random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
+	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
 	@Test
 	void onlyHigherFormatsAreNewer() {

@@ -7,7 +7,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
  * The answer to those who find a name taken, and which of them enter its queue.
@@ -197,14 +196,19 @@ public abstract class QueueEntryContract extends CheckpointContract {
 	}
 
 	@Test
-	void queueIsForgottenAfterTheRetentionOfFences() {
+	void queueIsKeptAsLongAsTheFence() {
 		openAll();
 		acquire(ANN, 1, "n", 5);
 		enqueue(BOB, 1, "n", 6);
 		heard();
-		assumeFalse(keepsFences());
 		advance(fenceRetention().plusMillis(1));
-		assertNoOneWaits(5);
+		if (keepsFences()) {
+			release(ANN, 1, "n");
+			assertThat(heard()).singleElement().asString().startsWith("replies-to-bob granted 1 6");
+		}
+		else {
+			assertNoOneWaits(5);
+		}
 	}
 
 	final void assertFree(long fence) {

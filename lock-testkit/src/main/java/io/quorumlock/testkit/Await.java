@@ -1,6 +1,5 @@
 package io.quorumlock.testkit;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -23,20 +22,9 @@ public final class Await {
 	 * thread is interrupted
 	 */
 	public static void until(String what, BooleanSupplier condition) {
-		until(what, Patience.LIMIT, condition);
-	}
-
-	/**
-	 * Waits until a condition holds.
-	 * @param what the condition in words, for the message
-	 * @param limit how long to wait
-	 * @param condition asked again and again
-	 * @throws AssertionError if it does not hold in time
-	 */
-	public static void until(String what, Duration limit, BooleanSupplier condition) {
 		long start = System.nanoTime();
 		while (!condition.getAsBoolean()) {
-			if (System.nanoTime() - start > limit.toNanos() || Thread.currentThread().isInterrupted()) {
+			if (System.nanoTime() - start > Patience.LIMIT.toNanos() || Thread.currentThread().isInterrupted()) {
 				throw new AssertionError("Waited in vain until " + what);
 			}
 			LockSupport.parkNanos(PAUSE_NANOS);

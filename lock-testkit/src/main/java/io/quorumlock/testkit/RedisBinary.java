@@ -46,14 +46,6 @@ public record RedisBinary(String path) {
 	}
 
 	/**
-	 * The one on the PATH.
-	 * @return the program, if there is one
-	 */
-	public static Optional<RedisBinary> installed() {
-		return installed(NAME);
-	}
-
-	/**
 	 * A compatible server on the PATH.
 	 * @param name the name of the program, such as {@code valkey-server}
 	 * @return the program, if there is one

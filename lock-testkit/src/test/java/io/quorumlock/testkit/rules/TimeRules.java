@@ -33,8 +33,7 @@ final class TimeRules {
 							+ ARGUMENT + ",\\s*" + UNIT,
 					"\\b(?:orTimeout|completeOnTimeout|(?:succeeds|fails)Within|setSoTimeout|timeout|expectNoEvent)\\("
 							+ NOT_PATIENCE + "(?!\\))",
-					"[.](?:block|blockFirst|blockLast|verify|join|wait)\\((?:\\d|Duration\\.|[A-Z_]+\\))",
-					"Await\\.until\\(" + ARGUMENT + "," + ARGUMENT + ","),
+					"[.](?:block|blockFirst|blockLast|verify|join|wait)\\((?:\\d|Duration\\.|[A-Z_]+\\))"),
 			new Rule("sleeps. Wait for an event, or advance virtual time", "\\b(?:sleep|parkNanos)\\("),
 			new Rule("is random without a seed. Use Cases.seed()", "\\b(?:Splittable)?Random\\(\\)",
 					"\\bThreadLocalRandom\\.", "Math\\.random"));

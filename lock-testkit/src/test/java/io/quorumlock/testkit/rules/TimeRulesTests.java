@@ -66,7 +66,6 @@ class TimeRulesTests {
 			assertThat(future).succeedsWithin(WAIT);             | time limit
 			mono.block(Duration.ofSeconds(5));                   | time limit
 			thread.join(500);                                    | time limit
-			Await.until("done", Duration.ofSeconds(1), () -> x); | time limit
 			Thread.sleep(10);                                    | sleeps
 			new Random().nextInt();                              | without a seed
 			""")
