@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -114,7 +116,7 @@ public abstract class MarkContract {
 				assertThat(ask(other, JOB)).as("a second holder").isEqualTo(NodeVote.Vote.TAKEN);
 			}
 			else {
-				// A holder that is paused cannot register again, so no lock is granted
+				// The store cannot know which locks it has forgotten, so it grants none
 				assertThat(ask(other, FREE)).as("a new lock").isEqualTo(NodeVote.Vote.QUARANTINED);
 				assertThat(ask(other, JOB)).as("a second holder").isNotEqualTo(NodeVote.Vote.GRANTED);
 				requireQuarantine(other, situation.causes(), start);
@@ -167,13 +169,33 @@ public abstract class MarkContract {
 	}
 
 	/**
-	 * Waits for the end of a real quarantine. It has to last for a lease time, and the
-	 * next holder has to get a higher token.
+	 * Waits for the end of a real quarantine. It has to last for a lease time, the holder
+	 * has to keep its lock beyond it, and the next holder has to get a higher token.
+	 * @param store the number of a store that no other test uses. If a stall of the
+	 * machine costs the holder its lease, the test starts anew with a number that is
+	 * 1,000 higher.
+	 * @param event what makes the store forget its grants
+	 */
+	@RealTime
+	protected final void requireQuarantineEnds(int store, Event event) {
+		AtomicInteger next = new AtomicInteger(store);
+		Scenario.repeatUntil("the holder keeps its lock through a quarantine",
+				() -> holderOutlastsQuarantine(next.getAndAdd(1000), event));
+	}
+
+	/**
+	 * Waits for the end of a real quarantine after an event that may take longer than a
+	 * short lease, so that the holder need not keep its lock.
 	 * @param store the number of a store that no other test uses
 	 * @param event what makes the store forget its grants
 	 */
 	@RealTime
-	protected final void requireQuarantineEnds(int store, Event event) throws InterruptedException {
+	protected final void requireQuarantineEndsAfterOutage(int store, Event event) throws InterruptedException {
+		holderOutlastsQuarantine(store, event);
+	}
+
+	@RealTime
+	private boolean holderOutlastsQuarantine(int store, Event event) throws InterruptedException {
 		try (QuorumLockManager holder = connect(store, shortLeases("holder"));
 				QuorumLockManager other = connect(store, shortLeases("other"));
 				Lease held = holder.acquire(JOB)) {
@@ -182,14 +204,13 @@ public abstract class MarkContract {
 			other.acquire(FREE).close();
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("the time without new locks")
 				.isGreaterThanOrEqualTo(SHORT_LEASE.minus(PatientSettings.DRIFT.fixed()));
-			// A slow machine may have cost the holder its lease
-			if (ask(other, JOB) == NodeVote.Vote.GRANTED) {
-				assertThat(held.isHeld()).as("two holders").isFalse();
-			}
+			boolean kept = !Exclusion.isGrantedOnlyAfter(held, () -> ask(other, JOB) == NodeVote.Vote.GRANTED)
+					&& held.isHeld();
 			held.release();
 			try (Lease next = other.acquire(JOB)) {
 				assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
 			}
+			return kept;
 		}
 	}
 

@@ -79,9 +79,11 @@ class ReferenceTests {
 	}
 
 	private static Set<String> anchors(Path file) {
-		return (file.toString().endsWith(".md") ? HEADING : ANCHOR).matcher(Page.read(file).text())
+		boolean isMarkdown = file.toString().endsWith(".md");
+		return (isMarkdown ? HEADING : ANCHOR).matcher(Page.read(file).text())
 			.results()
-			.map((anchor) -> anchor.group(1).toLowerCase(Locale.ROOT).replace(' ', '-'))
+			.map((anchor) -> anchor.group(1))
+			.map((anchor) -> isMarkdown ? anchor.toLowerCase(Locale.ROOT).replace(' ', '-') : anchor)
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 

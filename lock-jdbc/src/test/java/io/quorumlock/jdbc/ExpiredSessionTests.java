@@ -16,7 +16,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ExpiredSessionTests {
 
-	/** That renewal is due after the limit against hanging. */
+	/**
+	 * The next renewal is due only after the test's time limit, so only a message can
+	 * tell the holder.
+	 */
 	@Test
 	void holderIsToldLongBeforeItsNextRenewal() throws InterruptedException {
 		LeaseRequest request = LeaseRequest.of("orders");

@@ -10,9 +10,10 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -23,27 +24,27 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("once")
 class FailoverTests extends MarkContract {
 
-	private static PostgresServer primary;
+	private PostgresServer primary;
 
-	private static PostgresServer standby;
+	private PostgresServer standby;
 
-	@BeforeAll
-	static void start() {
-		primary = PostgresServer.start();
-		standby = primary.standby();
+	@BeforeEach
+	void start() {
+		this.primary = PostgresServer.start();
+		this.standby = this.primary.standby();
 	}
 
-	@AfterAll
-	static void stop() {
-		Stream.of(standby, primary).filter(Objects::nonNull).forEach(PostgresServer::close);
+	@AfterEach
+	void stop() {
+		Stream.of(this.standby, this.primary).filter(Objects::nonNull).forEach(PostgresServer::close);
 	}
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
 		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(primary.url());
+		dataSource.setUrl(this.primary.url());
 		dataSource.setServerNames(new String[] { "127.0.0.1", "127.0.0.1" });
-		dataSource.setPortNumbers(new int[] { primary.port(), standby.port() });
+		dataSource.setPortNumbers(new int[] { this.primary.port(), this.standby.port() });
 		dataSource.setTargetServerType("primary");
 		return Managers.connect(settings, dataSource);
 	}
@@ -51,10 +52,18 @@ class FailoverTests extends MarkContract {
 	@Override
 	protected List<Situation> situations() {
 		// The standby counts as emptied once it has run for a minute
-		return List.of(new Situation("the standby is promoted", (store) -> {
-			primary.crash();
-			standby.promote();
-		}, QuarantineCause.RESTARTED, QuarantineCause.EMPTIED));
+		return List.of(new Situation("the standby is promoted", (store) -> failOver(), QuarantineCause.RESTARTED,
+				QuarantineCause.EMPTIED));
+	}
+
+	@Test
+	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+		requireQuarantineEndsAfterOutage(0, (store) -> failOver());
+	}
+
+	private void failOver() {
+		this.primary.crash();
+		this.standby.promote();
 	}
 
 }

@@ -54,7 +54,7 @@ class H2MarkTests extends MarkContract {
 
 	@Test
 	@RealTime
-	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+	void quarantineEndsAfterALeaseTime() {
 		requireQuarantineEnds(200, (store) -> execute(dataSource(store), "truncate table lock_name"));
 	}
 

@@ -146,6 +146,7 @@ abstract class InnoDbMarkContract extends MarkContract {
 	@RealTime
 	void quarantineEndsAfterALeaseTime() throws InterruptedException {
 		requireQuarantineEnds(200, (store) -> execute(store, "truncate lock_name"));
+		requireQuarantineEndsAfterOutage(201, this::restore);
 	}
 
 	private Situation sql(String sql, QuarantineCause... causes) {

@@ -71,8 +71,9 @@ class PostgresMarkTests extends MarkContract {
 
 	@Test
 	@RealTime
-	void quarantineEndsAfterALeaseTime() throws InterruptedException {
+	void quarantineEndsAfterALeaseTime() {
 		requireQuarantineEnds(200, (store) -> execute(store, "truncate lock_name"));
+		requireQuarantineEnds(201, PostgresMarkTests::restore);
 	}
 
 	@Override

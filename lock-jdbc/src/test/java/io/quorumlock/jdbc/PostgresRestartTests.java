@@ -2,9 +2,11 @@ package io.quorumlock.jdbc;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.NodeVote;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
@@ -16,6 +18,7 @@ import io.quorumlock.testing.Tokens;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,18 +69,24 @@ class PostgresRestartTests extends MarkContract {
 
 	/** It is tried again if the machine was too slow for a quick restart. */
 	@Test
-	void serverThatIsRestartedQuicklyHasForgottenNothing() throws InterruptedException {
-		for (int store = 100;; store++) {
-			try {
-				check(store, new Situation("the server is restarted", (ignored) -> restart()));
-				return;
-			}
-			catch (AssertionError ex) {
-				if (!wasDownForLong()) {
-					throw ex;
+	void serverThatIsRestartedQuicklyHasForgottenNothing() {
+		AtomicInteger stores = new AtomicInteger(100);
+		Scenario.repeatUntil("the server restarts quickly", () -> {
+			int store = stores.getAndIncrement();
+			try (QuorumLockManager holder = connect(store, "holder");
+					QuorumLockManager other = connect(store, "other");
+					Lease held = holder.acquire(LeaseRequest.of("job"))) {
+				restart();
+				NodeVote.Vote rival = ask(other, LeaseRequest.of("job"));
+				if (rival == NodeVote.Vote.QUARANTINED && wasDownForLong()) {
+					return false;
 				}
+				assertThat(rival).as("a second holder").isEqualTo(NodeVote.Vote.TAKEN);
+				assertThat(ask(other, LeaseRequest.of("free"))).as("a new lock").isEqualTo(NodeVote.Vote.GRANTED);
+				held.ensureHeld();
+				return true;
 			}
-		}
+		});
 	}
 
 	@Test

@@ -7,11 +7,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The process of a client: runs commands line by line until standard input ends.
  */
+@RealTime
 final class ChaosClient {
 
 	static final String UP = "up";

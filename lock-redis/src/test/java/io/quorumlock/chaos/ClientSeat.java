@@ -4,11 +4,13 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The place of one client: who sits there is killed now and then, and another takes over.
  */
+@RealTime
 final class ClientSeat implements AutoCloseable {
 
 	private final int index;

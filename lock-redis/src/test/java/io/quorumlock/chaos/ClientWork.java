@@ -10,10 +10,12 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.junit.RealTime;
 
 /**
  * A lock manager and an election, connected as in production, and what uses them.
  */
+@RealTime
 final class ClientWork {
 
 	private final QuorumLockManager manager;

@@ -16,6 +16,7 @@ import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.testing.Exclusion;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
@@ -149,7 +150,7 @@ class ClusterTests {
 	}
 
 	private static void assertExcluded(QuorumLockManager other, String name, Lease lease) {
-		assertThat(isGranted(other, name) && lease.isHeld()).as("'%s' is granted while it is held", name).isFalse();
+		Exclusion.isGrantedOnlyAfter(lease, () -> isGranted(other, name));
 	}
 
 	private static void join(RedisServer one, RedisServer two) {

@@ -7,6 +7,7 @@ import io.quorumlock.election.RoleSettings;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Patience;
 
 /**
@@ -28,7 +29,7 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 	/** A node timeout that a test can wait for. A healthy node may run into it, too. */
 	static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
-	static final ClockDrift DRIFT = new ClockDrift(0.01, Duration.ofMillis(2));
+	static final ClockDrift DRIFT = PatientSettings.DRIFT;
 
 	static final RetrySettings RETRY = new RetrySettings(Duration.ofMillis(2), 2, 0.5, Duration.ofMillis(50));
 

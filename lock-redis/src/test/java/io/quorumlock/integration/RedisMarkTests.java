@@ -9,11 +9,10 @@ import java.util.Map;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.redis.RedisLocks;
-import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
@@ -28,9 +27,6 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class RedisMarkTests extends MarkContract {
 
-	private static final RedisNodeSettings PATIENT = RedisNodeSettings.defaults()
-		.withPatience(Patience.LIMIT, Patience.LIMIT);
-
 	private final Map<Integer, RedisServer> servers = new HashMap<>();
 
 	@AfterEach
@@ -43,7 +39,7 @@ class RedisMarkTests extends MarkContract {
 		RedisServer server = this.servers.computeIfAbsent(store, (key) -> startServer());
 		return RedisLocks.builder()
 			.nodes(server.uri())
-			.nodeSettings(PATIENT.withNodeTimeout(settings.nodeTimeout()))
+			.nodeSettings(PatientNodes.settings().withNodeTimeout(settings.nodeTimeout()))
 			.settings(settings)
 			.connect();
 	}
@@ -64,7 +60,8 @@ class RedisMarkTests extends MarkContract {
 					commands(List.of("FLUSHALL", "CONFIG RESETSTAT"), QuarantineCause.EMPTIED),
 					commands(List.of("SWAPDB 0 1"), QuarantineCause.EMPTIED), commands(List.of("CONFIG RESETSTAT")),
 					commands(List.of("DEBUG RELOAD")),
-					// An empty server counts as new once it has run for two seconds
+					// An empty server counts as new once it has run for two seconds, so a
+					// slow machine may report either cause
 					new Situation("the server is restarted", (store) -> this.servers.get(store).restart(),
 							QuarantineCause.EMPTIED, QuarantineCause.NEW),
 					new Situation("a backup is made", (store) -> {

@@ -72,11 +72,13 @@ class SchedulerLockOnceTests {
 		for (int i = 0; i < 3; i++) {
 			start(EverySecond.class);
 		}
-		CALLS.clear();
+		List<Instant> whileStarting = new ArrayList<>();
+		CALLS.drainTo(whileStarting);
 		Instant last = CALLS.take();
+		assertThat(whileStarting).doesNotHaveDuplicates().doesNotContain(last);
 		for (int inARow = 1; inARow < 6;) {
 			Instant due = CALLS.take();
-			assertThat(due.getNano()).as("fraction of the scheduled second").isZero();
+			assertThat(due.toEpochMilli() % 1000).as("fraction of the scheduled second").isZero();
 			assertThat(due).isAfter(last);
 			inARow = due.equals(last.plusSeconds(1)) ? inARow + 1 : 1;
 			last = due;

@@ -1,6 +1,5 @@
 package com.example.replaced;
 
-import java.time.Duration;
 import java.util.Optional;
 
 import io.quorumlock.LeaseRequest;
@@ -8,10 +7,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.settings.ClockDrift;
-import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
@@ -41,9 +38,6 @@ import static org.mockito.Mockito.verify;
 @SpringBootTest(classes = ReplacedLockManagerTests.Application.class, properties = "lock.nodes=datasource")
 class ReplacedLockManagerTests {
 
-	private static final QuorumSettings SETTINGS = new QuorumSettings("application", "own", 1, Patience.LEASE_TIME,
-			Patience.LIMIT, null, Patience.NODE_TIMEOUT, new ClockDrift(0.01, Duration.ZERO), RetrySettings.DEFAULTS);
-
 	@MockitoBean
 	private LockManager locks;
 
@@ -58,7 +52,10 @@ class ReplacedLockManagerTests {
 	@ValueSource(booleans = { false, true })
 	void rolesAreLedBesideALockManagerOfTheApplication(boolean wrapped) {
 		try (RedisServer server = RedisServer.shared();
-				QuorumLockManager own = RedisLocks.builder().nodes(server.uri()).settings(SETTINGS).connect();
+				QuorumLockManager own = RedisLocks.builder()
+					.nodes(server.uri())
+					.settings(PatientSettings.of("application", "own", 1))
+					.connect();
 				ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 					.initializers((GenericApplicationContext beans) -> beans.registerBean("own", LockManager.class,
 							() -> wrapped ? mock(LockManager.class, delegatesTo(own)) : own))

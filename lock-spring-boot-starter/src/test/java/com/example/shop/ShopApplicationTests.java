@@ -6,7 +6,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import com.example.shop.OrderService.Order;
 import io.quorumlock.LockManager;
@@ -42,15 +41,15 @@ class ShopApplicationTests {
 
 	@BeforeAll
 	static void startRedis() {
-		quorum = RedisQuorum.shared(3);
+		// Not shared, because the context stays open after this class, and would connect
+		// again
+		quorum = RedisQuorum.start(3);
 	}
 
 	@DynamicPropertySource
 	static void nodes(DynamicPropertyRegistry registry) {
 		registry.add("lock.nodes", () -> String.join(",", quorum.uris()));
-		Stream.of(Patience.properties())
-			.map((property) -> property.split("="))
-			.forEach((property) -> registry.add(property[0], () -> property[1]));
+		Patience.propertyMap().forEach((name, value) -> registry.add(name, () -> value));
 	}
 
 	@Test

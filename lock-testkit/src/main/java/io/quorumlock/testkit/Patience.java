@@ -1,6 +1,7 @@
 package io.quorumlock.testkit;
 
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The times that tests use where time is not their subject. They are so long that a slow
@@ -28,11 +29,22 @@ public final class Patience {
 
 	/**
 	 * Returns the properties that give a Spring application these times.
+	 * @return the values by the names of the properties
+	 */
+	public static Map<String, String> propertyMap() {
+		return Map.of("lock.node-timeout", NODE_TIMEOUT.toSeconds() + "s", "lock.lease-time",
+				LEASE_TIME.toSeconds() + "s", "lock.wait-time", LIMIT.toSeconds() + "s");
+	}
+
+	/**
+	 * Returns the same properties as pairs.
 	 * @return the properties, each as {@code name=value}
 	 */
 	public static String[] properties() {
-		return new String[] { "lock.node-timeout=" + NODE_TIMEOUT.toSeconds() + "s",
-				"lock.lease-time=" + LEASE_TIME.toSeconds() + "s", "lock.wait-time=" + LIMIT.toSeconds() + "s" };
+		return propertyMap().entrySet()
+			.stream()
+			.map((each) -> each.getKey() + "=" + each.getValue())
+			.toArray(String[]::new);
 	}
 
 }

@@ -310,8 +310,8 @@ public final class RedisServer implements AutoCloseable {
 	 * Stops the process without ending it: connections stay open, answers do not come.
 	 */
 	public void pause() {
-		this.reusable = false;
 		Signals.pause(process());
+		this.reusable = false;
 	}
 
 	/**
@@ -326,8 +326,8 @@ public final class RedisServer implements AutoCloseable {
 	 * was told to keep it.
 	 */
 	public void kill() {
-		this.reusable = false;
 		Signals.kill(process());
+		this.reusable = false;
 	}
 
 	/**

@@ -45,11 +45,7 @@ public final class Unhurried implements ApplicationContextInitializer<Configurab
 	}
 
 	private static void addLongTimes(ConfigurableEnvironment environment) {
-		Map<String, Object> times = new HashMap<>();
-		for (String property : Patience.properties()) {
-			String[] parts = property.split("=", 2);
-			times.put(parts[0], parts[1]);
-		}
+		Map<String, Object> times = new HashMap<>(Patience.propertyMap());
 		times.put("lock.leader.drain-timeout", Patience.LIMIT.toString());
 		// The library warns unless this is longer than the drain timeout
 		times.put("spring.lifecycle.timeout-per-shutdown-phase", Patience.LIMIT.multipliedBy(2).toString());

@@ -10,6 +10,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;

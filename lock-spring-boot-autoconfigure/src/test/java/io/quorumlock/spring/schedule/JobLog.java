@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.quorumlock.Lease;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.testkit.Await;
+
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Scheduled;

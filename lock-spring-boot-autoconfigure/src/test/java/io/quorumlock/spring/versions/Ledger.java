@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.quorumlock.testkit.junit.RealTime;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The number that instances of {@link CounterApplication} add to, and what they report.
  */
+@RealTime
 final class Ledger {
 
 	private static final int TIMES = 20;

@@ -212,7 +212,7 @@ class MixedVersionsTests {
 			ledger.add(this.released, present);
 			restart(present, this.released);
 		}
-		while (System.nanoTime() - begin < LENGTH.dividedBy(2 * pairs().size()).toNanos());
+		while (System.nanoTime() - begin < LENGTH.dividedBy(2L * pairs().size()).toNanos());
 	}
 
 	private void restart(VersionJvm version, VersionJvm other) {

@@ -12,19 +12,22 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.testkit.Patience;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Fails a test that takes longer than {@link Patience#LIMIT}, so that tests can simply
  * block. It interrupts the test and reports the stacks of all threads. If the test does
- * not end within the same time again, it ends the JVM.
+ * not end within the same time again, it ends the JVM. So it does if the time passes
+ * between two methods of a test class, for instance while a Spring context starts.
  * <p>
  * JUnit's own timeout does not cover dynamic tests. It also cannot end a wait that
  * ignores interrupts, such as {@code join()}, unless each method runs on a thread of its
  * own, and a lock belongs to the thread that acquired it.
  */
-public final class HangGuard extends AroundTestCode {
+public final class HangGuard extends AroundTestCode implements BeforeAllCallback, AfterAllCallback {
 
 	private static final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> {
 		Thread thread = new Thread(task, "hang-guard");
@@ -42,6 +45,8 @@ public final class HangGuard extends AroundTestCode {
 
 	private final Runnable endJvm;
 
+	private @Nullable Future<?> betweenMethods;
+
 	/** Creates the extension for JUnit, which finds it as a service. */
 	public HangGuard() {
 		this(Patience.LIMIT, (text) -> System.getLogger(HangGuard.class.getName()).log(Level.ERROR, text),
@@ -56,7 +61,37 @@ public final class HangGuard extends AroundTestCode {
 
 	@Override
 	<T extends @Nullable Object> T around(Invocation<T> invocation, ExtensionContext context) throws Throwable {
-		return isOpenEnded(context) ? invocation.proceed() : guard(context.getDisplayName(), invocation);
+		unwatchBetweenMethods();
+		try {
+			return isOpenEnded(context) ? invocation.proceed() : guard(context.getDisplayName(), invocation);
+		}
+		finally {
+			watchBetweenMethods(context.getDisplayName());
+		}
+	}
+
+	@Override
+	public void beforeAll(ExtensionContext context) {
+		watchBetweenMethods(context.getDisplayName());
+	}
+
+	@Override
+	public void afterAll(ExtensionContext context) {
+		unwatchBetweenMethods();
+	}
+
+	synchronized void watchBetweenMethods(String test) {
+		unwatchBetweenMethods();
+		this.betweenMethods = timer.schedule(() -> {
+			this.log.accept("The tests hang at " + test + ". The threads were here:" + stacks());
+			this.endJvm.run();
+		}, this.limit.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	private synchronized void unwatchBetweenMethods() {
+		if (this.betweenMethods != null) {
+			this.betweenMethods.cancel(false);
+		}
 	}
 
 	private static boolean isOpenEnded(ExtensionContext context) {

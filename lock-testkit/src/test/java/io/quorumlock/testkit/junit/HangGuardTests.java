@@ -48,6 +48,13 @@ class HangGuardTests {
 		assertThat(Thread.interrupted()).as("an interrupt for the next test").isFalse();
 	}
 
+	@Test
+	void jvmEndsIfTheNextMethodNeverBegins() {
+		guard(AT_ONCE).watchBetweenMethods("StuckTests");
+		this.jvmEnded.join();
+		assertThat(this.log).startsWith("The tests hang at StuckTests");
+	}
+
 	private HangGuard guard(Duration limit) {
 		return new HangGuard(limit, this.log::append, () -> this.jvmEnded.complete("ended"));
 	}

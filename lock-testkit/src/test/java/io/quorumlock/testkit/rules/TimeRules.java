@@ -15,7 +15,7 @@ final class TimeRules {
 
 	static final String EXCUSE = "// Holds at any speed:";
 
-	private static final String NOT_PATIENCE = "(?!\\s*Patience\\.)";
+	private static final String NOT_PATIENCE = "(?!\\s*Patience\\.\\w+(?:\\.to\\w+\\(\\))?[,)])";
 
 	/** One argument, with calls nested up to two deep. */
 	private static final String ARGUMENT = "(?:[^(),;]|\\((?:[^()]|\\([^()]*+\\))*+\\))++";
@@ -33,7 +33,11 @@ final class TimeRules {
 							+ ARGUMENT + ",\\s*" + UNIT,
 					"\\b(?:orTimeout|completeOnTimeout|(?:succeeds|fails)Within|setSoTimeout|timeout|expectNoEvent)\\("
 							+ NOT_PATIENCE + "(?!\\))",
-					"[.](?:block|blockFirst|blockLast|verify|join|wait)\\((?:\\d|Duration\\.|[A-Z_]+\\))"),
+					"[.](?:block|blockFirst|blockLast|waitFor|wait)\\(" + NOT_PATIENCE + ARGUMENT + "\\)",
+					"[.](?:verify|join)\\(" + NOT_PATIENCE
+							+ "(?:[1-9]|Duration\\.of|TimeUnit\\.|[A-Z_]+\\)|\\w+\\.toMillis)",
+					"(?<![.\\w])after\\(\\d"),
+			new Rule("starts a JVM. Mark the test with @RealTime", "\\bChildJvm\\."),
 			new Rule("sleeps. Wait for an event, or advance virtual time", "\\b(?:sleep|parkNanos)\\("),
 			new Rule("is random without a seed. Use Cases.seed()", "\\b(?:Splittable)?Random\\(\\)",
 					"\\bThreadLocalRandom\\.", "Math\\.random"));
@@ -43,6 +47,9 @@ final class TimeRules {
 
 	/** The formatter closes a declaration at the indentation of its annotations. */
 	private static final Pattern REAL_TIME = Pattern.compile("(?ms)^([\\t ]*)@RealTime\\b.*?^\\1}");
+
+	private static final Pattern HELPER = Pattern
+		.compile("(?m)^@RealTime\\b[^{]*?(?:class|record) (\\w+)|^\\t@RealTime\\s+protected [^(]* (\\w+)\\(");
 
 	private static final Pattern EXCUSED = Pattern
 		.compile(Pattern.quote(EXCUSE) + " \\S[^\\n]*+(?:\\s*+//[^\\n]*+)*+(?s:.*?)(?:[;{]\\r?\\n|\\z)");
@@ -64,6 +71,18 @@ final class TimeRules {
 			}
 		}
 		return offences;
+	}
+
+	/**
+	 * Returns a pattern for the uses of each class and inherited method in a source that
+	 * is marked with {@code @RealTime}. A test that uses one has to be marked too.
+	 */
+	static List<Pattern> realTimeHelpers(String source) {
+		return HELPER.matcher(blank(COMMENT_OR_LITERAL, source))
+			.results()
+			.map((helper) -> (helper.group(1) != null) ? helper.group(1) + "[.(]" : helper.group(2) + "\\(")
+			.map((use) -> Pattern.compile("(?<![.\\w])" + use))
+			.toList();
 	}
 
 	/**

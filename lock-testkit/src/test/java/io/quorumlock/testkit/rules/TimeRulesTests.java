@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,28 @@ class TimeRulesTests {
 		assertThat(sources).anyMatch((file) -> file.endsWith("SimulationTests.java"))
 			.anyMatch((file) -> file.toString().endsWith(".kt"));
 		assertThat(offences).withFailMessage(() -> String.join("\n", offences)).isEmpty();
+	}
+
+	@Test
+	void onlyRealTimeTestsUseRealTimeHelpers() throws IOException {
+		Map<Path, String> code = new TreeMap<>();
+		Map<Pattern, Path> helpers = new HashMap<>();
+		for (Path file : testSources()) {
+			String source = Files.readString(file);
+			code.put(file, TimeRules.ordinaryCode(source));
+			TimeRules.realTimeHelpers(source).forEach((use) -> helpers.put(use, file));
+		}
+		List<String> offences = new ArrayList<>();
+		helpers.forEach((use, helper) -> code.forEach((file, text) -> {
+			// Only the core shares its test classes with other modules
+			boolean isVisible = helper.startsWith(ROOT.resolve("lock-core"))
+					|| helper.getName(1).equals(file.getName(1));
+			if (isVisible && use.matcher(text).find()) {
+				offences.add(ROOT.relativize(file) + " uses " + helper.getFileName() + " outside @RealTime");
+			}
+		}));
+		assertThat(helpers.values()).anyMatch((file) -> file.endsWith("MarkContract.java"));
+		assertThat(offences).isEmpty();
 	}
 
 	/** The examples of the reference, and programs that stay as they were written. */
@@ -66,6 +92,11 @@ class TimeRulesTests {
 			assertThat(future).succeedsWithin(WAIT);             | time limit
 			mono.block(Duration.ofSeconds(5));                   | time limit
 			thread.join(500);                                    | time limit
+			thread.join(TimeUnit.SECONDS.toMillis(10));          | time limit
+			mono.block(timeout);                                 | time limit
+			future.get(Patience.MILLIS / 100, MILLISECONDS);     | time limit
+			verify(mock, after(100).never()).run();              | time limit
+			ChildJvm.start("child", command);                    | starts a JVM
 			Thread.sleep(10);                                    | sleeps
 			new Random().nextInt();                              | without a seed
 			""")

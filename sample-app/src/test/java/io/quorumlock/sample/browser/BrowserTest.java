@@ -5,7 +5,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("once")
-@RealTime
+@Tag("installed")
 @EnabledIf(value = "io.quorumlock.sample.browser.Chromium#isInstalled",
 		disabledReason = "no chromium and chromedriver on the PATH")
 @interface BrowserTest {

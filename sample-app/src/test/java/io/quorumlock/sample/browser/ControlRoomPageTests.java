@@ -2,6 +2,7 @@ package io.quorumlock.sample.browser;
 
 import java.util.Map;
 
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The page of the control room, in a browser, on the running sample.
  */
 @BrowserTest
+@RealTime
 class ControlRoomPageTests {
 
 	@AutoClose

@@ -6,12 +6,14 @@ import java.nio.file.Path;
 
 import io.quorumlock.sample.launcher.LauncherProcess;
 import io.quorumlock.testkit.FreePorts;
+import io.quorumlock.testkit.junit.RealTime;
 
 import org.springframework.util.FileSystemUtils;
 
 /**
  * The sample as a user starts it, but for shorter leases.
  */
+@RealTime
 final class RunningSample implements AutoCloseable {
 
 	/** How long its leases last. */
