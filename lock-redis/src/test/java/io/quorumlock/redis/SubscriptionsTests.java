@@ -177,9 +177,10 @@ class SubscriptionsTests {
 
 	@Test
 	void missingSubscribePermissionIsLoggedOnceAndDoesNotAffectVotes() {
-		try (RedisServer own = RedisServer.start("--user", "mute", "on", ">s3cret", "~*", "+@all", "resetchannels");
+		try (RedisServer own = RedisServer.start("--user", "mute", "on", ">p1anted-mute", "~*", "+@all",
+				"resetchannels");
 				LogRecorder log = new LogRecorder();
-				NodeFixture fixture = new NodeFixture("redis://mute:s3cret@127.0.0.1:" + own.port())) {
+				NodeFixture fixture = new NodeFixture("redis://mute:p1anted-mute@127.0.0.1:" + own.port())) {
 			fixture.connected();
 			subscribe(fixture);
 			try (StatefulRedisConnection<String, String> connection = TestClient.connect(own)) {
@@ -192,7 +193,7 @@ class SubscriptionsTests {
 			assertThat(warnings(log)).singleElement()
 				.asString()
 				.contains("node-1", "lock:{0}:v1:channel:*", "transfer");
-			assertThat(log.lines("")).noneMatch((line) -> line.contains("s3cret"));
+			assertThat(log.lines("")).noneMatch((line) -> line.contains("p1anted-mute"));
 			assertThat(fixture.node.status()).isEqualTo("connected");
 			List<Answer> answers = fixture.answers(new Operation.Announce("c", "1"), new Operation.QueryOwner("n"));
 			assertThat(answers.get(0)).isInstanceOf(Answer.Failed.class);
