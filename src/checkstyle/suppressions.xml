@@ -11,6 +11,8 @@
 	<suppress checks="MissingJavadocMethod|MissingJavadocType" files="quorumlock.(Require|InvalidSettingException|Claim|StackReserve).java" />
 	<!-- What the processes of a test print is how they talk to it -->
 	<suppress files="[\\/]src[\\/]test[\\/]" id="console" />
+	<!-- The test kit reports past the logging, which the applications in tests reconfigure -->
+	<suppress files="[\\/]lock-testkit[\\/]" id="console" />
 	<!-- A process of the comparison reports on its standard output -->
 	<suppress files="benchmark.faults.Instance.java" id="console" />
 	<!-- The console is where the sample shows what happens -->

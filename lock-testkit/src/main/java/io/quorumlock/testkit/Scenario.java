@@ -35,9 +35,8 @@ public interface Scenario {
 				}
 				boolean stalled = stalls.hasStalled();
 				unexplained += stalled ? 0 : 1;
-				System.getLogger(Scenario.class.getName())
-					.log(System.Logger.Level.INFO, "A scenario has missed its aim " + (stalled ? "after" : "without")
-							+ " a stall of this JVM: " + aim);
+				System.err.println("A scenario has missed its aim " + (stalled ? "after" : "without")
+						+ " a stall of this JVM: " + aim);
 			}
 			catch (Exception ex) {
 				throw new AssertionError("Failed before " + aim, ex);

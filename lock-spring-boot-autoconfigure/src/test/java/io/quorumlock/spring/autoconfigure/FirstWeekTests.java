@@ -20,6 +20,7 @@ import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What people write in their first week, in a small application.
  */
+@ExtendWith(BackgroundCalls.class)
 class FirstWeekTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -12,6 +12,7 @@ import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for scheduled methods of which an application has several, or none yet.
  */
+@ExtendWith(BackgroundCalls.class)
 class ScheduledEverywhereTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -12,6 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Tests for jobs that pass items to {@link Jobs#forEach}, for several instances on a real
  * Redis.
  */
+@ExtendWith(BackgroundCalls.class)
 class ScheduledItemsTests {
 
 	private static final Instant DUE = Instant.parse("2020-01-01T00:00:00Z");

@@ -11,6 +11,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a scheduled method runs once for all instances, on a real Redis. The tests
  * call the methods as Spring's scheduler does, instead of waiting for their times.
  */
+@ExtendWith(BackgroundCalls.class)
 class ScheduledOnceTests {
 
 	private final JobLog log = new JobLog();

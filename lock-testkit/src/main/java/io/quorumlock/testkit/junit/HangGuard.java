@@ -1,6 +1,5 @@
 package io.quorumlock.testkit.junit;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -49,8 +48,9 @@ public final class HangGuard extends AroundTestCode implements BeforeAllCallback
 
 	/** Creates the extension for JUnit, which finds it as a service. */
 	public HangGuard() {
-		this(Patience.LIMIT, (text) -> System.getLogger(HangGuard.class.getName()).log(Level.ERROR, text),
-				() -> Runtime.getRuntime().halt(1));
+		// Not a logger, because applications in tests reconfigure logging, or switch it
+		// off
+		this(Patience.LIMIT, (text) -> System.err.println(text), () -> Runtime.getRuntime().halt(1));
 	}
 
 	HangGuard(Duration limit, Consumer<String> log, Runnable endJvm) {

@@ -1,6 +1,5 @@
 package io.quorumlock.testkit.junit;
 
-import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -10,8 +9,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Skips a test that has ended with an {@link UnsupportedPlatformException}, and logs each
- * reason once.
+ * Skips a test that has ended with an {@link UnsupportedPlatformException}, and prints
+ * each reason once.
  */
 public final class PlatformSkips extends AroundTestCode {
 
@@ -34,7 +33,7 @@ public final class PlatformSkips extends AroundTestCode {
 
 	private static TestAbortedException skip(String reason) {
 		if (reasons.add(reason)) {
-			System.getLogger(PlatformSkips.class.getName()).log(Level.WARNING, "Some tests are skipped. " + reason);
+			System.err.println("Some tests are skipped. " + reason);
 		}
 		return new TestAbortedException(reason);
 	}

@@ -19,6 +19,7 @@ import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link LockJobsEndpoint} and {@link LockJobsEndpointAutoConfiguration}, over
  * HTTP.
  */
+@ExtendWith(BackgroundCalls.class)
 class LockJobsEndpointTests {
 
 	private static final String PATH = "/actuator/lockjobs";
