@@ -10,6 +10,7 @@ import io.quorumlock.election.LeaderElection;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
  * Makes Spring destroy beans that may work under a lock before the lock manager, so that
@@ -21,6 +22,8 @@ record ShutdownOrder(ConfigurableListableBeanFactory beanFactory) implements Sma
 	@Override
 	public void afterSingletonsInstantiated() {
 		names(Executor.class).forEach(this::endBeforeLocks);
+		// In Spring Framework 6, only its end cancels the runs of reactive methods
+		names(ScheduledAnnotationBeanPostProcessor.class).forEach(this::endBeforeLocks);
 	}
 
 	/**
