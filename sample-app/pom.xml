@@ -113,8 +113,8 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- In this order the two longest tests in real time begin together -->
-					<forkCount>${tests.forks}</forkCount>
+					<!-- More samples at once would starve each other. In this order the two longest tests in real time begin together -->
+					<forkCount>2</forkCount>
 					<runOrder>alphabetical</runOrder>
 				</configuration>
 			</plugin>
