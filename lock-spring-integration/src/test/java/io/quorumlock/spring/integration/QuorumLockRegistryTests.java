@@ -20,7 +20,6 @@ import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -213,7 +212,7 @@ class QuorumLockRegistryTests {
 
 	@Test
 	void timeToLiveOfTryLockIsTheLongestHold() throws InterruptedException {
-		assertThat(this.lock.tryLock(Patience.LIMIT, Duration.ofSeconds(5))).isTrue();
+		assertThat(this.lock.tryLock(Duration.ofSeconds(1), Duration.ofSeconds(5))).isTrue();
 		assertThat(request())
 			.isEqualTo(LeaseRequest.of(FOO).withWaitTime(Duration.ofSeconds(1)).withMaxHold(Duration.ofSeconds(5)));
 	}
