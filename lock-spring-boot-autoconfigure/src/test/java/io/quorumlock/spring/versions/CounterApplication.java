@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 import io.quorumlock.FencingToken;
@@ -192,7 +192,7 @@ class CounterApplication {
 		number.seek(0);
 		long sum = number.readLong();
 		// The work, long enough for others to come in between
-		BigInteger unused = BigInteger.valueOf(token).pow(6).nextProbablePrime();
+		LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(3));
 		number.seek(0);
 		number.writeLong(sum + 1);
 		reports.println(new Hold(LOCK, this.instance, token, from, System.nanoTime()).report());
