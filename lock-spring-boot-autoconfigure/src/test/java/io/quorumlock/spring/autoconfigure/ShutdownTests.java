@@ -183,10 +183,11 @@ class ShutdownTests {
 		@Override
 		public CompletionStage<Void> stop() {
 			this.log.add("stopping");
+			// The HTTP client may need the only thread of the common pool
 			return CompletableFuture.runAsync(() -> {
 				Await.until("the job has ended", () -> this.drained.getCount() == 0);
 				this.log.add("stopped");
-			});
+			}, (task) -> new Thread(task).start());
 		}
 
 		@Override
