@@ -28,6 +28,15 @@ public abstract class RestartGuardContract extends NodeContract {
 		assertThat(acquire(ANN, 1, "n", 5)).isEqualTo(new Answer.Quarantined(status.incarnation()));
 	}
 
+	/** An instance whose clock is ahead proposes such a token. */
+	@Test
+	void tokenFromAfterTheQuarantineIsRefusedToo() {
+		empty();
+		long incarnation = queryStatus(GUARD).incarnation();
+		open(ANN);
+		assertThat(acquire(ANN, 1, "n", incarnation + GUARD * 1000 + 1)).isEqualTo(new Answer.Quarantined(incarnation));
+	}
+
 	@Test
 	void nodeThatWasToldNoLeaseTimeIsQuarantined() {
 		empty();
