@@ -31,6 +31,8 @@ public final class NodeMessages {
 	private Consumer<NodeMessage.Wanted> wanted = (message) -> {
 	};
 
+	private final MessageCheck check;
+
 	private boolean listening;
 
 	/**
@@ -38,10 +40,16 @@ public final class NodeMessages {
 	 * @param replyChannel the channel for messages about the leases of this engine.
 	 * Anyone who knows it can send messages, so it must be unguessable
 	 */
-	public NodeMessages(EngineThread thread, String replyChannel, Duration timeout) {
+	public NodeMessages(VotingNodes nodes, EngineThread thread, String replyChannel, Duration timeout) {
 		this.thread = thread;
 		this.replyChannel = replyChannel;
 		this.timeoutNanos = timeout.toNanos();
+		this.check = new MessageCheck(nodes, thread, replyChannel);
+	}
+
+	/** Returns the check of whether these messages arrive. */
+	public MessageCheck check() {
+		return this.check;
 	}
 
 	/** Registers a consumer for messages about locks that another instance waits for. */
@@ -95,6 +103,7 @@ public final class NodeMessages {
 	}
 
 	private void heard(int node, String text) {
+		this.check.heard(node, text);
 		NodeMessage message = NodeMessage.read(text);
 		if (message instanceof NodeMessage.Wanted wanted) {
 			this.wanted.accept(wanted);

@@ -13,13 +13,27 @@ import io.quorumlock.LockName;
  * @param above the highest token that was seen for the lock, 0 if none
  * @param tokens how many tokens to reserve for holders that follow each other
  * @param queued whether to wait in the queues of the nodes
+ * @param polling whether the caller expects its turn soon, and no message to tell it
  */
 public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens,
-		boolean queued) {
+		boolean queued, boolean polling) {
+
+	/** How often a polling caller asks again before its pauses grow: for about 2 s. */
+	private static final int SHORT_PAUSES = 32;
 
 	/** Creates a request. Without a wait time, the caller does not enter the queues. */
 	public QuorumRequest {
 		queued = queued && !waitTime.isZero();
+	}
+
+	/** Creates a request whose pauses grow from the start. */
+	public QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens, boolean queued) {
+		this(lock, leaseTime, waitTime, above, tokens, queued, false);
+	}
+
+	/** The step of the backoff for the first, second, … pause in the queues. */
+	int backoffStep(int pause) {
+		return this.polling ? Math.max(1, pause - SHORT_PAUSES) : pause;
 	}
 
 	/** The same request, without waiting in the queues of the nodes. */

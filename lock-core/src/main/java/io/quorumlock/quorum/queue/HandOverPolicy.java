@@ -27,6 +27,12 @@ public class HandOverPolicy {
 	private static final long MAX_BYPASS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/**
+	 * How long a lease may stay in this process if messages are lost. A waiting instance
+	 * then needs up to half a second to notice that the nodes have granted it the lock.
+	 */
+	private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+	/**
 	 * The share of the lease time that must be left; otherwise the lease is released and
 	 * acquired again.
 	 */
@@ -48,6 +54,14 @@ public class HandOverPolicy {
 	/** Whether callers of this process may still overtake other instances. */
 	boolean isWithinBudget(int handOffs, long nanos) {
 		return handOffs < MAX_BYPASSES && nanos < MAX_BYPASS_NANOS;
+	}
+
+	/**
+	 * Whether a lease of this age has to be released if messages are lost, because
+	 * another instance may be waiting unnoticed.
+	 */
+	boolean isTurnOver(long ageNanos) {
+		return ageNanos >= TURN_NANOS;
 	}
 
 	long nextToken(CallerLease last) {
