@@ -32,6 +32,23 @@ public interface LeaseNode {
 	}
 
 	/**
+	 * How many operations may be under way at once. It should keep the connection busy,
+	 * but a renewal has to wait for all of them. Further operations wait in the engine,
+	 * which can still reorder or drop them.
+	 */
+	default int capacity() {
+		return 2048;
+	}
+
+	/**
+	 * Whether batches are answered in the order in which they were submitted. If so, a
+	 * batch counts as lost once a later one has been answered.
+	 */
+	default boolean answersInOrder() {
+		return true;
+	}
+
+	/**
 	 * Registers a listener for each new connection, and for the present one. Called at
 	 * most once.
 	 * @param listener run on the engine's thread; batches that it submits go first

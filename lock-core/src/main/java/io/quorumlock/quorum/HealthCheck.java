@@ -9,6 +9,7 @@ import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.Poll;
+import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,12 @@ final class HealthCheck {
 	void start(Consumer<QuorumHealth> result) {
 		Poll<NodeHealth> poll = new Poll<>(this.nodes.size(),
 				(healths) -> result.accept(new QuorumHealth(this.nodes.quorum(), present(healths))));
+		QuorumWait wait = this.nodes.patience();
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
-			this.nodes.link(i).probe(this.nodes.guard().statusQuery(), (answer) -> poll.add(node, read(node, answer)));
+			this.nodes.link(i)
+				.probe(this.nodes.guard().statusQuery(),
+						wait.expect(node, (answer) -> poll.add(node, read(node, answer))));
 		}
 	}
 

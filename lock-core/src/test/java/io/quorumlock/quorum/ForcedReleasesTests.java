@@ -12,6 +12,7 @@ import io.quorumlock.LossCause;
 import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
@@ -162,7 +163,8 @@ class ForcedReleasesTests {
 
 	private Optional<String> passOn(FencingToken token) {
 		var asked = monitor(this.asker).requestForcedRelease(ORDER, token).toCompletableFuture();
-		this.cluster.pass(Duration.ofSeconds(1));
+		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT);
+		assertThat(asked).isDone();
 		return asked.join();
 	}
 

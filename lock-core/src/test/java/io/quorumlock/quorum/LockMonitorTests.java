@@ -19,6 +19,7 @@ import io.quorumlock.event.LeaseEvent.Source;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.event.WokeLate;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
@@ -101,7 +102,7 @@ class LockMonitorTests {
 		this.cluster.pass(SECOND);
 		this.cluster.hosts().forEach(SimulatedHost::crash);
 		new Call(this.client);
-		this.cluster.pass(SECOND);
+		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT);
 		this.client.manager().engine().close(Duration.ZERO);
 		this.cluster.pass(SECOND);
 		new Call(this.client, LeaseRequest.of("orders", "42"), SECOND);
@@ -302,7 +303,7 @@ class LockMonitorTests {
 		this.cluster.host(1).stop();
 		this.cluster.host(2).stop();
 		var locks = this.other.manager().engine().monitor().heldLocks().toCompletableFuture();
-		this.cluster.pass(SECOND);
+		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT);
 		// Their late answers change nothing
 		this.cluster.host(1).go();
 		this.cluster.host(2).go();

@@ -83,7 +83,8 @@ public final class JdbcLocks {
 	 */
 	public static QuorumSettings settings(String namespace, String instanceId) {
 		return new QuorumSettings(namespace, instanceId, 1, Duration.ofSeconds(30), Duration.ofSeconds(5), null,
-				NODE_TIMEOUT, new ClockDrift(0.01, Duration.ofMillis(2)), RetrySettings.DEFAULTS);
+				NODE_TIMEOUT, new ClockDrift(0.01, Duration.ofMillis(2)), RetrySettings.DEFAULTS)
+			.withStoreTimeout(QuorumSettings.DEFAULT_STORE_TIMEOUT);
 	}
 
 }

@@ -61,10 +61,13 @@ public final class AcquisitionRegistry {
 	 * @param failed receives the outcome if there is no lease, on the engine's thread
 	 */
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed) {
-		Acquisition acquisition = create(request, granted, failed);
+		Acquisition acquisition = create(request, this.settings.storeTimeout(), granted, failed);
 		this.thread.run(() -> {
 			if (this.closed) {
 				acquisition.end(new AcquireResult.Closed());
+			}
+			else if (this.nodes.areOverloaded()) {
+				acquisition.end(new AcquireResult.Unavailable(Duration.ZERO, this.nodes.overload()));
 			}
 			else {
 				start(acquisition);
@@ -73,8 +76,9 @@ public final class AcquisitionRegistry {
 		return () -> this.thread.run(acquisition::cancel);
 	}
 
-	private Acquisition create(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed) {
-		return new Acquisition(request, this, this.thread, this.backoff, this.settings.nodeTimeout(), granted, failed);
+	private Acquisition create(QuorumRequest request, Duration storeTimeout, Consumer<QuorumLease> granted,
+			Consumer<AcquireResult> failed) {
+		return new Acquisition(request, this, this.thread, this.settings.nodeTimeout(), storeTimeout, granted, failed);
 	}
 
 	private void start(Acquisition acquisition) {
@@ -87,6 +91,10 @@ public final class AcquisitionRegistry {
 
 	TokenClock tokens() {
 		return this.tokens;
+	}
+
+	Backoff backoff() {
+		return this.backoff;
 	}
 
 	Attempt attempt(QuorumRequest request, Acquisition acquisition) {
@@ -130,11 +138,13 @@ public final class AcquisitionRegistry {
 		lease.yieldTo(this.settings.instanceId());
 		Duration left = Duration
 			.ofMillis(Math.min(TimeUnit.NANOSECONDS.toMillis(nanos), QuorumSettings.MAX_LEASE_TIME.toMillis()));
-		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.fence(), 1, false), (longer) -> {
-			longer.release(nanos);
-			group.endKept(lease);
-			tried.complete(null);
-		}, (refused) -> tried.complete(null)));
+		// The shutdown does not wait for a slow store
+		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.fence(), 1, false), Duration.ZERO,
+				(longer) -> {
+					longer.release(nanos);
+					group.endKept(lease);
+					tried.complete(null);
+				}, (refused) -> tried.complete(null)));
 		return tried;
 	}
 

@@ -2,10 +2,60 @@ package io.quorumlock.quorum.link;
 
 import java.util.List;
 
+import io.quorumlock.NodeVote;
+import io.quorumlock.time.EngineThread;
+
 /**
  * The nodes that vote, each behind its link.
+ *
+ * @param patienceNanos how long a question waits for a quorum of slow nodes
  */
-public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard) {
+public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, EngineThread thread,
+		long patienceNanos) {
+
+	/** Lets each link know whether the other nodes can replace the vote of its own. */
+	public void introduce() {
+		for (int i = 0; i < size(); i++) {
+			int node = i;
+			link(node).replaceableIf(() -> isReplaceable(node));
+		}
+	}
+
+	private boolean isReplaceable(int node) {
+		int prompt = 0;
+		for (int other = 0; other < size(); other++) {
+			prompt += (other != node && link(other).isPrompt() && !this.guard.isQuarantined(other)) ? 1 : 0;
+		}
+		return prompt >= this.quorum;
+	}
+
+	/** Begins a question that waits for slow nodes if its outcome depends on them. */
+	public QuorumWait patience() {
+		return new QuorumWait(this);
+	}
+
+	/** Whether a node would be asked for its vote now, and may give it. */
+	public boolean canVote(int node) {
+		return link(node).isAvailable() && !this.guard.isQuarantined(node);
+	}
+
+	/** Whether so many requests are waiting that no quorum can be asked for more. */
+	public boolean areOverloaded() {
+		int withRoom = 0;
+		for (NodeLink link : this.links) {
+			withRoom += link.isFull() ? 0 : 1;
+		}
+		return withRoom < this.quorum;
+	}
+
+	/** Explains to a caller why the nodes were not asked during an overload. */
+	public List<NodeVote> overload() {
+		String full = "overloaded: " + OverloadRules.QUEUE_LIMIT + " requests of this instance are already waiting "
+				+ "for it, which is the limit. Limit how many calls the application makes at once";
+		return this.links.stream()
+			.map((link) -> new NodeVote(link.name(), NodeVote.Vote.NOT_ASKED, link.isFull() ? full : ""))
+			.toList();
+	}
 
 	public int size() {
 		return this.links.size();

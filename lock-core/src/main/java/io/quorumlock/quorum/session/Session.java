@@ -16,7 +16,7 @@ public final class Session {
 
 	private final SessionId id;
 
-	/** Repeated until the node confirms them, or until this session has ended. */
+	/** The releases that have failed, and have yet to be sent again. */
 	private final Set<Operation.Release> owed = new LinkedHashSet<>();
 
 	private @Nullable Moment deadline;

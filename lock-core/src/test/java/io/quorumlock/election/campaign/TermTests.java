@@ -21,6 +21,7 @@ import io.quorumlock.election.OnGrantedFailure;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.Transition;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
@@ -280,7 +281,7 @@ class TermTests {
 		assertThat(follower.leadership().leader().orElseThrow().stale()).isFalse();
 		this.cluster.host(0).stop();
 		this.cluster.host(1).stop();
-		this.cluster.pass(Duration.ofSeconds(3));
+		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT.plusSeconds(3));
 		assertThat(follower.leadership().leader().orElseThrow().stale()).isTrue();
 		this.cluster.host(0).go();
 		this.cluster.host(1).go();

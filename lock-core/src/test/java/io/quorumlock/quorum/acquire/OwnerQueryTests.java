@@ -11,6 +11,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.Call;
 import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
@@ -73,7 +74,7 @@ class OwnerQueryTests {
 		this.cluster.host(1).stop();
 		Client client = this.cluster.client();
 		client.manager().engine().queryOwner(ORDER, this.reports::add);
-		this.cluster.pass(ROUND_TRIP);
+		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT.minusMillis(50));
 		assertThat(this.reports).isEmpty();
 		this.cluster.pass(Duration.ofMillis(50));
 		assertThat(this.reports).singleElement().satisfies((report) -> {

@@ -113,10 +113,11 @@ class QuorumLeaseTests {
 			.map((node) -> new NodeLink(node, LinkSettings.withTimeout(Duration.ofMillis(50)), process.clock(),
 					process))
 			.toList();
+		EngineThread thread = new EngineThread(process.clock(), process, process);
 		VotingNodes nodes = new VotingNodes(links, QuorumSettings.majority(NODES),
 				new RestartGuard(links, Duration.ZERO, process.clock(), process, (event) -> {
-				}));
-		return new LeaseGroup(Duration.ofSeconds(30), nodes, new EngineThread(process.clock(), process, process),
+				}), thread, 0);
+		return new LeaseGroup(Duration.ofSeconds(30), nodes, thread,
 				QuorumSettings.defaults("test", "client", nodes.quorum()), (event) -> {
 				}, (listener) -> new Sessions(links, new SessionTimes(Duration.ofSeconds(30), 0),
 						new Instance("client", "replies"), listener, new Watchdog(process, process.clock(), (late) -> {

@@ -39,6 +39,12 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 		return this.parts.stream().flatMap((part) -> part.losesTextsIn().stream()).findFirst();
 	}
 
+	/** One part may answer a later batch while another part is slow. */
+	@Override
+	public boolean answersInOrder() {
+		return this.parts.size() == 1;
+	}
+
 	@Override
 	public void onConnected(Runnable listener) {
 		this.parts.forEach((part) -> part.onConnected(() -> {

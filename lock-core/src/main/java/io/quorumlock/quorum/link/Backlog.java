@@ -1,0 +1,184 @@
+package io.quorumlock.quorum.link;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations that wait in this instance because their node is busy with earlier ones.
+ * They leave by {@linkplain OverloadRules.Priority priority}, and those that nobody waits
+ * for any more are dropped. The backlog is empty unless the node is overloaded. Used on
+ * the engine's thread only.
+ */
+final class Backlog {
+
+	private static final Answer DROPPED = new Answer.NotSent("the request was no longer needed");
+
+	/** While acquires wait, queries may fill one part in this many of a batch. */
+	private static final int QUERY_SHARE = 4;
+
+	private final OverloadRules rules;
+
+	private final Ticker ticker;
+
+	private final long queryNanos;
+
+	private final Queue<Entry> ofSessions = new ArrayDeque<>();
+
+	private final Queue<Entry> ofHeldLeases = new ArrayDeque<>();
+
+	private final NavigableMap<Long, Entry> acquires = new TreeMap<>();
+
+	/** The position in {@link #acquires} of the acquire for each name of a lease. */
+	private final Map<Wanted, Long> positions = new HashMap<>();
+
+	private final Queue<Entry> queries = new ArrayDeque<>();
+
+	private long lastPosition;
+
+	/** Whether a caller gave up while first in line, since acquires began to wait. */
+	private boolean oldestGaveUp;
+
+	/**
+	 * Creates an empty backlog.
+	 * @param queryNanos the time after which nobody waits for the answer to a query
+	 */
+	Backlog(OverloadRules rules, Ticker ticker, long queryNanos) {
+		this.rules = rules;
+		this.ticker = ticker;
+		this.queryNanos = queryNanos;
+	}
+
+	int size() {
+		return this.ofSessions.size() + this.ofHeldLeases.size() + this.acquires.size() + this.queries.size();
+	}
+
+	boolean isEmpty() {
+		return size() == 0;
+	}
+
+	Entry add(Request request) {
+		Entry entry = new Entry(request, this.ticker.nanos());
+		if (request.operation() instanceof Operation.Release release) {
+			// The release would overtake its acquire, whose grant would then stay for
+			// ever
+			withdraw(release.lease(), release.name());
+		}
+		switch (this.rules.priority(request.operation())) {
+			case SESSION -> this.ofSessions.add(entry);
+			case HELD_LEASE -> this.ofHeldLeases.add(entry);
+			case ACQUIRE -> addAcquire(entry);
+			case QUERY -> this.queries.add(entry);
+		}
+		return entry;
+	}
+
+	/** A lease that asks again keeps its place, and its former request is dropped. */
+	private void addAcquire(Entry entry) {
+		Wanted wanted = entry.wanted();
+		long position = (wanted != null) ? this.positions.computeIfAbsent(wanted, (key) -> ++this.lastPosition)
+				: ++this.lastPosition;
+		Entry former = this.acquires.put(position, entry);
+		if (former != null) {
+			former.drop();
+		}
+	}
+
+	/** Drops the acquire of a lease for a name, if it has not been sent. */
+	void withdraw(long lease, String name) {
+		Long position = this.positions.isEmpty() ? null : this.positions.remove(new Wanted(lease, name));
+		if (position != null) {
+			this.oldestGaveUp |= position.equals(this.acquires.firstKey());
+			removeAcquire(position).drop();
+		}
+	}
+
+	private Entry removeAcquire(long position) {
+		Entry entry = Objects.requireNonNull(this.acquires.remove(position));
+		this.oldestGaveUp &= !this.acquires.isEmpty();
+		return entry;
+	}
+
+	/**
+	 * Removes the operations for the next batch.
+	 * @param room how many operations the node has room for. Those of sessions are sent
+	 * whether there is room or not
+	 * @param maxBatch how many operations a batch may have
+	 */
+	List<Request> take(int room, int maxBatch) {
+		while (!this.queries.isEmpty() && this.ticker.nanos() - this.queries.element().addedAt >= this.queryNanos) {
+			this.queries.remove().drop();
+		}
+		List<Request> batch = new ArrayList<>();
+		int size = Math.min(room, maxBatch);
+		fill(batch, maxBatch, this.ofSessions);
+		fill(batch, size, this.ofHeldLeases);
+		int forQueries = Math.min(this.queries.size(), Math.max(0, size - batch.size()) / QUERY_SHARE);
+		while (batch.size() < size - forQueries && !this.acquires.isEmpty()) {
+			boolean newest = this.rules.servesNewestFirst(this.oldestGaveUp);
+			Entry next = removeAcquire(newest ? this.acquires.lastKey() : this.acquires.firstKey());
+			this.positions.remove(next.wanted());
+			batch.add(next.leave());
+		}
+		fill(batch, size, this.queries);
+		return batch;
+	}
+
+	private static void fill(List<Request> batch, int size, Queue<Entry> from) {
+		while (batch.size() < size && !from.isEmpty()) {
+			batch.add(from.remove().leave());
+		}
+	}
+
+	/** An operation in the backlog. */
+	static final class Entry {
+
+		private final Request request;
+
+		private final long addedAt;
+
+		private boolean waiting = true;
+
+		private Entry(Request request, long addedAt) {
+			this.request = request;
+			this.addedAt = addedAt;
+		}
+
+		/** Passes a notice on, unless the operation has left the backlog. */
+		void tellIfWaiting(Answer.Overdue notice) {
+			if (this.waiting) {
+				this.request.reply().accept(notice);
+			}
+		}
+
+		private @Nullable Wanted wanted() {
+			return (this.request.operation() instanceof Operation.Acquire acquire)
+					? new Wanted(acquire.lease(), acquire.name()) : null;
+		}
+
+		private Request leave() {
+			this.waiting = false;
+			return this.request;
+		}
+
+		private void drop() {
+			leave().reply().accept(DROPPED);
+		}
+
+	}
+
+	private record Wanted(long lease, String name) {
+	}
+
+}

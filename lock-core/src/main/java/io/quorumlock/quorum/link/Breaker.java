@@ -1,0 +1,81 @@
+package io.quorumlock.quorum.link;
+
+import java.util.concurrent.TimeUnit;
+
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import io.quorumlock.time.Ticker;
+
+/**
+ * The circuit breaker of a link, which spares a node that does not answer. Unlike a usual
+ * breaker, it learns from answers that arrive while it is open. Used on the engine's
+ * thread only, except for {@link #state()}.
+ */
+final class Breaker {
+
+	private final CircuitBreaker breaker;
+
+	private String trouble = "";
+
+	Breaker(String name, LinkSettings settings, Ticker ticker) {
+		this.breaker = CircuitBreaker.of(name,
+				CircuitBreakerConfig.custom()
+					.slidingWindowSize(settings.breakerCalls())
+					.minimumNumberOfCalls(settings.breakerCalls())
+					.waitDurationInOpenState(settings.breakerWait())
+					.permittedNumberOfCallsInHalfOpenState(1)
+					.clock(new BreakerClock(ticker))
+					.currentTimestampFunction((clock) -> ticker.nanos(), TimeUnit.NANOSECONDS)
+					.build());
+	}
+
+	String state() {
+		return this.breaker.getState().name();
+	}
+
+	boolean isClosed() {
+		return this.breaker.getState() == CircuitBreaker.State.CLOSED;
+	}
+
+	/** Asks for the permission to send a batch. */
+	boolean permits() {
+		return this.breaker.tryAcquirePermission();
+	}
+
+	/** Explains why a batch was not permitted. */
+	String refusal() {
+		return "circuit breaker is open: " + this.trouble;
+	}
+
+	void reset() {
+		this.breaker.reset();
+	}
+
+	void succeeded(long nanos) {
+		if (this.breaker.getState() == CircuitBreaker.State.OPEN) {
+			this.breaker.transitionToClosedState();
+		}
+		this.breaker.onSuccess(nanos, TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * An answer came too late, but is a sign of life. The next call shows whether the
+	 * node is in time again.
+	 */
+	void answeredLate() {
+		if (this.breaker.getState() == CircuitBreaker.State.OPEN) {
+			this.breaker.transitionToHalfOpenState();
+		}
+	}
+
+	void failed(long nanos, String reason) {
+		this.trouble = reason;
+		this.breaker.onError(nanos, TimeUnit.NANOSECONDS, new NodeFailure(reason));
+	}
+
+	/** A batch has ended in a way that says nothing against the node. */
+	void ignore() {
+		this.breaker.releasePermission();
+	}
+
+}
