@@ -294,8 +294,14 @@ local function queue_rules()
 	-- Whether an instance listens here. PUBLISH does not tell: a replica or another member of a cluster passes the message
 	-- on as well, and who was told of a grant must have it.
 	local function listens(reply_channel)
-		local found = redis.pcall('PUBSUB', 'NUMSUB', key .. ':channel:' .. reply_channel)
-		return found.err ~= nil or found[2] > 0
+		local channel = key .. ':channel:' .. reply_channel
+		local found = redis.pcall('PUBSUB', 'NUMSUB', channel)
+		if found.err ~= nil or found[2] > 0 then
+			return true
+		end
+		-- If the user may not subscribe, living instances do not listen either, but poll. Redis 6 cannot check that.
+		local checked, allowed = pcall(redis.acl_check_cmd, 'SUBSCRIBE', channel)
+		return checked and not allowed
 	end
 
 	-- The waiters in their order, without one of them.
