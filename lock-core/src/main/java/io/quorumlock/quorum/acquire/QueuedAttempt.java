@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.acquire;
 
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.quorumlock.node.Answer;
@@ -14,10 +15,18 @@ import io.quorumlock.quorum.session.Session;
  */
 final class QueuedAttempt extends Attempt {
 
+	/** How far ahead of the clock a token may be proposed to enter the queues, in µs. */
+	private static final long MAX_LEAD_MICROS = 500_000;
+
 	private final NodeMessages messages;
 
 	/** Whether another instance waits for the lock. */
 	private boolean wanted;
+
+	/** Whether the last round did not enter the queues, as its token was too low. */
+	private boolean outrun;
+
+	private long outrunAt;
 
 	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessages messages) {
 		super(acquisition, lease, group);
@@ -34,11 +43,29 @@ final class QueuedAttempt extends Attempt {
 	void contended() {
 		if (this.votes.fence() >= this.lease.token() && this.roundsLeft > 0) {
 			// With so high a fence, the lease did not enter the queue
+			this.acquisition.sawToken(this.votes.fence() + lead());
+			this.outrun = true;
+			this.outrunAt = this.group.thread().nanos();
 			proposeToken();
 		}
 		else {
+			this.outrun = false;
 			this.acquisition.inLine(this, this.votes);
 		}
+	}
+
+	/**
+	 * How far above the fence the next token has to lie. A nearer instance that takes the
+	 * lock again and again raises the fence with its clock while a request is on its way.
+	 * After two rounds in a row were too late, the token allows for two round trips.
+	 */
+	private long lead() {
+		if (!this.outrun) {
+			return 0;
+		}
+		long roundTrip = TimeUnit.NANOSECONDS.toMicros(this.group.thread().nanos() - this.outrunAt);
+		long room = this.group.thread().ticker().wallMicros() + MAX_LEAD_MICROS - this.votes.fence();
+		return Math.max(0, Math.min(2 * roundTrip, room));
 	}
 
 	/** A node has given the lock to this attempt after its former holder. */

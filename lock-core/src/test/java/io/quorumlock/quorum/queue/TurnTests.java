@@ -69,6 +69,18 @@ class TurnTests {
 		assertThatBobGetsHisTurn(Load.TWO_THREADS);
 	}
 
+	/** Each token that it proposes is outdated by the time it arrives. */
+	@ParameterizedTest
+	@EnumSource(names = { "ONE_THREAD", "PERMITS" })
+	void distantInstanceGetsItsTurn(Load load) {
+		start(1, 1);
+		loseAllMessages();
+		this.bob.setRoundTrip(Duration.ofMillis(30));
+		new Workers(this.ann, load);
+		this.cluster.pass(SECOND);
+		assertThatBobGetsHisTurn(load);
+	}
+
 	private void assertThatBobGetsHisTurn(Load load) {
 		Call call = new Call(this.bob.client(), load.request, LONG);
 		for (int i = 0; i < 100 && call.result() == null; i++) {
