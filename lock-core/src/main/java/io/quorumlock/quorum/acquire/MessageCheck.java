@@ -111,7 +111,10 @@ public final class MessageCheck {
 				if (answer instanceof Answer.Ok || answer instanceof Answer.Failed) {
 					this.answered |= 1 << node;
 				}
-				poll.add(node, answer);
+				// A slow store is not sent another echo before it has answered this one
+				if (!(answer instanceof Answer.Overdue)) {
+					poll.add(node, answer);
+				}
 			});
 		}
 	}

@@ -89,6 +89,11 @@ final class CountingClient {
 		}
 
 		@Override
+		public boolean answersInOrder() {
+			return this.node.answersInOrder();
+		}
+
+		@Override
 		public void onConnected(Runnable listener) {
 			this.node.onConnected(listener);
 		}

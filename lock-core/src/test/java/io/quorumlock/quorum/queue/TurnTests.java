@@ -138,6 +138,20 @@ class TurnTests {
 	}
 
 	@Test
+	void stalledStoreIsSentOneEchoAndKeepsTheLease() {
+		start(1, 1);
+		new Workers(this.ann, Load.RETAINED);
+		this.cluster.pass(SECOND);
+		this.ann.resetCounts();
+		this.cluster.host(0).stop();
+		this.cluster.pass(Duration.ofSeconds(3));
+		assertThat(this.ann.count(Operation.Announce.class)).isLessThanOrEqualTo(1);
+		this.cluster.host(0).go();
+		this.cluster.pass(SECOND);
+		assertThat(this.ann.count(Operation.Release.class)).isZero();
+	}
+
+	@Test
 	void oneEchoServesAllLocksAndNoneIsSentWithoutNeed() {
 		start(1, 1);
 		Call alone = new Call(this.ann.client(), ORDER, LONG);
