@@ -14,7 +14,9 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockStatus;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
+import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +32,17 @@ final class PermitQueues {
 
 	private final BiConsumer<LockName, Consumer<OwnerReport>> owners;
 
+	private final FreeLockFinder finder;
+
 	private final Map<PermitQueue.Key, PermitQueue> queues = new ConcurrentHashMap<>();
 
 	/** The names that were looked at a moment ago, or have been warned of. */
 	private final Set<String> lookedAt = new HashSet<>();
 
-	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners) {
+	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners, FreeLockFinder finder) {
 		this.locks = locks;
 		this.owners = owners;
+		this.finder = finder;
 	}
 
 	/** Waits for a permit, and returns what ends the wait. */
@@ -83,6 +88,14 @@ final class PermitQueues {
 
 	AcquisitionRegistry acquisitions() {
 		return this.locks.acquisitions();
+	}
+
+	FreeLockFinder finder() {
+		return this.finder;
+	}
+
+	QuorumSettings settings() {
+		return this.locks.settings();
 	}
 
 	EngineThread thread() {

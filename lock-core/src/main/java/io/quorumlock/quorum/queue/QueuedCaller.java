@@ -74,7 +74,16 @@ public final class QueuedCaller {
 
 	/** How long the caller still waits, in ns; not positive if its wait is over. */
 	long leftNanos() {
-		return this.waitNanos - (this.ticker.nanos() - this.since);
+		return this.waitNanos - waitedNanos();
+	}
+
+	/** When the wait began, on the monotonic clock. */
+	long since() {
+		return this.since;
+	}
+
+	long waitedNanos() {
+		return this.ticker.nanos() - this.since;
 	}
 
 	/** Ends the wait. Only the thread that gets {@code true} may report the outcome. */
@@ -106,7 +115,7 @@ public final class QueuedCaller {
 	}
 
 	private Duration waited() {
-		return Duration.ofNanos(this.ticker.nanos() - this.since);
+		return Duration.ofNanos(waitedNanos());
 	}
 
 	/** Returns {@code false} if the wait has ended before. */

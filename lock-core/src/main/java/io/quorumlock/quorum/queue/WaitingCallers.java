@@ -3,7 +3,10 @@ package io.quorumlock.quorum.queue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Timers;
@@ -19,6 +22,9 @@ final class WaitingCallers {
 
 	private final HandOverPolicy rules;
 
+	/** How long a caller may still stay, in ns. */
+	private final ToLongFunction<QueuedCaller> timeLeft;
+
 	private final Runnable due;
 
 	private final Deque<QueuedCaller> callers = new ArrayDeque<>(1);
@@ -27,15 +33,16 @@ final class WaitingCallers {
 
 	private long timerDue;
 
-	WaitingCallers(EngineThread thread, HandOverPolicy rules, Runnable due) {
+	WaitingCallers(EngineThread thread, HandOverPolicy rules, ToLongFunction<QueuedCaller> timeLeft, Runnable due) {
 		this.thread = thread;
 		this.rules = rules;
+		this.timeLeft = timeLeft;
 		this.due = due;
 	}
 
 	void add(QueuedCaller caller) {
 		this.callers.add(caller);
-		long ends = this.thread.nanos() + caller.leftNanos();
+		long ends = this.thread.nanos() + this.timeLeft.applyAsLong(caller);
 		if (this.timer == null || ends - this.timerDue < 0) {
 			arm(ends);
 		}
@@ -63,12 +70,26 @@ final class WaitingCallers {
 		this.callers.removeIf(this.rules::hasLeft);
 	}
 
+	/** Removes the callers that match, except for a number of the first ones. */
+	List<QueuedCaller> removeBehind(int spared, Predicate<QueuedCaller> filter) {
+		List<QueuedCaller> removed = new ArrayList<>();
+		Iterator<QueuedCaller> each = this.callers.iterator();
+		for (int position = 0; each.hasNext(); position++) {
+			QueuedCaller caller = each.next();
+			if (position >= spared && filter.test(caller)) {
+				each.remove();
+				removed.add(caller);
+			}
+		}
+		return removed;
+	}
+
 	List<QueuedCaller> removeOverdue() {
 		stop();
 		List<QueuedCaller> overdue = new ArrayList<>();
 		long soonest = Long.MAX_VALUE;
 		for (QueuedCaller caller : List.copyOf(this.callers)) {
-			long left = caller.leftNanos();
+			long left = this.timeLeft.applyAsLong(caller);
 			if (left <= 0) {
 				this.callers.remove(caller);
 				overdue.add(caller);

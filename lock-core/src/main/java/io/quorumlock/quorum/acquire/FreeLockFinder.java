@@ -1,0 +1,69 @@
+package io.quorumlock.quorum.acquire;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.LockName;
+import io.quorumlock.NodeVote;
+import io.quorumlock.NodeVote.Vote;
+import io.quorumlock.quorum.link.VotingNodes;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.time.Entropy;
+
+/**
+ * Finds the free ones among locks that serve equally well, such as the permits of one
+ * lock. Confined to the engine's thread.
+ */
+public final class FreeLockFinder {
+
+	private final VotingNodes nodes;
+
+	private final QuorumSettings settings;
+
+	private final Entropy entropy;
+
+	public FreeLockFinder(VotingNodes nodes, QuorumSettings settings, Entropy entropy) {
+		this.nodes = nodes;
+		this.settings = settings;
+		this.entropy = entropy;
+	}
+
+	/**
+	 * Asks the nodes in one round trip. One of the consumers is called, once.
+	 * @param found receives the locks that are free on a quorum of nodes. Their order is
+	 * random, so that instances that search at the same time seldom try the same
+	 * @param failed receives the refusal if too few nodes vote
+	 */
+	public void find(List<LockName> locks, Consumer<List<FreeLock>> found, Consumer<AcquireResult> failed) {
+		new FreeLockQuery(this.nodes, this.settings, locks).start((free) -> found.accept(shuffle(free)), failed);
+	}
+
+	private List<FreeLock> shuffle(List<FreeLock> locks) {
+		List<FreeLock> shuffled = new ArrayList<>();
+		for (FreeLock lock : locks) {
+			shuffled.add((int) (this.entropy.fraction() * (shuffled.size() + 1)), lock);
+		}
+		return shuffled;
+	}
+
+	/** The refusal for a caller whose time runs out before its search has ended. */
+	public AcquireResult timedOut() {
+		return new AcquireResult.Unavailable(Duration.ZERO,
+				this.nodes.links()
+					.stream()
+					.map((link) -> new NodeVote(link.name(), Vote.UNREACHABLE, "no answer in time"))
+					.toList());
+	}
+
+	/**
+	 * A lock that was found free.
+	 *
+	 * @param index its position among the locks that were asked about
+	 * @param fence the token that a request for it has to exceed
+	 */
+	public record FreeLock(int index, long fence) {
+	}
+
+}
