@@ -40,6 +40,8 @@ public final class SimulatedConnection implements LeaseNode {
 	private Runnable onConnected = () -> {
 	};
 
+	private int capacity = LeaseNode.super.capacity();
+
 	private boolean subscribed;
 
 	private long subscription;
@@ -76,6 +78,16 @@ public final class SimulatedConnection implements LeaseNode {
 	 */
 	public void cut(boolean cut) {
 		this.cut = cut;
+	}
+
+	/** Limits how many operations the engine keeps under way. */
+	public void limit(int operations) {
+		this.capacity = operations;
+	}
+
+	@Override
+	public int capacity() {
+		return this.capacity;
 	}
 
 	/** From now on, all published messages are lost on this connection. */

@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.link;
 
 import java.util.List;
+import java.util.Locale;
 
 import io.quorumlock.NodeVote;
 import io.quorumlock.time.EngineThread;
@@ -50,8 +51,10 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 
 	/** Explains to a caller why the nodes were not asked during an overload. */
 	public List<NodeVote> overload() {
-		String full = "overloaded: " + OverloadRules.QUEUE_LIMIT + " requests of this instance are already waiting "
-				+ "for it, which is the limit. Limit how many calls the application makes at once";
+		String full = String.format(Locale.ROOT,
+				"overloaded: %,d requests of this instance are already waiting "
+						+ "for it, which is the limit. Limit how many calls the application makes at once",
+				OverloadRules.QUEUE_LIMIT);
 		return this.links.stream()
 			.map((link) -> new NodeVote(link.name(), NodeVote.Vote.NOT_ASKED, link.isFull() ? full : ""))
 			.toList();

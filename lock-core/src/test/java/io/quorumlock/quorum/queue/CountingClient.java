@@ -31,8 +31,8 @@ final class CountingClient {
 		SimulatedProcess process = new SimulatedProcess(id, cluster.world(), clock);
 		List<SimulatedConnection> connections = new ArrayList<>();
 		for (SimulatedHost host : cluster.hosts()) {
-			connections
-				.add(new SimulatedConnection("node-" + connections.size(), cluster.world(), process, host, new Delay()));
+			connections.add(
+					new SimulatedConnection("node-" + connections.size(), cluster.world(), process, host, new Delay()));
 		}
 		List<LeaseNode> nodes = new ArrayList<>(connections);
 		nodes.set(0, new Recorder(connections.get(0)));

@@ -1,0 +1,81 @@
+package io.quorumlock.simulation;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+
+import io.quorumlock.quorum.OverloadMutant;
+import io.quorumlock.quorum.Production;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Runs the production classes through slow spells and overloads in virtual time. Also
+ * runs variants with one rule left out, which must be detected. {@code -Doverloads} sets
+ * the number of mixed histories, {@code -Dseed} the first one.
+ */
+@Tag("once")
+@Tag("simulation")
+@OpenEnded
+class OverloadSimulationTests {
+
+	/** All but the flood, which takes much longer than the others. */
+	private static final List<Spell> MIXED = List.of(Spell.values()).subList(0, Spell.FLOOD.ordinal());
+
+	private static final int MUTANT_HISTORIES = 12;
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FLOOD")
+	void spellBreaksNothingOnOneNodeOrOnThree(Spell spell) {
+		requireNoViolation(0, List.of(spell));
+		requireNoViolation(1, List.of(spell));
+	}
+
+	@Test
+	@Tag("slow")
+	void floodBreaksNothing() {
+		requireNoViolation(0, List.of(Spell.FLOOD));
+	}
+
+	@Test
+	@Tag("slow")
+	void mixedSpellsBreakNothing() {
+		LongStream.range(0, Long.getLong("overloads", 12)).map((each) -> Cases.seed() + each).forEach((seed) -> {
+			SplittableRandom random = new SplittableRandom(seed);
+			requireNoViolation(seed, random.ints(3, 0, MIXED.size()).mapToObj(MIXED::get).toList());
+		});
+	}
+
+	private static void requireNoViolation(long seed, List<Spell> spells) {
+		assertThatNoException().as("%s; again: -Doverloads=1 -Dseed=%d", spells, seed)
+			.isThrownBy(() -> new OverloadHistory(seed, new Production()).play(spells));
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.quorumlock.quorum.OverloadMutant#all")
+	@Tag("slow")
+	void mutantIsCaught(OverloadMutant mutant) {
+		assertThat(LongStream.range(0, MUTANT_HISTORIES).anyMatch((seed) -> breaks(seed, mutant)))
+			.as("whether '%s' was noticed in %d histories", mutant, MUTANT_HISTORIES)
+			.isTrue();
+	}
+
+	private static boolean breaks(long seed, OverloadMutant mutant) {
+		try {
+			new OverloadHistory(seed, mutant.variant()).play(List.of(mutant.spell()));
+			return false;
+		}
+		catch (Violation violation) {
+			return true;
+		}
+	}
+
+}
