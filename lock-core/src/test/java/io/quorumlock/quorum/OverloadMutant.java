@@ -28,7 +28,8 @@ public record OverloadMutant(Variant variant, Spell spell) {
 				of("releases wait behind acquires", Spell.EXCESSIVE_BURST, OverloadedLinkMutants.RELEASING_LAST),
 				of("requests of callers that have gone not dropped", Spell.EXCESSIVE_BURST,
 						OverloadedLinkMutants::neverWithdrawing),
-				of("breaker holds back releases", Spell.RETURNING_MINORITY, OverloadedLinkMutants.HOLDING_BACK_RELEASES),
+				of("breaker holds back releases", Spell.RETURNING_MINORITY,
+						OverloadedLinkMutants.HOLDING_BACK_RELEASES),
 				of("oldest caller always served first", Spell.LASTING_OVERLOAD, OverloadedLinkMutants.OLDEST_FIRST),
 				of("queue without a limit", Spell.FLOOD, OverloadedLinkMutants.WITHOUT_LIMIT));
 	}

@@ -3,6 +3,7 @@ package io.quorumlock.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -84,7 +85,20 @@ public final class Cluster {
 		return client(clock, Weather.FAIR);
 	}
 
+	/**
+	 * A client with a true clock.
+	 * @param change turns the default settings into its own
+	 * @return the client
+	 */
+	public Client client(UnaryOperator<QuorumSettings> change) {
+		return client(new SimulatedClock(this.world, 1, 0), Weather.FAIR, change);
+	}
+
 	private Client client(SimulatedClock clock, Weather weather) {
+		return client(clock, weather, UnaryOperator.identity());
+	}
+
+	private Client client(SimulatedClock clock, Weather weather, UnaryOperator<QuorumSettings> change) {
 		String id = "client-" + ++this.clients;
 		SimulatedProcess process = new SimulatedProcess(id, this.world, clock);
 		List<SimulatedConnection> connections = new ArrayList<>();
@@ -93,7 +107,7 @@ public final class Cluster {
 		}
 		QuorumSettings settings = QuorumSettings.defaults("test", id, QuorumSettings.majority(this.hosts.size()));
 		return new Client(process, connections,
-				new QuorumLockManager(connections, settings, clock, process, process, process));
+				new QuorumLockManager(connections, change.apply(settings), clock, process, process, process));
 	}
 
 	/**

@@ -65,7 +65,10 @@ public enum Spell {
 		}
 	},
 
-	/** A minority cannot be reached for a while. When it is back, it gets releases at once. */
+	/**
+	 * A minority cannot be reached for a while. When it is back, it gets releases at
+	 * once.
+	 */
 	RETURNING_MINORITY(30) {
 		@Override
 		void play(LoadedCluster cluster) {
@@ -201,7 +204,9 @@ public enum Spell {
 
 	abstract void play(LoadedCluster cluster);
 
-	/** The absence lasts until the circuit breakers are open, or the nodes count as down. */
+	/**
+	 * The absence lasts until the circuit breakers are open, or the nodes count as down.
+	 */
 	private static void cutMinorityOffForAWhile(LoadedCluster cluster) {
 		List<SimulatedConnection> minority = IntStream.range(cluster.quorum(), cluster.size())
 			.mapToObj(cluster::connection)

@@ -130,7 +130,8 @@ final class FreeLockQuery {
 		/** The number of nodes on which all names are free. */
 		int freeNodes() {
 			int nodes = 0;
-			for (@Nullable Answer[] ofNode : this.answers) {
+			for (@Nullable
+			Answer[] ofNode : this.answers) {
 				boolean free = true;
 				for (Answer answer : ofNode) {
 					free &= answer instanceof Answer.Free;
@@ -142,7 +143,8 @@ final class FreeLockQuery {
 
 		long fence() {
 			long fence = 0;
-			for (@Nullable Answer[] ofNode : this.answers) {
+			for (@Nullable
+			Answer[] ofNode : this.answers) {
 				for (Answer answer : ofNode) {
 					if (answer instanceof Answer.Free free && Votes.isCredible(free.fence())) {
 						fence = Math.max(fence, free.fence());

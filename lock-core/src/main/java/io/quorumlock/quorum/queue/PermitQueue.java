@@ -81,8 +81,7 @@ final class PermitQueue {
 		this.key = key;
 		this.queues = queues;
 		this.slots = IntStream.rangeClosed(1, key.permits()).mapToObj(Slot::new).toList();
-		this.callers = new PermitCallers(queues.thread(), queues.policy(), queues.settings(),
-				this::expired);
+		this.callers = new PermitCallers(queues.thread(), queues.policy(), queues.settings(), this::expired);
 		this.createdAt = queues.thread().nanos();
 	}
 
@@ -165,7 +164,8 @@ final class PermitQueue {
 		this.surveying = true;
 		long askedAt = now();
 		this.queues.finder()
-			.find(asked.stream().map(Slot::lock).toList(), (free) -> surveyed(asked, askedAt, free), this::surveyFailed);
+			.find(asked.stream().map(Slot::lock).toList(), (free) -> surveyed(asked, askedAt, free),
+					this::surveyFailed);
 	}
 
 	private void surveyed(List<Slot> asked, long askedAt, List<FreeLock> free) {
