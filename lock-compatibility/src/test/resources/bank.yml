@@ -17,6 +17,7 @@ lock:
   lease-time: 20s
   wait-time: 3s
   max-hold: 10m
+  store-timeout: 10s
   node-timeout: 1s
   min-node-timeout: 200ms
   max-clock-skew: 30m

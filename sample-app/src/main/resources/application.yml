@@ -5,8 +5,6 @@ lock:
   lease-time: 5s
   # A paused instance cannot commit after a later holder of the same lock has begun a transaction.
   fence-transactions: true
-  # Three instances and three nodes start at once on this one machine. Leave it out on yours.
-  node-timeout: 250ms
   # The launcher waits for the nodes before it starts instances.
   startup-check: none
   leader:

@@ -65,4 +65,15 @@ public record JdbcNodeSettings(String tablePrefix, boolean createTables, Duratio
 		return new JdbcNodeSettings(this.tablePrefix, this.createTables, maxClockSkew, fenceRetention, this.silence);
 	}
 
+	/**
+	 * Returns the same settings with another limit for silence.
+	 * @param silence how long the database may take to answer before the connection is
+	 * closed. It should not be shorter than the store timeout
+	 * @return the settings
+	 */
+	public JdbcNodeSettings withSilence(Duration silence) {
+		return new JdbcNodeSettings(this.tablePrefix, this.createTables, this.maxClockSkew, this.fenceRetention,
+				silence);
+	}
+
 }

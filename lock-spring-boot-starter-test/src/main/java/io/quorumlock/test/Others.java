@@ -26,7 +26,8 @@ final class Others {
 	static QuorumSettings settings(QuorumSettings application) {
 		return new QuorumSettings(application.namespace(), TestLocks.OTHER_INSTANCE, application.quorum(),
 				application.leaseTime(), application.waitTime(), null, application.nodeTimeout(),
-				application.minNodeTimeout(), application.drift(), application.retry(), application.restartGuard());
+				application.minNodeTimeout(), application.drift(), application.retry(), application.restartGuard(),
+				application.storeTimeout());
 	}
 
 	boolean hold(LockName lock) {

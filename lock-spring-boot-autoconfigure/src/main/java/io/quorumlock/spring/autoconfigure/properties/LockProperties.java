@@ -45,8 +45,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param waitTime How long a call waits for a lock that is taken.
  * @param maxHold Time after which a lock is given up even if its method still runs. If
  * not set, unlimited.
- * @param nodeTimeout Longest time to wait for the answer of a node. If not set, 50 ms, or
- * 1 s if one of the nodes is a database.
+ * @param storeTimeout How long a call without a wait time waits for a slow store, and how
+ * long a store may be silent before such calls fail at once. If not set, 5 s. It is 0 in
+ * observe mode and if only 'lock.node-timeout' is set, so that no answer is awaited
+ * beyond the node timeout.
+ * @param nodeTimeout Longest time to wait for the answer of a node whose vote other nodes
+ * can replace. If not set, 50 ms, or 1 s if one of the nodes is a database. If you set
+ * it, it applies to every node, unless you also set 'lock.store-timeout'.
  * @param minNodeTimeout Shortest time to wait for the answer of a node. In between, the
  * timeout of each node follows its measured latency. If not set, a fifth of
  * 'lock.node-timeout'.
@@ -84,8 +89,8 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		@DefaultValue("false") boolean allowFailover, @DefaultValue("0") int replicas, @DefaultValue("1") int parts,
 		@DefaultValue("warn") StartupCheck startupCheck, @Nullable Integer quorum, @Nullable String namespace,
 		@Nullable String instanceId, @DefaultValue("30s") Duration leaseTime, @DefaultValue("5s") Duration waitTime,
-		@Nullable Duration maxHold, @Nullable Duration nodeTimeout, @Nullable Duration minNodeTimeout,
-		@Nullable Duration restartGuard, @DefaultValue("1h") Duration maxClockSkew,
+		@Nullable Duration maxHold, @Nullable Duration storeTimeout, @Nullable Duration nodeTimeout,
+		@Nullable Duration minNodeTimeout, @Nullable Duration restartGuard, @DefaultValue("1h") Duration maxClockSkew,
 		@DefaultValue("refuse") NodeSetConflict nodeSetConflict, @DefaultValue("2147483547") int advisorOrder,
 		@DefaultValue("defer") WithinTransaction transaction, @Nullable Boolean fenceTransactions,
 		@DefaultValue("false") boolean confirmRelease, @DefaultValue("enforce") LockMode mode,

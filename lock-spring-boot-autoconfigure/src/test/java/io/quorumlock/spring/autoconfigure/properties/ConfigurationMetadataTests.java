@@ -37,7 +37,8 @@ class ConfigurationMetadataTests {
 			"lock.instance-id", "lock.max-hold", "lock.locks", "lock.min-node-timeout", "lock.restart-guard",
 			"lock.leader.lease-time", "lock.leader.max-tenure", "lock.leader.roles", "lock.policy.max-lease-time",
 			"lock.policy.max-wait-time", "lock.policy.names", "lock.username", "lock.password", "lock.ssl.bundle",
-			"lock.audit.file", "lock.node-timeout", "lock.leader.retry-interval", "lock.fence-transactions");
+			"lock.audit.file", "lock.node-timeout", "lock.store-timeout", "lock.leader.retry-interval",
+			"lock.fence-transactions");
 
 	/** A property that the code asks for by its name. */
 	private static final Pattern ASKED_FOR = Pattern
