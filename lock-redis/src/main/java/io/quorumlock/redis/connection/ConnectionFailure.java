@@ -7,16 +7,19 @@ import java.nio.channels.ClosedChannelException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
 
 import javax.net.ssl.SSLException;
 import javax.security.auth.login.CredentialException;
 
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
+import io.lettuce.core.RedisException;
 import io.netty.channel.ConnectTimeoutException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.redis.server.ServerError;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,36 @@ final class ConnectionFailure {
 		return problem;
 	}
 
+	/**
+	 * Logs a failure with its stack trace if it points to a bug. Others are explained by
+	 * the status of the node.
+	 */
+	static void logIfUnexpected(FailureLog log, String activity, @Nullable Throwable failure) {
+		if (failure != null && unexpected(failure) != null) {
+			log.unexpected(activity, failure);
+		}
+	}
+
+	/** Returns the root cause if neither the server nor the network accounts for it. */
+	private static @Nullable Throwable unexpected(Throwable failure) {
+		Throwable root = failure;
+		int depth = 0;
+		for (Throwable cause = failure; cause != null && depth < 10; cause = cause.getCause(), depth++) {
+			if (find(cause) != null) {
+				return null;
+			}
+			root = cause;
+		}
+		boolean isOfClient = root instanceof RedisException || root instanceof RejectedExecutionException;
+		return ((root instanceof RuntimeException && !isOfClient) || root instanceof Error) ? root : null;
+	}
+
 	static NodeProblem problem(Throwable failure) {
+		Throwable unexpected = unexpected(failure);
+		if (unexpected != null) {
+			return new NodeProblem(Kind.OTHER,
+					"an unexpected " + unexpected.getClass().getSimpleName() + "; the log has its stack trace");
+		}
 		String reason = LOST;
 		int depth = 0;
 		for (Throwable cause = failure; cause != null && depth < 10; cause = cause.getCause(), depth++) {

@@ -18,6 +18,7 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeStatus;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.redis.nodeset.RedisServers;
@@ -53,6 +54,8 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	private final Timers thread;
 
 	private final NodeStatus status;
+
+	private final FailureLog failures;
 
 	private final BatchCodec codec;
 
@@ -93,9 +96,11 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.thread = timers;
 		this.login = new Login(uris, settings, this.thread);
 		this.status = new NodeStatus(this.name, logger);
+		this.failures = new FailureLog(this.name, logger);
 		this.codec = new BatchCodec(settings);
 		this.reconnect = new Reconnect(timers, settings.reconnectPauses(), this::connect);
-		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread);
+		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
+				this.failures);
 	}
 
 	/**
@@ -176,7 +181,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		try {
 			this.login.prepare()
 				.thenCompose((uri) -> this.client.connectPubSubAsync(StringCodec.UTF8, uri))
-				.whenComplete((connected, failure) -> this.thread.runOrQueue(() -> attempted(connected, failure)));
+				.whenComplete((connected, failure) -> whileConnecting(() -> attempted(connected, failure)));
 		}
 		catch (RuntimeException ex) {
 			failed(ConnectionFailure.problem(ex), ex);
@@ -200,9 +205,9 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private void shakeHands(StatefulRedisPubSubConnection<String, String> connected) {
 		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
-				this.thread, this::doubt, this::lost);
+				this.thread, this.failures, this::doubt, this::lost);
 		this.candidate = next;
-		next.start(this.name, this.servers).whenComplete((done, failure) -> this.thread.runOrQueue(() -> {
+		next.start(this.name, this.servers).whenComplete((done, failure) -> whileConnecting(() -> {
 			if (failure != null) {
 				lost(next, ConnectionFailure.problem(failure), failure);
 			}
@@ -210,6 +215,11 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 				ready(next);
 			}
 		}));
+	}
+
+	/** Runs the callback of a future on the engine's thread, and logs if it fails. */
+	private void whileConnecting(Runnable callback) {
+		this.thread.runOrQueue(() -> this.failures.run("connecting", callback));
 	}
 
 	private void ready(NodeConnection next) {
@@ -253,6 +263,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	private void failed(NodeProblem reason, @Nullable Throwable failure) {
+		ConnectionFailure.logIfUnexpected(this.failures, "connecting", failure);
 		this.connecting = false;
 		boolean isSilent = this.connection == null || !this.connection.isAnswering();
 		if (isSilent && this.login.tryNextTarget(failure)) {

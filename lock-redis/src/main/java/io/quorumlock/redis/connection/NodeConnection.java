@@ -25,6 +25,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.nodeset.ServerConnection;
 import io.quorumlock.redis.server.BatchCodec;
@@ -58,6 +59,8 @@ final class NodeConnection implements ServerConnection {
 
 	private final AnswerWatch watch;
 
+	private final FailureLog failures;
+
 	private long sequence;
 
 	private final List<PendingBatch> waiting = new ArrayList<>();
@@ -82,7 +85,7 @@ final class NodeConnection implements ServerConnection {
 	 * closed
 	 */
 	NodeConnection(StatefulRedisPubSubConnection<String, String> connection, String key, long number, BatchCodec codec,
-			RedisNodeSettings settings, Timers thread, Consumer<NodeConnection> onDoubt,
+			RedisNodeSettings settings, Timers thread, FailureLog failures, Consumer<NodeConnection> onDoubt,
 			BiConsumer<NodeConnection, NodeProblem> onLost) {
 		this.connection = connection;
 		this.key = key;
@@ -90,6 +93,7 @@ final class NodeConnection implements ServerConnection {
 		this.codec = codec;
 		this.thread = thread;
 		this.settings = settings;
+		this.failures = failures;
 		this.onLost = onLost;
 		this.watch = new AnswerWatch(thread, settings.nodeTimeout(), () -> onDoubt.accept(this), settings.silence(),
 				() -> end("no answer for too long"));
@@ -131,7 +135,13 @@ final class NodeConnection implements ServerConnection {
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void remove(String key, String field) {
-		this.connection.async().hdel(key, field);
+		try {
+			this.connection.async().hdel(key, field);
+		}
+		catch (RuntimeException ex) {
+			ConnectionFailure.logIfUnexpected(this.failures, "removing the entry of this instance", ex);
+			throw ex;
+		}
 	}
 
 	@Override
@@ -208,8 +218,9 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	private void arrived(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {
+		ConnectionFailure.logIfUnexpected(this.failures, "running lock operations", failure);
 		if (this.thread.inThread() && !this.sending) {
-			conclude(batch, reply, failure);
+			this.failures.run("handling an answer", () -> conclude(batch, reply, failure));
 		}
 		else {
 			this.thread.later(() -> conclude(batch, reply, failure));

@@ -14,6 +14,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -34,6 +35,8 @@ final class Subscriptions {
 	/** How often the longest time without an answer fits between two pings. */
 	private static final int SILENCES_PER_PING = 6;
 
+	private static final String SUBSCRIBING = "subscribing to messages";
+
 	private final String node;
 
 	private final String prefix;
@@ -47,6 +50,8 @@ final class Subscriptions {
 	private final Reconnect reconnect;
 
 	private final AnswerWatch watch;
+
+	private final FailureLog failures;
 
 	private final long pingNanos;
 
@@ -69,8 +74,10 @@ final class Subscriptions {
 
 	private boolean closed;
 
-	Subscriptions(String node, String key, RedisClient client, Login login, RedisNodeSettings settings, Timers thread) {
+	Subscriptions(String node, String key, RedisClient client, Login login, RedisNodeSettings settings, Timers thread,
+			FailureLog failures) {
 		this.node = node;
+		this.failures = failures;
 		this.prefix = LeaseScript.channels(key);
 		this.client = client;
 		this.login = login;
@@ -138,15 +145,18 @@ final class Subscriptions {
 		try {
 			this.login.prepare()
 				.thenCompose((uri) -> this.client.connectPubSubAsync(StringCodec.UTF8, uri))
-				.whenComplete((connected, failure) -> this.thread.runOrQueue(() -> connected(connected, wanted)));
+				.whenComplete((connected, failure) -> this.thread
+					.runOrQueue(() -> this.failures.run(SUBSCRIBING, () -> connected(connected, wanted, failure))));
 		}
 		catch (RuntimeException ex) {
-			connected(null, wanted);
+			connected(null, wanted, ex);
 		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void connected(@Nullable StatefulRedisPubSubConnection<String, String> connected, String wanted) {
+	private void connected(@Nullable StatefulRedisPubSubConnection<String, String> connected, String wanted,
+			@Nullable Throwable failure) {
+		ConnectionFailure.logIfUnexpected(this.failures, SUBSCRIBING, failure);
 		this.connecting = false;
 		if (connected == null) {
 			this.reconnect.later();
@@ -244,6 +254,7 @@ final class Subscriptions {
 			this.refused = false;
 			return;
 		}
+		ConnectionFailure.logIfUnexpected(this.failures, SUBSCRIBING, failure);
 		if (failure instanceof RedisCommandExecutionException && !this.refused) {
 			this.refused = true;
 			logger.atWarn()

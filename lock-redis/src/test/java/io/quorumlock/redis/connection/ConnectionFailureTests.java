@@ -1,0 +1,44 @@
+package io.quorumlock.redis.connection;
+
+import java.net.ConnectException;
+import java.util.concurrent.CompletionException;
+
+import io.lettuce.core.RedisConnectionException;
+import io.lettuce.core.RedisException;
+import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.testing.RecordedLog;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConnectionFailureTests {
+
+	private static final String LOGGER = ConnectionFailureTests.class.getName();
+
+	private final FailureLog failures = new FailureLog("redis-1", LoggerFactory.getLogger(LOGGER));
+
+	@Test
+	void bugIsLoggedAndNotBlamedOnTheConnection() {
+		Throwable bug = new CompletionException(new IllegalArgumentException("redis://:p1anted@redis-1"));
+		try (RecordedLog log = new RecordedLog(LOGGER)) {
+			ConnectionFailure.logIfUnexpected(this.failures, "connecting", bug);
+			assertThat(log.lines())
+				.containsExactly("ERROR Unexpected error while connecting on node redis-1 (occurrence 1)");
+		}
+		assertThat(ConnectionFailure.problem(bug, false).reason())
+			.isEqualTo("an unexpected IllegalArgumentException; the log has its stack trace");
+	}
+
+	@Test
+	void failureOfTheNetworkIsLeftToTheStatus() {
+		try (RecordedLog log = new RecordedLog(LOGGER)) {
+			ConnectionFailure.logIfUnexpected(this.failures, "connecting",
+					new RedisConnectionException("Unable to connect", new ConnectException()));
+			ConnectionFailure.logIfUnexpected(this.failures, "connecting",
+					new CompletionException(new RedisException("Connection closed")));
+			assertThat(log.lines()).isEmpty();
+		}
+	}
+
+}
