@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
+import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
@@ -19,6 +20,12 @@ import io.quorumlock.time.Ticker;
  * Any thread adds; one thread takes.
  */
 final class BatchQueue {
+
+	/**
+	 * The most operations that are taken at once, unless a single batch has more. They
+	 * are answered together, after a few statements.
+	 */
+	static final int MAX_TAKEN = LeaseStore.MAX_NAMES;
 
 	/** The next acquire often follows a release at once. */
 	private static final long AFTER_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -49,6 +56,9 @@ final class BatchQueue {
 
 	private int takenAcquires;
 
+	/** Whether the last take has left batches behind, which have waited long enough. */
+	private boolean isBehind;
+
 	private long shortestTrip = Long.MAX_VALUE;
 
 	private int expectedAcquires;
@@ -73,7 +83,7 @@ final class BatchQueue {
 	long nanosToWait() {
 		Batch first = this.waiting.peek();
 		int acquires = this.waitingAcquires.get();
-		if (first == null) {
+		if (first == null || this.isBehind) {
 			return 0;
 		}
 		long now = this.ticker.nanos();
@@ -83,18 +93,32 @@ final class BatchQueue {
 		return Math.max(forCrowd, isAlone ? this.firstAddedAt + afterRelease - now : 0);
 	}
 
-	/** All that wait, in their order. */
+	/** Takes the first batches, in their order, up to {@link #MAX_TAKEN} operations. */
 	List<Batch> take() {
 		this.takeIsDue.set(false);
 		List<Batch> batches = new ArrayList<>();
+		int operations = 0;
 		this.takenAcquires = 0;
-		for (Batch next = this.waiting.poll(); next != null; next = this.waiting.poll()) {
-			batches.add(next);
+		this.isBehind = false;
+		for (Batch next = this.waiting.peek(); next != null; next = this.waiting.peek()) {
+			operations += next.operations().size();
+			if (operations > MAX_TAKEN && !batches.isEmpty()) {
+				this.isBehind = true;
+				break;
+			}
+			batches.add(this.waiting.remove());
 			this.takenAcquires += next.acquires();
 		}
 		this.waitingAcquires.addAndGet(-this.takenAcquires);
 		this.takenAt = this.ticker.nanos();
 		return batches;
+	}
+
+	/**
+	 * Returns whether another {@link #take} has to follow the last one, as none is due.
+	 */
+	boolean needsAnotherTake() {
+		return this.isBehind && this.takeIsDue.compareAndSet(false, true);
 	}
 
 	/** The database has answered what was taken last. */

@@ -39,6 +39,11 @@ final class ConnectionOpener {
 		return await(result, readTimeout);
 	}
 
+	/** Tests a connection, and waits as long as for any other answer. */
+	static boolean isValid(Connection connection, Duration readTimeout) throws SQLException {
+		return connection.isValid((int) Math.max(1, readTimeout.toSeconds()));
+	}
+
 	private static Connection prepare(Connection opened, Duration readTimeout) throws SQLException {
 		try {
 			opened.setNetworkTimeout(Runnable::run, (int) readTimeout.toMillis());

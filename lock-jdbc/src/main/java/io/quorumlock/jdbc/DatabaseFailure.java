@@ -61,6 +61,31 @@ final class DatabaseFailure {
 		};
 	}
 
+	/**
+	 * Explains an exception that neither the database nor the {@code DataSource} has
+	 * caused.
+	 */
+	static NodeProblem unexpected(Throwable failure) {
+		return new NodeProblem(Kind.OTHER, "an unexpected " + failure.getClass().getSimpleName()
+				+ " in the lock library or the driver; the log has its stack trace");
+	}
+
+	/**
+	 * Whether the {@code DataSource} has thrown something other than an SQL exception.
+	 */
+	static boolean isOfDataSource(SQLException failure) {
+		return failure.getSQLState() == null && failure.getCause() != null
+				&& !(failure.getCause() instanceof SQLException);
+	}
+
+	/**
+	 * Whether a statement was the victim of a deadlock or a conflict, and can be
+	 * repeated.
+	 */
+	static boolean isRolledBack(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).startsWith("40");
+	}
+
 	/** Whether the database refuses writes, for example as it has become a replica. */
 	static boolean isReadOnly(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());

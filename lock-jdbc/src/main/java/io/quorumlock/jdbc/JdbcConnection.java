@@ -2,7 +2,7 @@ package io.quorumlock.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -13,16 +13,19 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A connection on which a node runs operations. It belongs to the thread that waits for
@@ -32,10 +35,8 @@ final class JdbcConnection implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(JdbcConnection.class);
 
-	/** Deadlocks and conflicts: the statement was rolled back, and can be repeated. */
-	private static final String ROLLED_BACK = "40";
-
-	private static final int MAX_TRIES = 10;
+	/** On PostgreSQL and H2, so many waits for a lock take five seconds. */
+	private static final int MAX_TRIES = 20;
 
 	/** Servers and firewalls cut connections that are idle for long. */
 	private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -58,22 +59,28 @@ final class JdbcConnection implements AutoCloseable {
 
 	private final Ticker ticker;
 
+	private final Duration silence;
+
+	private final FailureLog failures;
+
 	private long usedAt;
 
 	private boolean hasInstances;
 
-	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Ticker ticker)
-			throws SQLException {
+	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Ticker ticker,
+			FailureLog failures) throws SQLException {
 		this.connection = connection;
 		this.number = number;
 		this.dialect = Dialect.of(connection);
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules);
 		this.store = new LeaseStore(this.tables, rules);
-		this.lockedRows = new LockedRows(this.tables);
+		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
 		this.fence = new Fence(settings.tablePrefix());
 		this.instances = new Instances(connection, this.dialect, settings.tablePrefix());
 		this.ticker = ticker;
+		this.silence = settings.silence();
+		this.failures = failures;
 	}
 
 	/**
@@ -83,11 +90,11 @@ final class JdbcConnection implements AutoCloseable {
 	 * @throws UnknownFormatException if locks are kept in a format that this version does
 	 * not know
 	 */
-	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Ticker ticker)
-			throws SQLException {
+	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Ticker ticker,
+			FailureLog failures) throws SQLException {
 		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
 		try {
-			JdbcConnection result = new JdbcConnection(opened, number, settings, ticker);
+			JdbcConnection result = new JdbcConnection(opened, number, settings, ticker, failures);
 			result.requireTables(settings);
 			result.findInstances(settings);
 			result.tables.limitWaits(true);
@@ -142,6 +149,7 @@ final class JdbcConnection implements AutoCloseable {
 			throw ex;
 		}
 		catch (SQLException ex) {
+			this.failures.failed(Level.DEBUG, "looking for the table of instances", ex);
 			if (this.number == 1) {
 				logger.info("The tables for locks are those of an earlier version. Locks work with them, but instances "
 						+ "do not notice if one of them uses another store: run {} from the jar of lock-jdbc, and let "
@@ -193,7 +201,22 @@ final class JdbcConnection implements AutoCloseable {
 		return this.tables.canListen();
 	}
 
-	/** Whether the connection can be used. One that has rested is tried first. */
+	long number() {
+		return this.number;
+	}
+
+	/**
+	 * Whether the connection still works after a failure, however slow the database is.
+	 */
+	boolean isValid() throws SQLException {
+		return ConnectionOpener.isValid(this.connection, this.silence);
+	}
+
+	/**
+	 * Whether the connection can be used. One that has rested is tried first, but only
+	 * for a second: a firewall may have dropped it, and if the database is merely slow, a
+	 * new connection costs some round trips and fails nothing.
+	 */
 	boolean isAlive() throws SQLException {
 		return this.ticker.nanos() - this.usedAt <= REST_NANOS || this.connection.isValid(1);
 	}
@@ -204,64 +227,25 @@ final class JdbcConnection implements AutoCloseable {
 	 * may have had an effect
 	 */
 	List<Answer> run(List<Operation> operations) throws SQLException {
-		this.lockedRows.lookAgain();
-		List<Answer> answers = run(operations, 1);
+		List<Request> requests = Request.of(operations);
+		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
+			.answer(requests);
 		this.usedAt = this.ticker.nanos();
-		return answers;
+		return Request.answers(requests);
 	}
 
-	/** Runs other statements, again if they were the victim of a deadlock. */
+	/** Runs other statements, again after a deadlock or a wait for a lock. */
 	<T> T answer(Question<T> question) throws SQLException {
 		for (int tries = 1;; tries++) {
 			try {
 				return question.ask(this);
 			}
 			catch (SQLException ex) {
-				if (tries == MAX_TRIES || !String.valueOf(ex.getSQLState()).startsWith(ROLLED_BACK)) {
+				if (tries == MAX_TRIES || !(DatabaseFailure.isRolledBack(ex) || LockedRows.isTimeout(ex))) {
 					throw ex;
 				}
 			}
 		}
-	}
-
-	private List<Answer> run(List<Operation> operations, int tries) throws SQLException {
-		try {
-			if (!this.lockedRows.block(operations)) {
-				return this.store.run(operations, this.number);
-			}
-		}
-		catch (SQLException ex) {
-			return failed(operations, tries, ex);
-		}
-		return runEach(operations, LockedRows.REFUSAL);
-	}
-
-	private List<Answer> failed(List<Operation> operations, int tries, SQLException failure) throws SQLException {
-		String state = String.valueOf(failure.getSQLState());
-		if (LockedRows.isTimeout(failure) && this.connection.isValid(1)) {
-			this.lockedRows.suspect(operations);
-			return runEach(operations, LockedRows.REFUSAL);
-		}
-		if (tries < MAX_TRIES && state.startsWith(ROLLED_BACK)) {
-			return run(operations, tries + 1);
-		}
-		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || !this.connection.isValid(1)) {
-			// The next connection may reach another server, and creates missing tables
-			throw failure;
-		}
-		return runEach(operations, new Answer.Failed("refused: SQL state " + state));
-	}
-
-	/** One that the database refuses must not keep the others from running. */
-	private List<Answer> runEach(List<Operation> operations, Answer ifAlone) throws SQLException {
-		if (operations.size() == 1) {
-			return List.of(ifAlone);
-		}
-		List<Answer> answers = new ArrayList<>(operations.size());
-		for (Operation operation : operations) {
-			answers.addAll(run(List.of(operation), 1));
-		}
-		return answers;
 	}
 
 	/** Notes that somebody waits for a name. From any thread. */

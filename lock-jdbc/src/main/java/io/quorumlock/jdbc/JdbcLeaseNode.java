@@ -23,6 +23,7 @@ import io.quorumlock.node.NodeMessage;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeStatus;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.set.Member;
@@ -35,6 +36,7 @@ import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A voting node that is a database. It has one connection, on which a thread of its own
@@ -72,6 +74,8 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final NodeStatus status;
 
+	private final FailureLog failures;
+
 	private final Reconnect reconnect;
 
 	private final Notifications notifications;
@@ -108,8 +112,9 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		this.waiting = new BatchQueue(ticker);
 		this.thread = timers;
 		this.status = new NodeStatus(name, logger);
+		this.failures = new FailureLog(name, logger);
 		this.reconnect = new Reconnect(timers, PAUSES, () -> this.worker.execute(this::connect));
-		this.notifications = new Notifications(dataSource, settings.silence(), this.thread);
+		this.notifications = new Notifications(dataSource, settings.silence(), this.thread, this.failures);
 	}
 
 	/**
@@ -173,6 +178,15 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		});
 	}
 
+	/**
+	 * While the database works on one set of batches, the next one is waiting. A renewal
+	 * thus has only the few statements of these two before it.
+	 */
+	@Override
+	public int capacity() {
+		return 2 * BatchQueue.MAX_TAKEN;
+	}
+
 	@Override
 	public void onConnected(Runnable listener) {
 		this.thread.runOrQueue(() -> {
@@ -230,7 +244,7 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 				result.complete(alive(current).answer(question));
 			}
 			catch (SQLException | RuntimeException ex) {
-				lost(ex);
+				lost("comparing stores with other instances", ex);
 				result.completeExceptionally(ex);
 			}
 		});
@@ -249,6 +263,10 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			}
 			catch (SQLException ex) {
 				// The entry expires
+				this.failures.failed(Level.DEBUG, "removing the entry of this instance", ex);
+			}
+			catch (RuntimeException ex) {
+				this.failures.unexpected("removing the entry of this instance", ex);
 			}
 		});
 	}
@@ -266,10 +284,16 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 	private void use(JdbcConnection opened) {
 		this.guard.use(Instances.NODE, this.registry).whenComplete((done, failure) -> {
 			if (failure == null) {
-				ready(opened);
+				this.failures.run("taking the connection into use", () -> ready(opened));
 			}
 			else if (failure.getCause() instanceof UnfitServerException unfit) {
 				refuse(unfit.problem());
+			}
+			else if (this.connection == opened && failure.getCause() instanceof RuntimeException bug) {
+				// After a failed statement, the connection would have been given up
+				// already
+				this.failures.unexpected("comparing stores with other instances", bug);
+				refuse(DatabaseFailure.unexpected(bug));
 			}
 			// After the last look of the guard, which may still refuse
 			this.worker.execute(() -> this.thread.runOrQueue(() -> this.attempted.complete(null)));
@@ -291,15 +315,16 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			JdbcConnection opened = open();
 			this.thread.runOrQueue(() -> use(opened));
 		}
-		catch (SQLException | RuntimeException ex) {
-			lost(ex);
+		catch (SQLException | RuntimeException | LinkageError ex) {
+			lost("connecting", ex);
 			// After the status was set, for which those who wait will ask
 			this.thread.runOrQueue(() -> this.attempted.complete(null));
 		}
 	}
 
 	private JdbcConnection open() throws SQLException {
-		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings, this.ticker);
+		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings, this.ticker,
+				this.failures);
 		this.connections++;
 		this.connection = opened;
 		return opened;
@@ -316,9 +341,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return opened;
 	}
 
-	/** Runs all batches that came while the last ones were run, as one. */
+	/** Runs the first of the batches that came while the last ones were run, as one. */
 	private void runWaiting() {
 		List<Batch> batches = this.waiting.take();
+		if (this.waiting.needsAnotherTake()) {
+			this.worker.execute(this::runWaiting);
+		}
 		if (!batches.isEmpty()) {
 			List<Operation> operations = new ArrayList<>();
 			batches.forEach((batch) -> operations.addAll(batch.operations()));
@@ -336,11 +364,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return this.worker.isNeeded() ? this.waiting.nanosToWait() : Long.MAX_VALUE;
 	}
 
-	private static void answer(List<Batch> batches, BatchResult result) {
+	private void answer(List<Batch> batches, BatchResult result) {
 		int from = 0;
 		for (Batch batch : batches) {
 			int to = from + batch.operations().size();
-			batch.result().accept(result.part(from, to));
+			BatchResult part = result.part(from, to);
+			this.failures.run("handling an answer", () -> batch.result().accept(part));
 			from = to;
 		}
 	}
@@ -354,8 +383,8 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		try {
 			return new BatchResult.Answered(alive(current).run(operations));
 		}
-		catch (SQLException | RuntimeException ex) {
-			return lost(ex);
+		catch (SQLException | RuntimeException | LinkageError ex) {
+			return lost("running lock operations", ex);
 		}
 	}
 
@@ -372,12 +401,21 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			}
 		}
 		catch (SQLException ex) {
-			// Next time
+			this.failures.failed(Level.WARN, "removing unused rows", ex);
+		}
+		catch (RuntimeException ex) {
+			this.failures.unexpected("removing unused rows", ex);
 		}
 	}
 
-	private BatchResult lost(Exception reason) {
-		return lost(DatabaseFailure.problem((reason instanceof SQLException known) ? known : new SQLException(reason)));
+	private BatchResult lost(String activity, Throwable reason) {
+		if (reason instanceof SQLException failure) {
+			// The status reports the problem, but cannot explain that of a DataSource
+			this.failures.failed(DatabaseFailure.isOfDataSource(failure) ? Level.WARN : Level.DEBUG, activity, failure);
+			return lost(DatabaseFailure.problem(failure));
+		}
+		this.failures.unexpected(activity, reason);
+		return lost(DatabaseFailure.unexpected(reason));
 	}
 
 	private BatchResult lost(NodeProblem problem) {

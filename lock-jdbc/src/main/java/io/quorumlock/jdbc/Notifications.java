@@ -14,11 +14,13 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
+import org.slf4j.event.Level;
 
 /**
  * Receives what PostgreSQL notifies, on a connection and a thread that exist only if
@@ -38,6 +40,8 @@ final class Notifications {
 
 	private final Reconnect reconnect;
 
+	private final FailureLog failures;
+
 	private final Map<String, Consumer<String>> channels = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean used = new AtomicBoolean();
@@ -50,7 +54,8 @@ final class Notifications {
 
 	private volatile boolean closed;
 
-	Notifications(DataSource dataSource, Duration readTimeout, Timers thread) {
+	Notifications(DataSource dataSource, Duration readTimeout, Timers thread, FailureLog failures) {
+		this.failures = failures;
 		this.dataSource = dataSource;
 		this.readTimeout = readTimeout;
 		this.thread = thread;
@@ -99,7 +104,13 @@ final class Notifications {
 			}
 		}
 		catch (SQLException ex) {
-			// Messages are only hints
+			if (!this.closed) {
+				// Messages are only hints, and the node reports a database that is down
+				this.failures.failed(Level.INFO, "listening for messages", ex);
+			}
+		}
+		catch (RuntimeException ex) {
+			this.failures.unexpected("listening for messages", ex);
 		}
 		this.thread.later(() -> {
 			this.receiving = false;
@@ -116,7 +127,8 @@ final class Notifications {
 	private void deliver(Connection opened, Map<String, String> listening) throws SQLException {
 		PGNotification[] notifications = opened.unwrap(PGConnection.class)
 			.getNotifications((int) this.readTimeout.multipliedBy(3).toMillis());
-		if ((notifications == null || notifications.length == 0) && this.used.getAndSet(false) && !opened.isValid(1)) {
+		if ((notifications == null || notifications.length == 0) && this.used.getAndSet(false)
+				&& !ConnectionOpener.isValid(opened, this.readTimeout)) {
 			throw new SQLException("The connection is lost");
 		}
 		if (notifications != null) {

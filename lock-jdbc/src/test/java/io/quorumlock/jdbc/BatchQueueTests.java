@@ -69,6 +69,23 @@ class BatchQueueTests implements Ticker {
 		assertThat(this.queue.take()).containsExactly(early, most, last);
 	}
 
+	@Test
+	void takeIsBoundedAndWhatIsLeftWaitsForNobody() {
+		Batch first = add(BatchQueue.MAX_TAKEN / 2, ACQUIRE);
+		Batch second = add(BatchQueue.MAX_TAKEN / 2, ACQUIRE);
+		Batch oversized = add(BatchQueue.MAX_TAKEN + 1, ACQUIRE);
+		Batch last = add(1, ACQUIRE);
+		assertThat(this.queue.take()).containsExactly(first, second);
+		assertThat(this.queue.needsAnotherTake()).isTrue();
+		this.micros += 1500;
+		this.queue.answered();
+		assertThat(this.queue.nanosToWait()).isZero();
+		assertThat(this.queue.take()).containsExactly(oversized);
+		assertThat(this.queue.needsAnotherTake()).isTrue();
+		assertThat(this.queue.take()).containsExactly(last);
+		assertThat(this.queue.needsAnotherTake()).isFalse();
+	}
+
 	private Batch add(int size, Operation operation) {
 		Batch batch = new Batch(Collections.nCopies(size, operation), (result) -> {
 		});

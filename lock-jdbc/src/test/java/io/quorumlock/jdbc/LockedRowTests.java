@@ -3,15 +3,20 @@ package io.quorumlock.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -25,7 +30,8 @@ import org.mariadb.jdbc.MariaDbDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A colleague leaves a transaction open that has locked the row of one name.
+ * A colleague leaves a transaction open that has locked, inserted, changed or deleted the
+ * row of one name.
  */
 @Tag("once")
 class LockedRowTests {
@@ -61,11 +67,31 @@ class LockedRowTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void h2() throws SQLException {
 		JdbcDataSource dataSource = new JdbcDataSource();
 		dataSource.setURL("jdbc:h2:mem:locked-row");
 		onlyThatNameFails(dataSource);
+	}
+
+	@Test
+	void lockedTableOnlyDelaysABatch() throws SQLException {
+		RecordedStatements statements = new RecordedStatements();
+		try (PostgresDatabase database = PostgresDatabase.create();
+				DatabaseClient client = new DatabaseClient(statements.of(database.dataSource())).connected();
+				Connection colleague = database.dataSource().getConnection();
+				Statement statement = colleague.createStatement()) {
+			client.answers(new Operation.QueryStatus(0),
+					new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "holder", "replies"));
+			colleague.setAutoCommit(false);
+			statement.execute("lock table lock_name");
+			statements.clear();
+			CompletableFuture<BatchResult> result = new CompletableFuture<>();
+			client.on((node) -> node.submit(List.of(acquire(1, "a"), acquire(1, "b")), result::complete));
+			Await.until("several statements have timed out", () -> statements.failures().size() > 3 || result.isDone());
+			colleague.rollback();
+			assertThat(result.join())
+				.isEqualTo(new BatchResult.Answered(List.of(new Answer.Granted(), new Answer.Granted())));
+		}
 	}
 
 	private static void onlyThatNameFails(DataSource dataSource) throws SQLException {
@@ -103,7 +129,44 @@ class LockedRowTests {
 			colleague.rollback();
 			assertThat(statement.executeQuery("select 1 from lock_name where name = 'unused'").next()).isFalse();
 			assertThat(client.answers(acquire(40, "locked"))).containsExactly(new Answer.Granted());
+
+			assertThat(client.answers(acquire(1, "m-changed"), acquire(1, "m-deleted")))
+				.containsOnly(new Answer.Granted());
+			statement.execute("insert into lock_name (name, fence, fence_kept_until, queue_kept_until, "
+					+ "kept_until, version) values ('m-inserted', 0, 0, 0, 0, 0)");
+			statement.execute("update lock_name set fence = 0 where name = 'm-changed'");
+			statement.execute("delete from lock_name where name = 'm-deleted'");
+			othersGoOn(client, statements, "first", 50);
+			othersGoOn(client, statements, "second", 10);
+			assertThat(statements.failures()).as("only the look at the insert fails, and that does not wait")
+				.hasSize(1);
+			colleague.rollback();
+			assertThat(client.answers(acquire(1, "m-inserted"), new Operation.Release(SESSION, 1, "m-changed")))
+				.containsExactly(new Answer.Granted(), new Answer.Ok());
+
+			// InnoDB locks the gap in which this name would be; other databases lock
+			// nothing
+			statement.execute("delete from lock_name where name = 'n-absent'");
+			List<Answer> answers = client.answers(acquire(1, "c"), acquire(1, "n-absent"), acquire(1, "zz"));
+			assertThat(List.of(answers.get(0), answers.get(2))).containsOnly(new Answer.Granted());
+			assertThat(answers.get(1)).isIn(LockedRows.REFUSAL, new Answer.Granted());
+			colleague.rollback();
 		}
+	}
+
+	/** Asks for many fresh names, on both sides of the three that are blocked. */
+	private static void othersGoOn(DatabaseClient client, RecordedStatements statements, String suffix, int most) {
+		List<Operation> batch = new ArrayList<>(List.of(acquire(1, "m-inserted"),
+				new Operation.Release(SESSION, 1, "m-changed"), new Operation.Release(SESSION, 1, "m-deleted")));
+		for (int i = 0; i < 100; i++) {
+			batch.add(acquire(1, "b" + i + suffix));
+			batch.add(acquire(1, "y" + i + suffix));
+		}
+		statements.clear();
+		List<Answer> answers = client.answers(batch.toArray(Operation[]::new));
+		assertThat(answers.subList(0, 3)).containsOnly(LockedRows.REFUSAL);
+		assertThat(answers.subList(3, answers.size())).containsOnly(new Answer.Granted());
+		assertThat(statements.executed().size()).isLessThan(most);
 	}
 
 	private static Operation acquire(long lease, String name) {

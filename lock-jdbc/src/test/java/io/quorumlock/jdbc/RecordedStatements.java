@@ -20,6 +20,18 @@ final class RecordedStatements {
 
 	private final List<SQLException> failures = new CopyOnWriteArrayList<>();
 
+	private volatile Fault fault;
+
+	/** Lets the next statement that contains a text fail. */
+	void failNext(String text, Exception failure) {
+		this.fault = new Fault(text, failure, true);
+	}
+
+	/** Lets all statements that contain a text fail. */
+	void failAll(String text, Exception failure) {
+		this.fault = new Fault(text, failure, false);
+	}
+
 	/** Returns a data source whose statements are recorded here. */
 	DataSource of(DataSource dataSource) {
 		return (DataSource) recording(DataSource.class, dataSource);
@@ -39,10 +51,19 @@ final class RecordedStatements {
 		this.failures.clear();
 	}
 
+	private void execute(String statement) throws Exception {
+		this.executed.add(statement);
+		Fault current = this.fault;
+		if (current != null && statement.contains(current.text())) {
+			this.fault = current.once() ? null : current;
+			throw current.failure();
+		}
+	}
+
 	private Object recording(Class<?> type, Object target) {
 		InvocationHandler recorder = (proxy, method, arguments) -> {
 			if (method.getName().startsWith("execute")) {
-				this.executed.add(target.toString());
+				execute(target.toString());
 			}
 			try {
 				Object result = method.invoke(target, arguments);
@@ -58,6 +79,9 @@ final class RecordedStatements {
 			}
 		};
 		return Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { type }, recorder);
+	}
+
+	private record Fault(String text, Exception failure, boolean once) {
 	}
 
 }

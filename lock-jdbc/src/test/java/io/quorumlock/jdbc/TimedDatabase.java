@@ -85,7 +85,10 @@ public final class TimedDatabase implements AutoCloseable {
 			Object result = method.invoke(tables, arguments);
 			if (arguments != null && arguments[arguments.length - 1] instanceof List<?> messages
 					&& !Boolean.FALSE.equals(result)) {
-				messages.stream().map(Decision.Message.class::cast).forEach(published);
+				messages.stream()
+					.filter(Decision.Message.class::isInstance)
+					.map(Decision.Message.class::cast)
+					.forEach(published);
 			}
 			return result;
 		};

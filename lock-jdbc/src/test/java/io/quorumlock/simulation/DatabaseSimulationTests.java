@@ -8,10 +8,10 @@ import java.util.stream.LongStream;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
+import io.quorumlock.jdbc.store.NameChange;
 import io.quorumlock.jdbc.store.StoreMutants;
 import io.quorumlock.jdbc.store.StoredName;
 import io.quorumlock.node.Decision;
-import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeMutants;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.SessionId;
@@ -80,6 +80,12 @@ class DatabaseSimulationTests {
 		/** A change needs no row that is as it was read. */
 		VERSION_NOT_COMPARED,
 
+		/** The same, but only in the statement that changes many names. */
+		VERSIONS_NOT_COMPARED_IN_A_BATCH,
+
+		/** All changes of a batch count as stored, although some rows were refused. */
+		BATCH_TAKEN_FOR_STORED,
+
 		/** The mark lies in one table, and others are emptied without it. */
 		MARK_IN_ONE_TABLE
 
@@ -136,11 +142,22 @@ class DatabaseSimulationTests {
 		}
 
 		@Override
-		public boolean change(String name, StoredName former, NameRecord next, @Nullable String holder,
-				@Nullable Asker asker, List<Decision.Message> messages) throws SQLException {
-			StoredName seen = (this.mutant == Mutant.VERSION_NOT_COMPARED)
-					? new StoredName(former.record(), read(name, null).name().version()) : former;
-			return super.change(name, seen, next, holder, asker, messages);
+		public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+				throws SQLException {
+			return super.change((this.mutant == Mutant.VERSION_NOT_COMPARED) ? withPresentVersion(change) : change,
+					asker, messages);
+		}
+
+		@Override
+		public List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException {
+			List<NameChange> stored = super.changeAll((this.mutant == Mutant.VERSIONS_NOT_COMPARED_IN_A_BATCH)
+					? changes.stream().map(this::withPresentVersion).toList() : changes, asker);
+			return (this.mutant == Mutant.BATCH_TAKEN_FOR_STORED) ? changes : stored;
+		}
+
+		private NameChange withPresentVersion(NameChange change) {
+			StoredName seen = new StoredName(change.former().record(), read(change.name(), null).name().version());
+			return new NameChange(change.name(), seen, change.next(), change.holder(), change.needsAsker());
 		}
 
 	}

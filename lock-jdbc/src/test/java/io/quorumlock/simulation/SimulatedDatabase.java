@@ -13,6 +13,8 @@ import java.util.function.Function;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
+import io.quorumlock.jdbc.store.NameChange;
+import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.StoredName;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Answer;
@@ -40,7 +42,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	private @Nullable Long longestLease;
 
-	private long lastVersion;
+	private long addedRows;
 
 	/**
 	 * An empty database.
@@ -54,45 +56,40 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	@Override
 	void run(List<Operation> operations, long connection, Consumer<Runnable> next, Consumer<List<Answer>> answered) {
-		run(operations, connection, new ArrayList<>(), next, answered);
-	}
-
-	private void run(List<Operation> operations, long connection, List<Answer> answers, Consumer<Runnable> next,
-			Consumer<List<Answer>> answered) {
-		if (answers.size() == operations.size()) {
-			answered.accept(answers);
-			return;
-		}
 		StatementSteps steps = new StatementSteps(this);
-		LeaseStore client = this.store.apply(steps);
-		step(() -> client.run(List.of(operations.get(answers.size())), connection), steps, next, (answer) -> {
-			answers.add(answer);
-			run(operations, connection, answers, next, answered);
-		});
+		step(operations, connection, steps, next, answered);
 	}
 
-	private void step(Call call, StatementSteps steps, Consumer<Runnable> next, Consumer<Answer> answered) {
-		Answer answer;
+	private void step(List<Operation> operations, long connection, StatementSteps steps, Consumer<Runnable> next,
+			Consumer<List<Answer>> answered) {
+		List<Request> requests = Request.of(operations);
 		try {
 			steps.begin();
-			answer = call.run().get(0);
+			answer(this.store.apply(steps), requests, connection);
 		}
 		catch (StatementSteps.Pause pause) {
 			settle();
-			next.accept(() -> step(call, steps, next, answered));
+			next.accept(() -> step(operations, connection, steps, next, answered));
 			return;
 		}
-		catch (SQLException ex) {
-			answer = new Answer.Failed("refused");
-		}
 		settle();
-		answered.accept(answer);
+		answered.accept(Request.answers(requests));
 	}
 
-	private interface Call {
-
-		List<Answer> run() throws SQLException;
-
+	/** As in production, a statement that is refused fails only its own operation. */
+	private static void answer(LeaseStore client, List<Request> requests, long connection) {
+		try {
+			client.answer(requests, connection);
+		}
+		catch (SQLException ex) {
+			List<Request> open = requests.stream().filter(Request::isOpen).toList();
+			if (open.size() == 1) {
+				open.get(0).answer(new Answer.Failed("refused"));
+			}
+			else {
+				open.forEach((request) -> answer(client, List.of(request), connection));
+			}
+		}
 	}
 
 	/** Everything is lost but what is written to the disk at once. */
@@ -133,6 +130,11 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 		return new StoredState(nowMicros(), this.incarnation, mark(), genuineMark(nowMicros()),
 				new StoredName(record, this.versions.getOrDefault(name, 0L)), found,
 				waiter == null || listens(waiter.replyChannel()));
+	}
+
+	@Override
+	public List<StoredState> readAll(List<String> names, @Nullable SessionId session) {
+		return names.stream().map((name) -> read(name, session)).toList();
 	}
 
 	@Override
@@ -233,14 +235,40 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	public void add(String name) throws SQLException {
 		requireWritable();
 		if (!this.versions.containsKey(name)) {
-			this.versions.put(name, ++this.lastVersion);
+			raiseVersion(name);
 		}
 	}
 
+	/** As in the tables, a version rises by one, and a new row begins far above all. */
+	private void raiseVersion(String name) {
+		Long former = this.versions.get(name);
+		this.versions.put(name, (former != null) ? former + 1 : ++this.addedRows << 32);
+	}
+
 	@Override
-	public boolean change(String name, StoredName former, NameRecord next, @Nullable String holder,
-			@Nullable Asker asker, List<Decision.Message> messages) throws SQLException {
+	public void addAll(List<String> names) throws SQLException {
+		for (String name : names) {
+			add(name);
+		}
+	}
+
+	/** As in MySQL, only a count comes back. */
+	@Override
+	public List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException {
+		int count = 0;
+		for (NameChange change : changes) {
+			count += change(change, change.needsAsker() ? asker : null, List.of()) ? 1 : 0;
+		}
+		return (count == changes.size()) ? changes : List.of();
+	}
+
+	@Override
+	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+			throws SQLException {
 		requireWritable();
+		String name = change.name();
+		StoredName former = change.former();
+		NameRecord next = change.next();
 		if (this.versions.getOrDefault(name, 0L) != former.version()) {
 			return false;
 		}
@@ -250,15 +278,17 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 				return false;
 			}
 			NameRecord.Grant lost = former.record().grant();
+			// The asker may release its own grant in the same change
 			if (lost != null && next.grant() != null && lost.successor() == null
-					&& !lost.session().equals(next.grant().session()) && lost.token() != next.grant().token()) {
+					&& !lost.session().equals(asker.session()) && !lost.session().equals(next.grant().session())
+					&& lost.token() != next.grant().token()) {
 				this.dead.add(lost.session());
 				if (this.rules.living(lost.session(), this) != null) {
 					throw new Violation("N1", name + " was taken from a session that is alive");
 				}
 			}
 		}
-		this.versions.put(name, ++this.lastVersion);
+		raiseVersion(name);
 		store(name, next);
 		publish(messages);
 		return true;
@@ -276,7 +306,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 					&& record.queue().isEmpty() && isFree == request instanceof Operation.Acquire) {
 				Decision decision = this.rules.decide(request, connection, this);
 				if (decision.name() != null) {
-					this.versions.put(request.name(), ++this.lastVersion);
+					raiseVersion(request.name());
 					store(request.name(), decision.name());
 					left.remove(request);
 				}

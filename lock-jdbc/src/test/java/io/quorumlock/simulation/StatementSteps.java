@@ -6,11 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.LeaseTables;
-import io.quorumlock.jdbc.store.StoredName;
+import io.quorumlock.jdbc.store.NameChange;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -18,8 +17,8 @@ import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an operation run one statement at a time: each further one interrupts it, and it
- * is then run again from its beginning with the results that are known.
+ * Lets a batch run one statement at a time: each further one interrupts it, and it is
+ * then run again from its beginning with the results that are known.
  */
 final class StatementSteps implements LeaseTables {
 
@@ -44,21 +43,33 @@ final class StatementSteps implements LeaseTables {
 	@SuppressWarnings("unchecked")
 	private <T> T step(Statement<T> statement) throws SQLException {
 		if (this.known < this.results.size()) {
-			return (T) this.results.get(this.known++);
+			Object result = this.results.get(this.known++);
+			if (result instanceof SQLException failure) {
+				throw failure;
+			}
+			return (T) result;
 		}
 		if (this.used) {
 			throw new Pause();
 		}
 		this.used = true;
-		T result = statement.run();
-		this.results.add(result);
-		this.known++;
-		return result;
+		try {
+			this.results.add(statement.run());
+		}
+		catch (SQLException ex) {
+			this.results.add(ex);
+		}
+		return step(statement);
 	}
 
 	@Override
 	public StoredState read(@Nullable String name, @Nullable SessionId session) throws SQLException {
 		return step(() -> this.database.read(name, session));
+	}
+
+	@Override
+	public List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException {
+		return step(() -> this.database.readAll(names, session));
 	}
 
 	@Override
@@ -132,9 +143,22 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public boolean change(String name, StoredName former, NameRecord next, @Nullable String holder,
-			@Nullable Asker asker, List<Decision.Message> messages) throws SQLException {
-		return step(() -> this.database.change(name, former, next, holder, asker, messages));
+	public void addAll(List<String> names) throws SQLException {
+		step(() -> {
+			this.database.addAll(names);
+			return null;
+		});
+	}
+
+	@Override
+	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+			throws SQLException {
+		return step(() -> this.database.change(change, asker, messages));
+	}
+
+	@Override
+	public List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException {
+		return step(() -> this.database.changeAll(changes, asker));
 	}
 
 	@Override

@@ -2,14 +2,12 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +15,6 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -29,23 +26,38 @@ import org.jspecify.annotations.Nullable;
  * {@link NodeRules} decide, and stores the decision if the rows are still the same.
  * Otherwise another instance was faster, and it begins again.
  * <p>
+ * The number of statements does not grow with the number of names in a batch. A merged
+ * statement first grants what is free and releases what nobody waits for. All that it
+ * refuses is then decided together, in a {@link NameRound}.
+ * <p>
  * A grant lives as long as its session. Taking a name from an expired session removes
  * that session first, so that a renewal which is still on its way finds nothing to
  * prolong.
  */
 public class LeaseStore {
 
-	/** Stored before the first lease time, as long as there is nothing to forget. */
-	private static final long NEVER_USED = -1;
+	/**
+	 * The most names in one statement. Their rows stay locked until it ends, also those
+	 * that it refuses, which takes some milliseconds with this many.
+	 */
+	public static final int MAX_NAMES = 512;
 
 	/** Even many instances that want the same name need only a few. */
-	private static final int MAX_TRIES = 100;
+	static final int MAX_TRIES = 100;
+
+	static final Answer GAVE_UP = new Answer.Failed("gave up after repeated conflicts with other instances");
+
+	/** Stored before the first lease time, as long as there is nothing to forget. */
+	private static final long NEVER_USED = -1;
 
 	/** A name that was released before its message came is not removed. */
 	private static final int MAX_WANTED = 1000;
 
-	/** Rows stay locked until their statement ends, also those that it refuses. */
-	private static final int MAX_MERGED = 100;
+	/**
+	 * How many operations on one name go into merged statements. Two are common, such as
+	 * a release and the next acquire. The rules take any number of them in one round.
+	 */
+	private static final int MERGED_PASSES = 2;
 
 	private final LeaseTables tables;
 
@@ -73,79 +85,138 @@ public class LeaseStore {
 	 * @throws SQLException if a statement failed; any operation may have had an effect
 	 */
 	public final List<Answer> run(List<Operation> operations, long connection) throws SQLException {
-		Answer[] answers = new Answer[operations.size()];
-		// All instances lock rows in the order of their names, so none waits for another
-		// in a circle
-		SortedMap<String, Integer> merged = new TreeMap<>();
-		for (int i = 0; i < answers.length; i++) {
-			Operation operation = operations.get(i);
-			String name = operation.name();
-			if (name == null || merged.containsKey(name) || merged.size() == MAX_MERGED) {
-				runMerged(merged, operations, connection, answers);
-			}
-			if (operation instanceof Operation.Acquire
-					|| (operation instanceof Operation.Release && !this.wanted.remove(name))) {
-				merged.put(name, i);
-			}
-			else {
-				answers[i] = run(operation, connection);
-			}
-		}
-		runMerged(merged, operations, connection, answers);
-		return List.of(answers);
+		List<Request> requests = Request.of(operations);
+		answer(requests, connection);
+		return Request.answers(requests);
 	}
 
-	private void runMerged(SortedMap<String, Integer> merged, List<Operation> operations, long connection,
-			Answer[] answers) throws SQLException {
-		Map<SessionId, List<Operation>> bySession = new LinkedHashMap<>();
-		for (int position : merged.values()) {
-			Operation operation = operations.get(position);
-			bySession.computeIfAbsent(operation.session(), (session) -> new ArrayList<>()).add(operation);
-			// Unless it is left to the rules below
-			answers[position] = (operation instanceof Operation.Acquire) ? new Answer.Granted() : new Answer.Ok();
-		}
-		SortedSet<Integer> left = new TreeSet<>();
-		for (List<Operation> requests : bySession.values()) {
-			this.tables.acquireOrRelease(requests, connection).forEach((each) -> left.add(merged.get(each.name())));
-		}
-		for (int position : left) {
-			answers[position] = run(operations.get(position), connection);
-		}
-		merged.clear();
-	}
-
-	/** Runs an operation after a look at the rows that it is about. */
-	private Answer run(Operation operation, long connection) throws SQLException {
-		if (operation instanceof Operation.Announce announce) {
-			this.tables.publish(List.of(new Decision.Message(announce.channel(), announce.text())));
-			return new Answer.Ok();
-		}
+	/**
+	 * Answers the requests that are still open. Those on different names may be run in
+	 * another order.
+	 * @throws SQLException if a statement failed; an open request may have had an effect
+	 */
+	public final void answer(List<Request> requests, long connection) throws SQLException {
+		Map<String, NameRequests> byName = new LinkedHashMap<>();
 		try {
-			for (int i = 0; i < MAX_TRIES; i++) {
-				StoredState state = (operation instanceof Operation.Release release)
-						? this.tables.readForRelease(release.name(), release.session())
-						: this.tables.read(operation.name(), operation.session());
-				QuarantineCause cause = (state.incarnation() == null) ? emptied(state.nowMicros())
-						: this.rules.forgotten(state.mark(), state.genuineMark());
-				if (cause == QuarantineCause.EMPTIED && state.incarnation() != null
-						&& this.tables.adopt(state.incarnation())) {
+			for (Request request : requests) {
+				if (!request.isOpen()) {
 					continue;
 				}
-				if (cause != null) {
-					begin(state, cause);
-					continue;
+				String name = request.operation().name();
+				if (name == null || (byName.size() == MAX_NAMES && !byName.containsKey(name))) {
+					runOnNames(new ArrayList<>(byName.values()), connection);
+					byName.clear();
 				}
-				Snapshot node = new Snapshot(this.tables, state, operation.session());
-				Decision decision = this.rules.decide(operation, connection, node);
-				if (store(operation, connection, node, decision)) {
-					return decision.answer();
+				if (name == null) {
+					request.answer(runWithoutName(request.operation(), connection));
+				}
+				else {
+					byName.computeIfAbsent(name, NameRequests::new).add(request);
 				}
 			}
+			runOnNames(new ArrayList<>(byName.values()), connection);
 		}
 		catch (Snapshot.ReadFailedException ex) {
 			throw ex.failure();
 		}
-		return new Answer.Failed("gave up after repeated conflicts with other instances");
+	}
+
+	private void runOnNames(List<NameRequests> names, long connection) throws SQLException {
+		List<NameRequests> candidates = names;
+		for (int pass = 0; pass < MERGED_PASSES && !candidates.isEmpty(); pass++) {
+			candidates = runMerged(candidates, connection);
+		}
+		names.removeIf(NameRequests::isDone);
+		while (!names.isEmpty()) {
+			runRound(names, connection);
+			names.removeIf(NameRequests::isDone);
+		}
+	}
+
+	/**
+	 * Tries the first operation on each name without a look at its row.
+	 * @return the names for which that has worked, and which have further operations
+	 */
+	private List<NameRequests> runMerged(List<NameRequests> names, long connection) throws SQLException {
+		Map<SessionId, List<NameRequests>> bySession = new LinkedHashMap<>();
+		for (NameRequests each : names) {
+			Operation first = each.first();
+			if (first instanceof Operation.Acquire
+					|| (first instanceof Operation.Release && !this.wanted.remove(each.name()))) {
+				bySession.computeIfAbsent(first.session(), (session) -> new ArrayList<>()).add(each);
+			}
+		}
+		List<NameRequests> further = new ArrayList<>();
+		for (List<NameRequests> merged : bySession.values()) {
+			// All instances lock rows in the order of their names, so none waits for
+			// another in a circle
+			merged.sort(Comparator.comparing(NameRequests::name));
+			List<Operation> operations = new ArrayList<>(merged.size());
+			merged.forEach((each) -> operations.add(each.first()));
+			Set<Operation> left = Set.copyOf(this.tables.acquireOrRelease(operations, connection));
+			for (NameRequests each : merged) {
+				if (left.isEmpty() || !left.contains(each.first())) {
+					boolean isAcquire = each.first() instanceof Operation.Acquire;
+					each.answer(List.of(isAcquire ? new Answer.Granted() : new Answer.Ok()));
+					if (!each.isDone()) {
+						further.add(each);
+					}
+				}
+			}
+		}
+		return further;
+	}
+
+	/** Runs a round for the first session that has something left to do. */
+	private void runRound(List<NameRequests> names, long connection) throws SQLException {
+		SessionId session = null;
+		List<NameRequests> due = new ArrayList<>();
+		for (NameRequests each : names) {
+			SessionId asking = each.first().session();
+			session = (session != null) ? session : asking;
+			if ((asking == null || Objects.equals(asking, session)) && each.mayTry()) {
+				due.add(each);
+			}
+		}
+		if (!due.isEmpty()) {
+			new NameRound(this, this.tables, this.rules, session, connection).run(due);
+		}
+	}
+
+	/** Runs an operation that concerns a session or the node as a whole. */
+	private Answer runWithoutName(Operation operation, long connection) throws SQLException {
+		if (operation instanceof Operation.Announce announce) {
+			this.tables.publish(List.of(new Decision.Message(announce.channel(), announce.text())));
+			return new Answer.Ok();
+		}
+		for (int i = 0; i < MAX_TRIES; i++) {
+			StoredState state = this.tables.read(null, operation.session());
+			if (requireIncarnation(state)) {
+				Snapshot node = new Snapshot(new Lookups(this.tables), state, operation.session());
+				Decision decision = this.rules.decide(operation, connection, node);
+				if (store(operation.session(), node, decision)) {
+					return decision.answer();
+				}
+			}
+		}
+		return GAVE_UP;
+	}
+
+	/**
+	 * Begins a new incarnation if the tables may have forgotten grants.
+	 * @return whether the rules may decide on this state; if not, it has to be read again
+	 */
+	final boolean requireIncarnation(StoredState state) throws SQLException {
+		QuarantineCause cause = (state.incarnation() == null) ? emptied(state.nowMicros())
+				: this.rules.forgotten(state.mark(), state.genuineMark());
+		if (cause == null) {
+			return true;
+		}
+		if (cause != QuarantineCause.EMPTIED || state.incarnation() == null
+				|| !this.tables.adopt(state.incarnation())) {
+			begin(state, cause);
+		}
+		return false;
 	}
 
 	/** After a crash, nothing is left in some databases. */
@@ -177,7 +248,7 @@ public class LeaseStore {
 		}
 	}
 
-	private boolean store(Operation operation, long connection, Snapshot node, Decision decision) throws SQLException {
+	private boolean store(@Nullable SessionId asking, Snapshot node, Decision decision) throws SQLException {
 		Incarnation incarnation = decision.incarnation();
 		if (incarnation != null && !incarnation.equals(node.incarnation())) {
 			if (incarnation.longestLeaseMillis() > node.incarnation().longestLeaseMillis()) {
@@ -185,79 +256,31 @@ public class LeaseStore {
 			}
 			return this.tables.change(node.incarnation(), incarnation);
 		}
-		if ((decision.session() != null || decision.name() != null) && !removeExpiredSessions(node)) {
-			return false;
-		}
-		SessionId asking = operation.session();
-		String name = operation.name();
-		if (decision.session() != null && asking != null) {
-			// From now on, no earlier connection is granted anything. So what has to be
-			// released is seen only now
-			return store(asking, decision.session(), node) && name == null;
-		}
-		return decision.name() == null || name == null
-				|| store(name, asker(operation, connection), node, decision.name(), decision.messages());
+		return decision.session() == null || asking == null || store(asking, decision.session(), node);
 	}
 
 	/** Removes the sessions that have expired, so that no renewal brings them back. */
 	boolean removeExpiredSessions(Snapshot node) throws SQLException {
 		for (Map.Entry<SessionId, @Nullable SessionRecord> each : node.sessions().entrySet()) {
-			if (each.getValue() == null || this.rules.living(each.getKey(), node) != null) {
-				continue;
-			}
-			if (this.tables.removeIfExpired(each.getKey(), node.incarnation())) {
-				this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED)));
-			}
-			else if (this.tables.session(each.getKey()) != null) {
+			if (each.getValue() != null && this.rules.living(each.getKey(), node) == null
+					&& !node.lookups().removeExpired(each.getKey(), node.incarnation())) {
 				return false;
 			}
 		}
 		return true;
 	}
 
-	private boolean store(SessionId id, SessionRecord next, Snapshot node) throws SQLException {
+	/** Stores a session, and returns whether it was still as it had been read. */
+	final boolean store(SessionId id, SessionRecord next, Snapshot node) throws SQLException {
+		if (!removeExpiredSessions(node)) {
+			return false;
+		}
 		SessionRecord former = this.rules.living(id, node);
 		if (next.expiresAt() <= node.nowMillis()) {
 			this.tables.remove(id);
 			return true;
 		}
 		return (former != null) ? this.tables.change(id, former, next) : this.tables.add(id, next);
-	}
-
-	private boolean store(String name, LeaseTables.@Nullable Asker asker, Snapshot node, NameRecord next,
-			List<Decision.Message> messages) throws SQLException {
-		if (node.row().equals(StoredName.UNKNOWN)) {
-			this.tables.add(name);
-			return false;
-		}
-		if (isMerelyAskedAgain(node.row().record(), next, node.nowMillis())) {
-			this.tables.publish(messages);
-			return true;
-		}
-		NameRecord.Grant grant = next.grant();
-		SessionRecord owner = (grant != null) ? node.session(grant.session()) : null;
-		return this.tables.change(name, node.row(), next, (owner != null) ? owner.holder() : null, asker, messages);
-	}
-
-	/**
-	 * Whether the queue is only kept longer, by less than a hundredth. To write that for
-	 * each waiter that asks again would make the release of the holder begin anew.
-	 */
-	private static boolean isMerelyAskedAgain(NameRecord former, NameRecord next, long nowMillis) {
-		long longer = next.queueKeptUntil() - former.queueKeptUntil();
-		return longer > 0 && longer < (former.queueKeptUntil() - nowMillis) / 100
-				&& former.equals(new NameRecord(next.fence(), next.grant(), next.keptUntil(), next.queue(),
-						former.queueKeptUntil(), next.texts()));
-	}
-
-	/**
-	 * If an acquire arrived after its release, a late acquire would leave a grant that
-	 * nobody releases. A release may come at any time.
-	 */
-	private static LeaseTables.@Nullable Asker asker(Operation operation, long connection) {
-		boolean mustLive = operation instanceof Operation.Acquire || operation instanceof Operation.Regrant;
-		return (mustLive && operation.session() != null) ? new LeaseTables.Asker(operation.session(), connection)
-				: null;
 	}
 
 }

@@ -5,7 +5,6 @@ import java.util.List;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -29,6 +28,12 @@ public interface LeaseTables {
 	default StoredState readForRelease(String name, SessionId session) throws SQLException {
 		return read(name, session);
 	}
+
+	/**
+	 * Reads the same for many names.
+	 * @return a state for each name, in their order
+	 */
+	List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException;
 
 	/** Reads the names that have an owner, page by page. */
 	NodeState.Page names(String cursor) throws SQLException;
@@ -114,15 +119,25 @@ public interface LeaseTables {
 	/** Adds a row for a name that has none, without an owner. */
 	void add(String name) throws SQLException;
 
+	/** Does the same for many names, which are sorted. */
+	void addAll(List<String> names) throws SQLException;
+
 	/**
-	 * Changes the record of a name.
-	 * @param holder the public id of the owner's instance, {@code null} if there is no
-	 * owner
+	 * Changes the record of a name, and publishes the messages if that has worked.
 	 * @param asker who has to be alive for this, {@code null} if nobody has to
 	 * @return {@code false} if the row has changed, or the asker is not alive
 	 */
-	boolean change(String name, StoredName former, NameRecord next, @Nullable String holder, @Nullable Asker asker,
-			List<Decision.Message> messages) throws SQLException;
+	boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages) throws SQLException;
+
+	/**
+	 * Changes the records of many names, each under its own conditions.
+	 * @param changes changes that leave the saved texts as they are, in the order of
+	 * their names, each name once
+	 * @param asker who has to be alive for the changes that need it, {@code null} if none
+	 * does
+	 * @return the changes that are known to be stored; others may have been stored too
+	 */
+	List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException;
 
 	/**
 	 * Grants the names that are free, and releases those for which nobody waits, in one

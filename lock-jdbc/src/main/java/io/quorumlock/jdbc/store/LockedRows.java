@@ -1,26 +1,39 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The names whose rows an open transaction of somebody else has locked. All operations of
- * an instance share one connection, so it waits for such a row once, for a second, and
- * from then on only looks whether it is still locked.
+ * The names whose rows an open transaction of somebody else has locked, inserted, changed
+ * or deleted. All operations of an instance share one connection, so it waits for such a
+ * row once, briefly. From then on it only looks whether the row is still locked, which
+ * takes no waiting, and refuses the operations on that name.
  */
 public final class LockedRows {
 
 	public static final Answer REFUSAL = new Answer.Failed(
 			"gave up waiting for a row or a table: look for an open transaction on the tables for locks");
 
-	/** The least that MySQL takes. */
+	/**
+	 * How long a statement waits for a lock. It is repeated if no row turns out to be
+	 * locked, so a database that is merely slow fails nothing.
+	 */
+	static final int WAIT_MILLIS = 250;
+
+	/** The same where the limit is in whole seconds: in MySQL, MariaDB and JDBC. */
 	static final int WAIT_SECONDS = 1;
 
 	/**
@@ -29,59 +42,151 @@ public final class LockedRows {
 	 */
 	private static final Set<String> TIMEOUTS = Set.of("55P03", "57014", "70100", "HYT00");
 
-	private static final int MYSQL_LOCK_TIMEOUT = 1205;
+	/** The error codes of MySQL for a wait that has ended, and for {@code nowait}. */
+	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572);
 
-	private static final int MAX_SUSPECTS = 10_000;
+	private static final int MAX_KNOWN = 10_000;
+
+	/** Enough to single out three open inserts among the names of a full batch. */
+	private static final int MAX_PROBES = 50;
+
+	/** For so long, a name is refused without a look if that look has to wait. */
+	private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final SqlLeaseTables tables;
 
-	private final Set<String> suspects = new HashSet<>();
+	private final LongSupplier nanos;
 
-	/** Releases that were refused are repeated together, and may be thousands. */
-	private final Set<String> seenLocked = new HashSet<>();
+	/** The names that were locked at the last look, as they are stored. */
+	private final Set<String> known = new HashSet<>();
 
-	public LockedRows(SqlLeaseTables tables) {
+	/** The names that were found in a locked gap, with the time at which they were. */
+	private final Map<String, Long> inGaps = new HashMap<>();
+
+	private int probesLeft;
+
+	/**
+	 * Creates the record of one connection.
+	 * @param nanos a monotonic clock
+	 */
+	public LockedRows(SqlLeaseTables tables, LongSupplier nanos) {
 		this.tables = tables;
+		this.nanos = nanos;
 	}
 
 	public static boolean isTimeout(SQLException failure) {
-		return TIMEOUTS.contains(String.valueOf(failure.getSQLState())) || failure.getErrorCode() == MYSQL_LOCK_TIMEOUT;
+		return TIMEOUTS.contains(String.valueOf(failure.getSQLState()))
+				|| MYSQL_TIMEOUTS.contains(failure.getErrorCode());
 	}
 
-	public void suspect(List<Operation> timedOut) {
-		if (this.suspects.size() > MAX_SUSPECTS) {
-			this.suspects.clear();
+	/** Refuses the requests on names that were locked before, and still are. */
+	public void refuseKnown(List<Request> requests) throws SQLException {
+		if (!this.inGaps.isEmpty()) {
+			long now = this.nanos.getAsLong();
+			this.inGaps.values().removeIf((foundAt) -> now - foundAt > GAP_NANOS);
+			refuse(requests, this.inGaps.keySet());
 		}
-		timedOut.stream().map(Operation::name).filter(Objects::nonNull).forEach(this.suspects::add);
+		if (!this.known.isEmpty()) {
+			List<String> suspects = names(requests).stream().filter(this.known::contains).toList();
+			Set<String> locked = locked(suspects);
+			suspects.forEach(this.known::remove);
+			this.known.addAll(locked);
+			refuse(requests, locked);
+		}
 	}
 
-	/** What was seen of the rows may have changed since the last batch. */
-	public void lookAgain() {
-		this.seenLocked.clear();
+	/**
+	 * Finds the locked rows after a statement has timed out, and refuses their requests.
+	 */
+	public void refuseLocked(List<Request> requests) throws SQLException {
+		List<String> names = names(requests);
+		// The statement of another instance locks a row too, but hardly at both looks
+		Set<String> locked = locked(List.copyOf(locked(names)));
+		if (this.known.size() > MAX_KNOWN) {
+			this.known.clear();
+		}
+		this.known.addAll(locked);
+		refuse(requests, (locked.isEmpty() && !names.isEmpty()) ? findGap(names) : locked);
 	}
 
-	/** Whether one of them would wait. */
-	public boolean block(List<Operation> operations) throws SQLException {
-		for (Operation operation : operations) {
-			String name = operation.name();
-			if (name != null && this.suspects.contains(name) && !(operation instanceof Operation.QueryOwner)) {
-				if (this.seenLocked.contains(name)
-						|| (!isFound(name, " for update skip locked") && isFound(name, ""))) {
-					this.seenLocked.add(name);
-					return true;
-				}
-				this.suspects.remove(name);
+	private Set<String> findGap(List<String> names) throws SQLException {
+		List<String> withoutRow = new ArrayList<>(names);
+		withoutRow.removeAll(this.tables.batches.present(names));
+		if (!withoutRow.isEmpty()) {
+			for (String name : this.tables.batches.inLockedGap(withoutRow)) {
+				this.inGaps.put(name, this.nanos.getAsLong());
 			}
 		}
-		return false;
+		return this.inGaps.keySet();
 	}
 
-	private boolean isFound(String name, String locking) throws SQLException {
-		try (ResultSet row = this.tables
-			.prepare("select version from lock_name where name = ?" + locking, this.tables.column(name))
-			.executeQuery()) {
-			return row.next();
+	private void refuse(List<Request> requests, Set<String> locked) throws SQLException {
+		for (Request request : requests) {
+			String name = nameToWrite(request);
+			if (name != null && locked.contains(name)) {
+				request.answer(REFUSAL);
+			}
 		}
+	}
+
+	private List<String> names(List<Request> requests) throws SQLException {
+		SortedSet<String> names = new TreeSet<>();
+		for (Request request : requests) {
+			String name = nameToWrite(request);
+			if (name != null) {
+				names.add(name);
+			}
+		}
+		return List.copyOf(names);
+	}
+
+	/** Returns the stored name whose row an open request may write, if there is one. */
+	private @Nullable String nameToWrite(Request request) throws SQLException {
+		Operation operation = request.operation();
+		String name = operation.name();
+		boolean onlyReads = operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText;
+		return (name != null && request.isOpen() && !onlyReads) ? this.tables.column(name) : null;
+	}
+
+	/** Returns those of the names for which a statement would have to wait now. */
+	private Set<String> locked(List<String> names) throws SQLException {
+		Set<String> locked = new TreeSet<>();
+		List<String> others = new ArrayList<>(names);
+		if (!others.isEmpty()) {
+			others.removeAll(this.tables.batches.unlocked(others));
+		}
+		if (!others.isEmpty()) {
+			Set<String> present = this.tables.batches.present(others);
+			others.stream().filter(present::contains).forEach(locked::add);
+			others.removeAll(present);
+		}
+		if (!others.isEmpty()) {
+			this.probesLeft = MAX_PROBES;
+			findInserts(others, locked);
+		}
+		return locked;
+	}
+
+	/**
+	 * A probe tells only whether any of its names is being inserted, so they are halved.
+	 */
+	private void findInserts(List<String> names, Set<String> locked) throws SQLException {
+		try {
+			this.probesLeft--;
+			this.tables.batches.probeInserts(names);
+			return;
+		}
+		catch (SQLException ex) {
+			if (!isTimeout(ex)) {
+				throw ex;
+			}
+		}
+		if (names.size() == 1 || this.probesLeft <= 0) {
+			locked.addAll(names);
+			return;
+		}
+		findInserts(names.subList(0, names.size() / 2), locked);
+		findInserts(names.subList(names.size() / 2, names.size()), locked);
 	}
 
 }

@@ -3,9 +3,10 @@ package io.quorumlock.jdbc.store;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -58,12 +59,16 @@ final class MergedRows {
 	 * @param read a {@link #READ} of all names
 	 */
 	List<Operation> notDone(PreparedStatement read) throws SQLException {
+		Map<String, Integer> places = new HashMap<>();
+		for (int i = 0; i < this.names.length; i++) {
+			places.putIfAbsent(this.names[i], i);
+		}
 		BitSet done = new BitSet();
 		try (ResultSet row = read.executeQuery()) {
 			while (row.next()) {
 				// Not found if the database has changed the name
-				int i = Arrays.asList(this.names).indexOf(row.getString("name"));
-				if (i >= 0) {
+				Integer i = places.get(row.getString("name"));
+				if (i != null) {
 					done.set(i, isDone(i, row));
 				}
 			}

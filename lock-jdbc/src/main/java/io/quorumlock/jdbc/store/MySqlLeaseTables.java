@@ -1,6 +1,7 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -66,6 +67,11 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	/** The names of a lone caller. A server keeps only so many statements for all. */
 	private static final int MAX_NAMED = 2;
 
+	/**
+	 * Statements for more names are prepared anew, as there would be too many to keep.
+	 */
+	private static final int MAX_KEPT = 100;
+
 	private static final int MEMBERS = 16;
 
 	private final String prefix;
@@ -105,20 +111,29 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		}
 		Collections.addAll(values, rows.session, connection);
 		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
-		String statement = this.bySize.computeIfAbsent(requests.size(),
-				(size) -> this.acquireOrRelease.replace("ROWS",
-						"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
-								+ " union all select ?, ?, ?, ?, ?".repeat(size - 1)));
-		int count = (requests.size() <= MAX_NAMED) ? this.named.update(statement, values.toArray())
-				: prepare(statement, values.toArray()).executeUpdate();
+		int size = requests.size();
+		String statement = (size <= MAX_KEPT) ? this.bySize.computeIfAbsent(size, this::acquireOrRelease)
+				: acquireOrRelease(size);
+		int count = (size <= MAX_NAMED) ? this.named.update(statement, values.toArray())
+				: prepareFor(size, statement, values.toArray()).executeUpdate();
 		// A row that was changed counts twice; one that was added or refused, once at
 		// most
-		if (count == 2 * requests.size()) {
+		if (count == 2 * size) {
 			return List.of();
 		}
-		return (count > 0) ? rows.notDone(
-				prepare(MergedRows.READ + "in (?" + ", ?".repeat(requests.size() - 1) + ")", (Object[]) rows.names))
+		return (count > 0)
+				? rows.notDone(prepareFor(size, MergedRows.READ + "in " + NameBatches.placeholders(size), rows.names))
 				: requests;
+	}
+
+	private String acquireOrRelease(int size) {
+		return this.acquireOrRelease.replace("ROWS",
+				"select ? as position, ? as name, ? as lease, ? as token, ? as fence"
+						+ " union all select ?, ?, ?, ?, ?".repeat(size - 1));
+	}
+
+	private PreparedStatement prepareFor(int size, String statement, Object[] values) throws SQLException {
+		return (size <= MAX_KEPT) ? prepare(statement, values) : prepareOnce(statement, values);
 	}
 
 	@Override

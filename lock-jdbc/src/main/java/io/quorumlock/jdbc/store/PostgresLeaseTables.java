@@ -165,7 +165,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		}
 		else {
 			try (Statement statement = this.connection.createStatement()) {
-				statement.execute("set lock_timeout = " + (limited ? "'" + LockedRows.WAIT_SECONDS + "s'" : "default"));
+				statement.execute("set lock_timeout = " + (limited ? LockedRows.WAIT_MILLIS : "default"));
 			}
 		}
 	}
@@ -197,13 +197,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	boolean changeAndPublish(PreparedStatement statement, int parameter, List<Decision.Message> messages)
 			throws SQLException {
-		statement.setObject(parameter,
-				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
-		String[] texts = new String[messages.size()];
-		for (int i = 0; i < texts.length; i++) {
-			texts[i] = NameColumn.message(messages.get(i).text(), this.connection);
-		}
-		statement.setObject(parameter + 1, texts);
+		setMessages(statement, parameter, messages);
 		try (ResultSet published = statement.executeQuery()) {
 			return published.next();
 		}
@@ -211,11 +205,21 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public void publish(List<Decision.Message> messages) throws SQLException {
-		for (Decision.Message message : messages) {
-			prepare("select pg_notify(?, ?)", NameColumn.channel(message.channel()),
-					NameColumn.message(message.text(), this.connection))
-				.execute();
+		PreparedStatement statement = prepare(
+				"select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
+		setMessages(statement, 1, messages);
+		statement.execute();
+	}
+
+	private void setMessages(PreparedStatement statement, int parameter, List<Decision.Message> messages)
+			throws SQLException {
+		statement.setObject(parameter,
+				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
+		String[] texts = new String[messages.size()];
+		for (int i = 0; i < texts.length; i++) {
+			texts[i] = NameColumn.message(messages.get(i).text(), this.connection);
 		}
+		statement.setObject(parameter + 1, texts);
 	}
 
 	@Override

@@ -21,14 +21,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Snapshot implements NodeState {
 
-	private final LeaseTables tables;
+	private final Lookups lookups;
 
 	private final StoredState state;
 
 	private final Map<SessionId, @Nullable SessionRecord> sessions;
 
-	Snapshot(LeaseTables tables, StoredState state, @Nullable SessionId asking) {
-		this.tables = tables;
+	private NameRecord record;
+
+	Snapshot(Lookups lookups, StoredState state, @Nullable SessionId asking) {
+		this.lookups = lookups;
+		this.record = state.name().record();
 		this.state = state;
 		this.sessions = new HashMap<>(state.sessions());
 		NameRecord.Grant grant = state.name().record().grant();
@@ -45,8 +48,20 @@ final class Snapshot implements NodeState {
 		return this.sessions;
 	}
 
+	Lookups lookups() {
+		return this.lookups;
+	}
+
+	/** The row of the name as it was read. */
 	StoredName row() {
 		return this.state.name();
+	}
+
+	/**
+	 * Lets the next decision build on one that is going to be stored together with it.
+	 */
+	void assume(NameRecord next) {
+		this.record = next;
 	}
 
 	@Override
@@ -61,13 +76,13 @@ final class Snapshot implements NodeState {
 
 	@Override
 	public NameRecord name(String name) {
-		return this.state.name().record();
+		return this.record;
 	}
 
 	@Override
 	public Page names(String cursor) {
 		try {
-			return this.tables.names(cursor);
+			return this.lookups.names(cursor);
 		}
 		catch (SQLException ex) {
 			throw new ReadFailedException(ex);
@@ -78,7 +93,7 @@ final class Snapshot implements NodeState {
 	public @Nullable SessionRecord session(SessionId id) {
 		if (!this.sessions.containsKey(id)) {
 			try {
-				this.sessions.put(id, this.tables.session(id));
+				this.sessions.put(id, this.lookups.session(id));
 			}
 			catch (SQLException ex) {
 				throw new ReadFailedException(ex);
@@ -95,7 +110,7 @@ final class Snapshot implements NodeState {
 			return this.state.waiterListens();
 		}
 		try {
-			return this.tables.listens(replyChannel);
+			return this.lookups.listens(replyChannel);
 		}
 		catch (SQLException ex) {
 			throw new ReadFailedException(ex);

@@ -8,13 +8,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.LongStream;
 
-import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.Mark;
 import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.NodeState;
@@ -34,6 +30,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final Connection connection;
 
+	final NameBatches batches;
+
 	private final Dialect dialect;
 
 	private final String prefix;
@@ -41,6 +39,8 @@ public class SqlLeaseTables implements LeaseTables {
 	private final Statements sql;
 
 	private final Map<String, PreparedStatement> prepared = new HashMap<>();
+
+	private @Nullable PreparedStatement preparedOnce;
 
 	private boolean used;
 
@@ -53,6 +53,7 @@ public class SqlLeaseTables implements LeaseTables {
 		this.dialect = dialect;
 		this.prefix = prefix;
 		this.sql = new Statements(dialect, prefix);
+		this.batches = NameBatches.of(this, dialect, this.sql);
 	}
 
 	public static SqlLeaseTables on(Connection connection, Dialect dialect, String prefix, NodeRules rules)
@@ -70,7 +71,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	/** Sets the wait for {@link LockedRows}, or sets it back. */
 	public void limitWaits(boolean limited) throws SQLException {
-		// H2 has a short one
+		// Each database has its own setting
 	}
 
 	/** Whether messages reach a connection like this one. */
@@ -98,11 +99,15 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public StoredState read(@Nullable String name, @Nullable SessionId session) throws SQLException {
-		if (this.used && !this.shown) {
-			this.shown = true;
-			showUse();
-		}
+		showUseOnce();
 		return read(this.sql.read, name, session);
+	}
+
+	private void showUseOnce() throws SQLException {
+		if (this.used && !this.shown) {
+			showUse();
+			this.shown = true;
+		}
 	}
 
 	/**
@@ -118,58 +123,18 @@ public class SqlLeaseTables implements LeaseTables {
 				(session != null) ? session.reveal() : null);
 		try (ResultSet row = statement.executeQuery()) {
 			row.next();
-			Map<SessionId, SessionRecord> sessions = new HashMap<>();
-			readSession(row, "asking", sessions);
-			readSession(row, "owning", sessions);
-			readSession(row, "waiting", sessions);
-			long startedAt = row.getLong("started_at");
-			Incarnation incarnation = row.wasNull() ? null : new Incarnation(startedAt, row.getLong("votes_from"),
-					row.getLong("longest_lease"), QuarantineCause.of(String.valueOf(row.getString("cause"))));
-			long now = row.getLong("now_micros");
-			this.used |= incarnation != null;
-			return new StoredState(now, incarnation, readMark(row, startedAt), genuineMark(row, now), readName(row),
-					sessions, row.getBoolean("waiter_listens"));
+			StoredState state = StoredRows.state(row);
+			this.used |= state.incarnation() != null;
+			return state;
 		}
 	}
 
-	/**
-	 * Reads the marks as one. Each table has one, as each can be emptied alone. A mark
-	 * may be older than the incarnation, as version 0.2 writes none.
-	 */
-	private static @Nullable Mark readMark(ResultSet row, long startedAt) throws SQLException {
-		boolean complete = row.getString("names_origin") != null && row.getString("sessions_origin") != null
-				&& row.getLong("names_marked") <= startedAt && row.getLong("sessions_marked") <= startedAt;
-		return complete ? new Mark(startedAt, row.getString("run"), String.join(" ", row.getString("names_origin"),
-				row.getString("sessions_origin"), row.getString("node_origin"))) : null;
-	}
-
-	private static Mark genuineMark(ResultSet row, long now) throws SQLException {
-		return new Mark(now, row.getString("genuine_run"), String.join(" ", row.getString("genuine_names_origin"),
-				row.getString("genuine_sessions_origin"), row.getString("genuine_node_origin")));
-	}
-
-	private static StoredName readName(ResultSet row) throws SQLException {
-		long version = row.getLong("version");
-		if (row.wasNull()) {
-			return StoredName.UNKNOWN;
-		}
-		String owner = row.getString("session_id");
-		NameRecord.Grant grant = (owner != null) ? new NameRecord.Grant(new SessionId(owner), row.getLong("lease"),
-				row.getLong("token"), row.getString("successor")) : null;
-		return new StoredName(new NameRecord(row.getLong("fence"), grant, row.getLong("fence_kept_until"),
-				ListColumns.readQueue(row.getString("queue")), row.getLong("queue_kept_until"),
-				ListColumns.readTexts(row.getString("texts"))), version);
-	}
-
-	private static void readSession(ResultSet row, String role, Map<SessionId, SessionRecord> sessions)
-			throws SQLException {
-		String id = row.getString(role + "_id");
-		if (id != null) {
-			sessions.put(new SessionId(id),
-					new SessionRecord(row.getString(role + "_holder"), row.getString(role + "_reply_channel"),
-							row.getLong(role + "_incarnation"), row.getLong(role + "_connection_number"),
-							row.getLong(role + "_expires_at")));
-		}
+	@Override
+	public List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException {
+		showUseOnce();
+		List<StoredState> states = this.batches.read(columns(names), session);
+		this.used |= states.get(0).incarnation() != null;
+		return states;
 	}
 
 	@Override
@@ -180,7 +145,7 @@ public class SqlLeaseTables implements LeaseTables {
 		try (ResultSet rows = prepare(this.sql.listHeld, isFirst ? "" : cursor).executeQuery()) {
 			while (rows.next()) {
 				last = rows.getString("name");
-				names.put(last, readName(rows).record());
+				names.put(last, StoredRows.readName(rows).record());
 			}
 		}
 		return new NodeState.Page(names, (names.size() < Statements.PAGE) ? Operation.ListHeld.BEGINNING : last);
@@ -191,7 +156,7 @@ public class SqlLeaseTables implements LeaseTables {
 		try (ResultSet row = prepare(this.sql.session, id.reveal()).executeQuery()) {
 			Map<SessionId, SessionRecord> found = new HashMap<>();
 			if (row.next()) {
-				readSession(row, "one", found);
+				StoredRows.readSession(row, "one", found);
 			}
 			return found.get(id);
 		}
@@ -325,32 +290,33 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	@Override
-	public boolean change(String name, StoredName former, NameRecord next, @Nullable String holder,
-			@Nullable Asker asker, List<Decision.Message> messages) throws SQLException {
-		NameRecord.Grant grant = next.grant();
-		String statement = Objects.equals(grant, former.record().grant()) ? this.sql.changeName : this.sql.changeOwner;
-		long keptUntil = LongStream
-			.concat(LongStream.of(next.keptUntil(), next.queueKeptUntil()),
-					next.texts().values().stream().mapToLong(NameRecord.Text::keptUntil))
-			.max()
-			.orElse(0);
-		String texts = ListColumns.texts(next.texts());
-		if (asker != null) {
-			statement += this.sql.ifAlive;
-		}
-		PreparedStatement prepared = prepare(messages.isEmpty() ? statement : withMessages(statement), holder,
-				(grant != null) ? grant.token() : null, (grant != null) ? grant.session().reveal() : null,
-				(grant != null) ? grant.lease() : null, (grant != null) ? grant.successor() : null, next.fence(),
-				next.keptUntil(), ListColumns.queue(next.queue()), next.queueKeptUntil(),
-				next.queue().isEmpty() ? null : next.queue().get(0).session().reveal(),
-				(texts != null) ? NameColumn.escapeForeign(texts, this.connection) : null, keptUntil, column(name),
-				former.version());
-		if (asker != null) {
-			prepared.setString(15, asker.session().reveal());
-			prepared.setLong(16, asker.connection());
-		}
-		return messages.isEmpty() ? prepared.executeUpdate() > 0
-				: changeAndPublish(prepared, (asker != null) ? 17 : 15, messages);
+	public void addAll(List<String> names) throws SQLException {
+		this.batches.add(columns(names));
+	}
+
+	@Override
+	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+			throws SQLException {
+		String statement = this.sql.change(change, asker != null);
+		List<@Nullable Object> values = values(change, asker);
+		return messages.isEmpty() ? prepare(statement, values.toArray()).executeUpdate() > 0
+				: changeAndPublish(prepare(withMessages(statement), values.toArray()), values.size() + 1, messages);
+	}
+
+	/** Returns the values for the statement of {@link Statements#change}. */
+	final List<@Nullable Object> values(NameChange change, @Nullable Asker asker) throws SQLException {
+		String texts = ListColumns.texts(change.next().texts());
+		List<@Nullable Object> values = StoredRows.values(change);
+		values.add((texts != null) ? NameColumn.escapeForeign(texts, this.connection) : null);
+		values.add(column(change.name()));
+		values.add(change.former().version());
+		values.addAll(NameBatches.valuesOf(asker));
+		return values;
+	}
+
+	@Override
+	public List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException {
+		return this.batches.change(changes, asker);
 	}
 
 	/**
@@ -418,6 +384,14 @@ public class SqlLeaseTables implements LeaseTables {
 		return NameColumn.of(name, this.connection);
 	}
 
+	private List<String> columns(List<String> names) throws SQLException {
+		List<String> columns = new ArrayList<>(names.size());
+		for (String name : names) {
+			columns.add(column(name));
+		}
+		return columns;
+	}
+
 	final boolean isTrue(String condition, Object... values) throws SQLException {
 		try (ResultSet row = prepare("select " + condition, values).executeQuery()) {
 			return row.next() && row.getBoolean(1);
@@ -449,16 +423,37 @@ public class SqlLeaseTables implements LeaseTables {
 	final PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
 		PreparedStatement known = this.prepared.get(statement);
 		if (known == null) {
-			known = this.connection.prepareStatement(sql(statement));
-			if (this.timeoutSeconds > 0) {
-				known.setQueryTimeout(this.timeoutSeconds);
-			}
+			known = create(statement);
 			this.prepared.put(statement, known);
 		}
-		for (int i = 0; i < values.length; i++) {
-			known.setObject(i + 1, values[i]);
+		return bind(known, values);
+	}
+
+	/**
+	 * Prepares a statement that stays open only until the next such one. This is for
+	 * texts that depend on the number of names, which are too many and too large to keep.
+	 */
+	final PreparedStatement prepareOnce(String statement, @Nullable Object... values) throws SQLException {
+		if (this.preparedOnce != null) {
+			this.preparedOnce.close();
 		}
-		return known;
+		this.preparedOnce = create(statement);
+		return bind(this.preparedOnce, values);
+	}
+
+	private PreparedStatement create(String statement) throws SQLException {
+		PreparedStatement created = this.connection.prepareStatement(sql(statement));
+		if (this.timeoutSeconds > 0) {
+			created.setQueryTimeout(this.timeoutSeconds);
+		}
+		return created;
+	}
+
+	private static PreparedStatement bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
+		for (int i = 0; i < values.length; i++) {
+			statement.setObject(i + 1, values[i]);
+		}
+		return statement;
 	}
 
 	/** Statements that begin an incarnation. */

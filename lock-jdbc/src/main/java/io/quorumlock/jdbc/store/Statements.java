@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 /** The SQL of {@link SqlLeaseTables}, in one dialect. */
 final class Statements {
 
-	private static final String OWNER = "holder = ?, token = ?, session_id = ?, lease = ?, successor = ?, ";
+	private static final String ONE_ROW = " from (select 1 as present) p ";
+
+	private static final String ADD_NAME = "insert into lock_name (name, fence, fence_kept_until, queue_kept_until, "
+			+ "kept_until, version) ";
 
 	/** How long a free name is kept, by its fence. */
 	private static final long UNUSED_MICROS = TimeUnit.MINUTES.toMicros(1);
@@ -68,12 +71,8 @@ final class Statements {
 
 	final String addName;
 
-	final String changeName;
-
-	final String changeOwner;
-
-	/** Added to a change that only a living session may make. */
-	final String ifAlive;
+	/** The condition for a change that only a living session may make. */
+	final String isAlive;
 
 	final String expiredSessions;
 
@@ -86,6 +85,12 @@ final class Statements {
 	final String raiseFloor;
 
 	final String removeUnusedNames;
+
+	private final String changeName;
+
+	private final String changeOwner;
+
+	private final String emptyRow;
 
 	Statements(Dialect dialect, String prefix) {
 		String nowMillis = "(" + dialect.clockMicros() + ") / 1000";
@@ -100,8 +105,8 @@ final class Statements {
 				+ dialect.origin("g", "session", prefix) + " as genuine_sessions_origin, "
 				+ "l.session_id, l.lease, l.token, l.successor, l.fence, l.fence_kept_until, l.queue, "
 				+ "l.queue_kept_until, l.texts, l.version, " + session("a", "asking") + ", " + session("o", "owning")
-				+ ", " + session("w", "waiting") + ", (" + dialect.waiterListens()
-				+ ") as waiter_listens from (select 1 as present) p left join lock_node n on n.id = 1 "
+				+ ", " + session("w", "waiting") + ", (" + dialect.waiterListens() + ") as waiter_listens" + ONE_ROW
+				+ "left join lock_node n on n.id = 1 "
 				+ "left join lock_name m on m.name = '' left join lock_session g on g.id = '' "
 				+ "left join lock_name l on l.name = ? left join lock_session a on a.id = ? "
 				+ "left join lock_session o on o.id = l.session_id "
@@ -143,13 +148,14 @@ final class Statements {
 		this.closeSession = "delete from lock_session where id = ?";
 		this.removeSessionIfExpired = "delete from lock_session where id = ? and (expires_at <= " + nowMillis
 				+ " or incarnation <> ?)";
-		this.addName = "insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, version) "
-				+ "values (?, 0, 0, 0, 0, " + dialect.clockMicros() + ")" + dialect.unlessPresent();
-		String changed = "fence = ?, fence_kept_until = ?, queue = ?, queue_kept_until = ?, next_session_id = ?, "
-				+ "texts = ?, kept_until = ?, version = version + 1 where name = ? and version = ?";
-		this.changeName = "update lock_name set " + OWNER + changed;
-		this.changeOwner = "update lock_name set since = current_timestamp, " + OWNER + changed;
-		this.ifAlive = " and exists (select 1 from lock_session s where s.id = ? and s.connection_number <= ? and "
+		this.emptyRow = ", 0, 0, 0, 0, " + dialect.clockMicros();
+		this.addName = ADD_NAME + "values (?" + this.emptyRow + ")" + dialect.unlessPresent();
+		String changed = "holder = ?, token = ?, session_id = ?, lease = ?, successor = ?, fence = ?, "
+				+ "fence_kept_until = ?, queue = ?, queue_kept_until = ?, next_session_id = ?, kept_until = ?, "
+				+ "texts = ?, version = version + 1 where name = ? and version = ?";
+		this.changeName = "update lock_name set " + changed;
+		this.changeOwner = "update lock_name set since = current_timestamp, " + changed;
+		this.isAlive = "exists (select 1 from lock_session s where s.id = ? and s.connection_number <= ? and "
 				+ "s.expires_at > " + nowMillis + " and s.incarnation = " + incarnation + dialect.shared() + ")";
 		this.expiredSessions = "select id from lock_session where expires_at < " + nowMillis;
 		this.removeExpiredSession = "delete from lock_session where id = ? and expires_at < " + nowMillis;
@@ -170,6 +176,25 @@ final class Statements {
 				"delete l from (" + unlocked + ") p straight_join lock_name l force index (primary) on l.name = p.name";
 			case H2 -> "delete " + page;
 		};
+	}
+
+	/**
+	 * Returns {@link #read} with a row for each name.
+	 * @param names a table {@code q} with the columns {@code name} and {@code place}
+	 */
+	String readAll(String names) {
+		return this.read.replace("l.name = ?", "l.name = q.name").replace(ONE_ROW, ", q.place from " + names + " ");
+	}
+
+	/** Returns an insert of empty rows for a table {@code q} of names. */
+	String addNames(String names) {
+		return ADD_NAME + "select q.name" + this.emptyRow + " from " + names;
+	}
+
+	/** Returns the statement for one change. */
+	String change(NameChange change, boolean ifAlive) {
+		String statement = change.changesOwner() ? this.changeOwner : this.changeName;
+		return ifAlive ? statement + " and " + this.isAlive : statement;
 	}
 
 	private static String session(String table, String role) {

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -256,6 +258,37 @@ class MergedStatementTests {
 		}
 		while (dice.await(0, 1));
 		return grants;
+	}
+
+	/**
+	 * The statement that changes many rows by their versions, while another instance
+	 * changes some of them.
+	 */
+	@ParameterizedTest
+	@MethodSource("urlsAndH2")
+	void changeOfManyRowsSkipsThoseThatHaveChangedOrNeedAnAskerThatIsGone(String url) throws SQLException {
+		SqlLeaseTables tables = tables(url, create(url));
+		LeaseStore store = new LeaseStore(tables, RULES);
+		SessionId ann = new SessionId("ann");
+		begin(store, ann);
+		List<String> names = List.of("a", "b", "c");
+		tables.addAll(names);
+		tables.addAll(names);
+		List<StoredState> read = tables.readAll(names, ann);
+		NameRecord next = new NameRecord(7, null, Long.MAX_VALUE, List.of(), 0, Map.of());
+		List<NameChange> changes = IntStream.range(0, 3)
+			.mapToObj((i) -> new NameChange(names.get(i), read.get(i).name(), next, null, i == 1))
+			.toList();
+		long token = Tokens.now();
+		store.run(List.of(new Operation.Acquire(ann, 1, "a", token, 1, false)), 2);
+		assertThat(tables.changeAll(changes, new LeaseTables.Asker(ann, 1))).isSubsetOf(changes.get(2));
+		List<StoredState> after = tables.readAll(names, ann);
+		assertThat(after).extracting((state) -> state.name().record().fence()).containsExactly(token, 0L, 7L);
+		assertThat(changes.get(2).hasLedTo(after.get(2).name())).isTrue();
+	}
+
+	static Stream<String> urlsAndH2() {
+		return Stream.concat(urls.stream(), Stream.of("jdbc:h2:mem:many", "jdbc:h2:mem:many-oracle;MODE=Oracle"));
 	}
 
 	private static String create(String url) throws SQLException {

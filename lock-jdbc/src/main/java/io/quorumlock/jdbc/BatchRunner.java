@@ -1,0 +1,116 @@
+package io.quorumlock.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+import io.quorumlock.jdbc.store.LeaseStore;
+import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.Request;
+import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.time.Ticker;
+import org.slf4j.event.Level;
+
+/**
+ * Answers one batch on a connection, also if statements fail. An operation that the
+ * database refuses, or whose row is locked, must not keep the others from running, and a
+ * database that is merely slow must fail none.
+ */
+final class BatchRunner {
+
+	private static final int MAX_DEADLOCKS = 10;
+
+	/** However long the first ones took, as a stall makes one timeout last long. */
+	private static final int MIN_TIMEOUTS = 3;
+
+	/** Enough to single out three refused operations in a full batch. */
+	private static final int MAX_SPLITS = 30;
+
+	private final JdbcConnection connection;
+
+	private final LeaseStore store;
+
+	private final LockedRows lockedRows;
+
+	private final FailureLog failures;
+
+	private final Ticker ticker;
+
+	private final long giveUpAt;
+
+	private int timeouts;
+
+	private int splits;
+
+	/**
+	 * Creates the runner of a batch that begins now.
+	 * @param patience how long to repeat statements that time out although no row of a
+	 * name is locked
+	 */
+	BatchRunner(JdbcConnection connection, LeaseStore store, LockedRows lockedRows, FailureLog failures, Ticker ticker,
+			Duration patience) {
+		this.connection = connection;
+		this.store = store;
+		this.lockedRows = lockedRows;
+		this.failures = failures;
+		this.ticker = ticker;
+		this.giveUpAt = ticker.nanos() + patience.toNanos();
+	}
+
+	/**
+	 * Answers all requests.
+	 * @throws SQLException if the connection is of no more use
+	 */
+	void answer(List<Request> requests) throws SQLException {
+		int deadlocks = 0;
+		boolean timedOut = false;
+		while (true) {
+			try {
+				if (timedOut) {
+					this.lockedRows.refuseLocked(requests);
+				}
+				else {
+					this.lockedRows.refuseKnown(requests);
+				}
+				this.store.answer(requests, this.connection.number());
+				return;
+			}
+			catch (SQLException ex) {
+				if (LockedRows.isTimeout(ex)) {
+					timedOut = true;
+					if (++this.timeouts >= MIN_TIMEOUTS && this.ticker.nanos() - this.giveUpAt >= 0) {
+						refuse(requests, LockedRows.REFUSAL, ex);
+						return;
+					}
+				}
+				else if (!DatabaseFailure.isRolledBack(ex) || ++deadlocks == MAX_DEADLOCKS) {
+					split(requests, ex);
+					return;
+				}
+			}
+		}
+	}
+
+	/** Halves the requests until those that the database refuses are alone. */
+	private void split(List<Request> requests, SQLException failure) throws SQLException {
+		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || !this.connection.isValid()) {
+			// The next connection may reach another server, and creates missing tables
+			throw failure;
+		}
+		List<Request> open = requests.stream().filter(Request::isOpen).toList();
+		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
+			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState()), failure);
+			return;
+		}
+		answer(open.subList(0, open.size() / 2));
+		answer(open.subList(open.size() / 2, open.size()));
+	}
+
+	private void refuse(List<Request> requests, Answer answer, SQLException failure) {
+		this.failures.failed(Level.WARN, "running lock operations", failure);
+		requests.stream().filter(Request::isOpen).forEach((request) -> request.answer(answer));
+	}
+
+}

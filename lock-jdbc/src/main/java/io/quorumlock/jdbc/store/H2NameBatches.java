@@ -1,0 +1,83 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.BatchUpdateException;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements for many names in H2. It writes with batches of JDBC, in which each row
+ * is a transaction of its own.
+ */
+final class H2NameBatches extends NameBatches {
+
+	private final String read;
+
+	H2NameBatches(SqlLeaseTables tables, Statements sql) {
+		super(tables, sql);
+		this.read = sql.readAll("unnest(cast(? as varchar array)) with ordinality q(name, place)");
+	}
+
+	@Override
+	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
+		return this.tables.prepare(this.read, names.toArray(String[]::new), session);
+	}
+
+	@Override
+	void add(List<String> names) throws SQLException {
+		for (String name : names) {
+			this.tables.prepare(this.sql.addName, name).addBatch();
+		}
+		try {
+			this.tables.prepare(this.sql.addName).executeBatch();
+		}
+		catch (BatchUpdateException ex) {
+			// H2 carries on after a row that another instance has just added
+			for (SQLException each = ex; each != null; each = each.getNextException()) {
+				if (!String.valueOf(each.getSQLState()).startsWith(SqlLeaseTables.CONSTRAINT)) {
+					throw each;
+				}
+			}
+		}
+	}
+
+	@Override
+	void probeInserts(List<String> names) throws SQLException {
+		int former = H2LeaseTables.setLockTimeout(this.tables.connection, 1);
+		try {
+			add(names);
+		}
+		finally {
+			H2LeaseTables.setLockTimeout(this.tables.connection, former);
+		}
+	}
+
+	@Override
+	List<NameChange> change(List<NameChange> changes, LeaseTables.@Nullable Asker asker) throws SQLException {
+		Map<String, List<NameChange>> byStatement = new LinkedHashMap<>();
+		for (NameChange change : changes) {
+			byStatement.computeIfAbsent(this.sql.change(change, change.needsAsker()), (key) -> new ArrayList<>())
+				.add(change);
+		}
+		List<NameChange> stored = new ArrayList<>();
+		for (Map.Entry<String, List<NameChange>> each : byStatement.entrySet()) {
+			for (NameChange change : each.getValue()) {
+				List<@Nullable Object> values = this.tables.values(change, change.needsAsker() ? asker : null);
+				this.tables.prepare(each.getKey(), values.toArray()).addBatch();
+			}
+			int[] counts = this.tables.prepare(each.getKey()).executeBatch();
+			for (int i = 0; i < counts.length; i++) {
+				if (counts[i] > 0) {
+					stored.add(each.getValue().get(i));
+				}
+			}
+		}
+		return stored;
+	}
+
+}

@@ -1,0 +1,135 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.quorumlock.node.SessionId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements that read, add or change the rows of many names in one round trip. All
+ * names are given as they are stored.
+ */
+abstract class NameBatches {
+
+	/** The columns of a table {@code q} of changes, in the order of {@link #row}. */
+	static final List<String> COLUMNS = List.of("holder", "token", "session_id", "lease", "successor", "fence",
+			"fence_kept_until", "queue", "queue_kept_until", "next_session_id", "kept_until", "name", "version",
+			"changes_owner", "needs_asker");
+
+	/** How many of the first columns are copied into the row. */
+	private static final int COPIED = COLUMNS.indexOf("name");
+
+	final SqlLeaseTables tables;
+
+	final Statements sql;
+
+	NameBatches(SqlLeaseTables tables, Statements sql) {
+		this.tables = tables;
+		this.sql = sql;
+	}
+
+	static NameBatches of(SqlLeaseTables tables, Dialect dialect, Statements sql) {
+		return switch (dialect) {
+			case POSTGRESQL -> new PostgresNameBatches(tables, sql);
+			case MYSQL, MARIADB -> new MySqlNameBatches(tables, sql, dialect);
+			case H2 -> new H2NameBatches(tables, sql);
+		};
+	}
+
+	/** See {@link LeaseTables#readAll}. */
+	final List<StoredState> read(List<String> names, @Nullable SessionId session) throws SQLException {
+		StoredState[] states = new StoredState[names.size()];
+		// Rows are matched by their place, as a database may change the letters of a name
+		try (ResultSet rows = prepareRead(names, (session != null) ? session.reveal() : null).executeQuery()) {
+			while (rows.next()) {
+				states[rows.getInt("place") - 1] = StoredRows.state(rows);
+			}
+		}
+		return List.of(states);
+	}
+
+	/** Prepares a statement of {@link Statements#readAll}. */
+	abstract PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException;
+
+	/** See {@link LeaseTables#addAll}. */
+	abstract void add(List<String> names) throws SQLException;
+
+	/** See {@link LeaseTables#changeAll}. */
+	abstract List<NameChange> change(List<NameChange> changes, LeaseTables.@Nullable Asker asker) throws SQLException;
+
+	/**
+	 * Fails with a timeout, and at once, if another transaction is inserting one of these
+	 * names. No query shows such a row. May add empty rows for the names.
+	 */
+	abstract void probeInserts(List<String> names) throws SQLException;
+
+	/**
+	 * Finds names that cannot be inserted although {@link #probeInserts} does not show
+	 * it. This may wait for a lock, and may add empty rows for the names.
+	 * @param names sorted names that have no row
+	 */
+	List<String> inLockedGap(List<String> names) throws SQLException {
+		return List.of();
+	}
+
+	/** Returns those of the names that have a committed row. */
+	final Set<String> present(List<String> names) throws SQLException {
+		return select(names, "");
+	}
+
+	/** Returns those of the names that have a row which no transaction has locked. */
+	final Set<String> unlocked(List<String> names) throws SQLException {
+		return select(names, " for update skip locked");
+	}
+
+	private Set<String> select(List<String> names, String locking) throws SQLException {
+		String statement = "select name from lock_name where name in " + placeholders(names.size()) + locking;
+		Set<String> found = new HashSet<>();
+		try (ResultSet rows = this.tables.prepareOnce(statement, names.toArray()).executeQuery()) {
+			while (rows.next()) {
+				found.add(rows.getString(1));
+			}
+		}
+		return found;
+	}
+
+	static String placeholders(int count) {
+		return "(?" + ", ?".repeat(count - 1) + ")";
+	}
+
+	/** Returns the values of a change, in the order of {@link #COLUMNS}. */
+	final List<@Nullable Object> row(NameChange change) throws SQLException {
+		List<@Nullable Object> values = StoredRows.values(change);
+		values.addAll(Arrays.asList(this.tables.column(change.name()), change.former().version(),
+				change.changesOwner() ? 1L : 0L, change.needsAsker() ? 1L : 0L));
+		return values;
+	}
+
+	/** Returns the assignments that apply a change {@code q} to its row {@code l}. */
+	static String assignments(String target) {
+		return COLUMNS.subList(0, COPIED)
+			.stream()
+			.map((column) -> target + column + " = q." + column + ", ")
+			.collect(Collectors.joining()) + target
+				+ "since = case when q.changes_owner = 1 then current_timestamp else l.since end, " + target
+				+ "version = l.version + 1";
+	}
+
+	/** Returns the condition under which the session allows a change {@code q}. */
+	final String isAllowed(LeaseTables.@Nullable Asker asker) {
+		return "(q.needs_asker = 0" + ((asker != null) ? " or " + this.sql.isAlive : "") + ")";
+	}
+
+	/** Returns the values for {@link Statements#isAlive}, none if there is no asker. */
+	static List<Object> valuesOf(LeaseTables.@Nullable Asker asker) {
+		return (asker != null) ? List.of(asker.session().reveal(), asker.connection()) : List.of();
+	}
+
+}

@@ -1,0 +1,105 @@
+package io.quorumlock.jdbc.store;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Decision;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import org.jspecify.annotations.Nullable;
+
+/** The requests of a batch that concern one name and have no answer yet, in order. */
+final class NameRequests {
+
+	private final String name;
+
+	private final Deque<Request> open = new ArrayDeque<>(2);
+
+	private int tries;
+
+	private @Nullable Outcome unconfirmed;
+
+	NameRequests(String name) {
+		this.name = name;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	void add(Request request) {
+		this.open.add(request);
+	}
+
+	boolean isDone() {
+		return this.open.isEmpty();
+	}
+
+	Operation first() {
+		return this.open.element().operation();
+	}
+
+	/**
+	 * Returns the next operations that one change of the row can store: consecutive
+	 * acquires and releases of one session, or else a single operation. Each such step
+	 * can be repeated without harm if it is not known whether it was stored.
+	 */
+	List<Operation> nextStep() {
+		SessionId session = first().session();
+		List<Operation> step = new ArrayList<>(2);
+		for (Request request : this.open) {
+			Operation operation = request.operation();
+			boolean joins = operation instanceof Operation.Acquire || operation instanceof Operation.Release;
+			if (!joins || !Objects.equals(session, operation.session())) {
+				break;
+			}
+			step.add(operation);
+		}
+		return step.isEmpty() ? List.of(first()) : step;
+	}
+
+	/** Gives the first requests their final answers. */
+	void answer(List<Answer> answers) {
+		for (Answer answer : answers) {
+			this.open.remove().answer(answer);
+		}
+		this.tries = 0;
+		this.unconfirmed = null;
+	}
+
+	/** Counts an attempt at the next step, or fails that step if there were too many. */
+	boolean mayTry() {
+		if (++this.tries > LeaseStore.MAX_TRIES) {
+			answer(Collections.nCopies(nextStep().size(), LeaseStore.GAVE_UP));
+			return false;
+		}
+		return true;
+	}
+
+	/** Notes a change that was sent, and may or may not have been stored. */
+	void unconfirmed(Outcome outcome) {
+		this.unconfirmed = outcome;
+	}
+
+	/**
+	 * Returns the outcome of the unconfirmed change if the row shows that it was stored.
+	 */
+	@Nullable Outcome confirmedBy(StoredName row) {
+		Outcome sent = this.unconfirmed;
+		return (sent != null && sent.change() != null && sent.change().hasLedTo(row)) ? sent : null;
+	}
+
+	/**
+	 * What the rules have decided about a step.
+	 *
+	 * @param change what must be stored before the answers count, {@code null} if nothing
+	 */
+	record Outcome(List<Answer> answers, @Nullable NameChange change, List<Decision.Message> messages) {
+	}
+
+}

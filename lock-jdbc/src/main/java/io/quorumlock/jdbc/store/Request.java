@@ -1,0 +1,56 @@
+package io.quorumlock.jdbc.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation, and its answer as soon as that is final. If a statement fails in the
+ * middle of a batch, only the requests without an answer have to be run again.
+ */
+public final class Request {
+
+	private final Operation operation;
+
+	private @Nullable Answer answer;
+
+	private Request(Operation operation) {
+		this.operation = operation;
+	}
+
+	/** Returns a request without an answer for each operation. */
+	public static List<Request> of(List<Operation> operations) {
+		List<Request> requests = new ArrayList<>(operations.size());
+		for (Operation operation : operations) {
+			requests.add(new Request(operation));
+		}
+		return requests;
+	}
+
+	/** Returns the answers of requests that have all been answered. */
+	public static List<Answer> answers(List<Request> requests) {
+		List<Answer> answers = new ArrayList<>(requests.size());
+		for (Request request : requests) {
+			answers.add(Objects.requireNonNull(request.answer));
+		}
+		return answers;
+	}
+
+	public Operation operation() {
+		return this.operation;
+	}
+
+	/** Whether the request has no answer yet. */
+	public boolean isOpen() {
+		return this.answer == null;
+	}
+
+	public void answer(Answer answer) {
+		this.answer = answer;
+	}
+
+}

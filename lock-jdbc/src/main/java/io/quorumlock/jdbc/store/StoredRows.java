@@ -1,0 +1,103 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.quorumlock.QuarantineCause;
+import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.Mark;
+import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.node.SessionRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Translates between the columns of the tables and the records of a node. */
+final class StoredRows {
+
+	private StoredRows() {
+	}
+
+	/** Reads a row of {@link Statements#read}. */
+	static StoredState state(ResultSet row) throws SQLException {
+		Map<SessionId, SessionRecord> sessions = new HashMap<>();
+		readSession(row, "asking", sessions);
+		readSession(row, "owning", sessions);
+		readSession(row, "waiting", sessions);
+		long startedAt = row.getLong("started_at");
+		Incarnation incarnation = row.wasNull() ? null : new Incarnation(startedAt, row.getLong("votes_from"),
+				row.getLong("longest_lease"), QuarantineCause.of(String.valueOf(row.getString("cause"))));
+		long now = row.getLong("now_micros");
+		return new StoredState(now, incarnation, readMark(row, startedAt), genuineMark(row, now), readName(row),
+				sessions, row.getBoolean("waiter_listens"));
+	}
+
+	/**
+	 * Reads the marks as one. Each table has one, as each can be emptied alone. A mark
+	 * may be older than the incarnation, as version 0.2 writes none.
+	 */
+	private static @Nullable Mark readMark(ResultSet row, long startedAt) throws SQLException {
+		boolean complete = row.getString("names_origin") != null && row.getString("sessions_origin") != null
+				&& row.getLong("names_marked") <= startedAt && row.getLong("sessions_marked") <= startedAt;
+		return complete ? new Mark(startedAt, row.getString("run"), String.join(" ", row.getString("names_origin"),
+				row.getString("sessions_origin"), row.getString("node_origin"))) : null;
+	}
+
+	private static Mark genuineMark(ResultSet row, long now) throws SQLException {
+		return new Mark(now, row.getString("genuine_run"), String.join(" ", row.getString("genuine_names_origin"),
+				row.getString("genuine_sessions_origin"), row.getString("genuine_node_origin")));
+	}
+
+	static StoredName readName(ResultSet row) throws SQLException {
+		long version = row.getLong("version");
+		if (row.wasNull()) {
+			return StoredName.UNKNOWN;
+		}
+		String owner = row.getString("session_id");
+		NameRecord.Grant grant = (owner != null) ? new NameRecord.Grant(new SessionId(owner), row.getLong("lease"),
+				row.getLong("token"), row.getString("successor")) : null;
+		return new StoredName(new NameRecord(row.getLong("fence"), grant, row.getLong("fence_kept_until"),
+				ListColumns.readQueue(row.getString("queue")), row.getLong("queue_kept_until"),
+				ListColumns.readTexts(row.getString("texts"))), version);
+	}
+
+	static void readSession(ResultSet row, String role, Map<SessionId, SessionRecord> sessions) throws SQLException {
+		String id = row.getString(role + "_id");
+		if (id != null) {
+			sessions.put(new SessionId(id),
+					new SessionRecord(row.getString(role + "_holder"), row.getString(role + "_reply_channel"),
+							row.getLong(role + "_incarnation"), row.getLong(role + "_connection_number"),
+							row.getLong(role + "_expires_at")));
+		}
+	}
+
+	/**
+	 * Returns what a change writes, apart from the texts, in the order of
+	 * {@link NameBatches#COLUMNS}. The caller may add to the list.
+	 */
+	static List<@Nullable Object> values(NameChange change) {
+		NameRecord next = change.next();
+		NameRecord.Grant grant = next.grant();
+		long keptUntil = Math.max(next.keptUntil(), next.queueKeptUntil());
+		for (NameRecord.Text text : next.texts().values()) {
+			keptUntil = Math.max(keptUntil, text.keptUntil());
+		}
+		List<@Nullable Object> values = new ArrayList<>();
+		values.add(change.holder());
+		values.add((grant != null) ? grant.token() : null);
+		values.add((grant != null) ? grant.session().reveal() : null);
+		values.add((grant != null) ? grant.lease() : null);
+		values.add((grant != null) ? grant.successor() : null);
+		values.add(next.fence());
+		values.add(next.keptUntil());
+		values.add(ListColumns.queue(next.queue()));
+		values.add(next.queueKeptUntil());
+		values.add(next.queue().isEmpty() ? null : next.queue().get(0).session().reveal());
+		values.add(keptUntil);
+		return values;
+	}
+
+}

@@ -1,0 +1,108 @@
+package io.quorumlock.jdbc;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.time.Timers;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Failures that no caller sees leave a trace in the log, and their messages do not. */
+@Tag("once")
+class OwnErrorsTests {
+
+	private static final String SECRET = "jdbc:h2:mem:shop;password=p1anted";
+
+	private final RecordedStatements statements = new RecordedStatements();
+
+	@Test
+	void runtimeExceptionIsLoggedAndNotBlamedOnTheDataSource() {
+		try (DatabaseClient client = new DatabaseClient(dataSource("own-error")).connected();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+			client.answers(new Operation.QueryStatus(0));
+			this.statements.failNext("now_micros", new IllegalStateException(SECRET));
+			assertThat(client.run(new Operation.QueryOwner("a"))).isEqualTo(new Answer.Unanswered(
+					"an unexpected IllegalStateException in the lock library or the driver; "
+							+ "the log has its stack trace"));
+			Await.until("the node is connected again", client.node::connected);
+			client.answers(new Operation.QueryStatus(0));
+			assertThat(log.lines())
+				.contains("ERROR Unexpected error while running lock operations on node database (occurrence 1)")
+				.noneMatch((line) -> line.contains("p1anted"));
+		}
+	}
+
+	@Test
+	void failedPurgeIsLogged() {
+		AtomicReference<Runnable> upkeep = new AtomicReference<>();
+		try (DatabaseClient client = new DatabaseClient(dataSource("failed-purge"), Managers.PATIENT,
+				(timers) -> new WithoutUpkeep(timers, upkeep))
+			.connected(); RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+			client.answers(new Operation.QueryStatus(0));
+			this.statements.failNext("last_name", new SQLException(SECRET, "42501"));
+			client.on((node) -> upkeep.get().run());
+			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
+			assertThat(log.lines()).contains("WARN Failure while removing unused rows on node database (occurrence 1)");
+		}
+	}
+
+	@Test
+	void refusedOperationIsFoundWithoutAStatementForEachOfTheOthers() {
+		try (DatabaseClient client = new DatabaseClient(dataSource("refused")).connected()) {
+			client.answers(new Operation.QueryStatus(0));
+			Operation[] batch = IntStream.range(0, 256)
+				.mapToObj((i) -> new Operation.QueryOwner((i == 77) ? "poison" : "name" + i))
+				.toArray(Operation[]::new);
+			this.statements.failAll("poison", new SQLException(SECRET, "22001"));
+			this.statements.clear();
+			List<Answer> answers = client.answers(batch);
+			assertThat(answers.get(77)).isEqualTo(new Answer.Failed("refused: SQL state 22001"));
+			assertThat(answers).filteredOn(Answer.Free.class::isInstance).hasSize(255);
+			assertThat(this.statements.executed().size()).isEqualTo(17);
+		}
+	}
+
+	private DataSource dataSource(String name) {
+		JdbcDataSource dataSource = new JdbcDataSource();
+		dataSource.setURL("jdbc:h2:mem:" + name);
+		return this.statements.of(dataSource);
+	}
+
+	/** Hands the task that is due once a minute to the test. */
+	private record WithoutUpkeep(Timers timers, AtomicReference<Runnable> upkeep) implements Timers {
+
+		@Override
+		public Timer schedule(long delayNanos, Runnable task) {
+			if (delayNanos != TimeUnit.MINUTES.toNanos(1)) {
+				return this.timers.schedule(delayNanos, task);
+			}
+			this.upkeep.set(task);
+			return () -> {
+			};
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			this.timers.execute(task);
+		}
+
+		@Override
+		public boolean inThread() {
+			return this.timers.inThread();
+		}
+
+	}
+
+}
