@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HandOverTests {
 
 	/** A waiter that does not ask again, so that only a message can tell it. */
-	private static final QuorumSettings QUIET = new QuorumSettings("shop", "bob", 1, Patience.LEASE_TIME,
-			Patience.LEASE_TIME, null, Patience.NODE_TIMEOUT, PatientSettings.DRIFT,
+	static final QuorumSettings QUIET = new QuorumSettings("shop", "bob", 1, Patience.LEASE_TIME, Patience.LEASE_TIME,
+			null, Patience.NODE_TIMEOUT, PatientSettings.DRIFT,
 			new RetrySettings(Duration.ofMinutes(30), 2, 0.5, Duration.ofMinutes(30)));
 
 	private final RecordedStatements statements = new RecordedStatements();

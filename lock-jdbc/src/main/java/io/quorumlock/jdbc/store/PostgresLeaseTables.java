@@ -183,9 +183,13 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return this.pooled || isTrue(isMarked(MEMBERS));
 	}
 
+	/**
+	 * Behind a pooler no instance listens, so that says nothing about whether it is
+	 * alive. If its turn were skipped, a busy instance would get the lock back each time.
+	 */
 	@Override
 	public boolean listens(String replyChannel) throws SQLException {
-		return isTrue(isMarked("cast(? as text)"), replyChannel);
+		return this.pooled || isTrue(isMarked("cast(? as text)"), replyChannel);
 	}
 
 	@Override

@@ -106,8 +106,8 @@ final class Snapshot implements NodeState {
 	public boolean listens(String replyChannel) {
 		List<NameRecord.Waiter> queue = this.state.name().record().queue();
 		SessionRecord next = queue.isEmpty() ? null : this.sessions.get(queue.get(0).session());
-		if (next != null && next.replyChannel().equals(replyChannel)) {
-			return this.state.waiterListens();
+		if (next != null && next.replyChannel().equals(replyChannel) && this.state.waiterListens()) {
+			return true;
 		}
 		try {
 			return this.lookups.listens(replyChannel);
