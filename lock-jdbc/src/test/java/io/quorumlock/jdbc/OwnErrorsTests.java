@@ -33,8 +33,8 @@ class OwnErrorsTests {
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
 			client.answers(new Operation.QueryStatus(0));
 			this.statements.failNext("now_micros", new IllegalStateException(SECRET));
-			assertThat(client.run(new Operation.QueryOwner("a"))).isEqualTo(new Answer.Unanswered(
-					"an unexpected IllegalStateException in the lock library or the driver; "
+			assertThat(client.run(new Operation.QueryOwner("a"))).isEqualTo(
+					new Answer.Unanswered("an unexpected IllegalStateException in the lock library or the driver; "
 							+ "the log has its stack trace"));
 			Await.until("the node is connected again", client.node::connected);
 			client.answers(new Operation.QueryStatus(0));
