@@ -14,10 +14,8 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -30,17 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 @Tag("once")
-@ExtendWith(BackgroundCalls.class)
-class RealTimeJobsTests {
-
-	private final JobLog log = new JobLog();
-
-	private final JobInstances instances = new JobInstances(this.log);
-
-	@AfterEach
-	void close() {
-		this.instances.close();
-	}
+class RealTimeJobsTests extends AbstractJobTests {
 
 	@Test
 	void eachScheduledTimeBelongsToOneRun() {

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,19 +21,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Tests for jobs that pass items to {@link Jobs#forEach}, for several instances on a real
  * Redis.
  */
-@ExtendWith(BackgroundCalls.class)
-class ScheduledItemsTests {
+class ScheduledItemsTests extends AbstractJobTests {
 
 	private static final Instant DUE = Instant.parse("2020-01-01T00:00:00Z");
-
-	private final JobLog log = new JobLog();
-
-	private final JobInstances instances = new JobInstances(this.log);
-
-	@AfterEach
-	void close() {
-		this.instances.close();
-	}
 
 	@Test
 	void eachItemRunsOnceForAllInstances() {

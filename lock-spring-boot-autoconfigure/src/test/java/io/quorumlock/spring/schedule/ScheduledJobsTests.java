@@ -16,9 +16,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.autoconfigure.actuate.LockAuditAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockMetricsAutoConfiguration;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -33,17 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the scheduled times, pauses and histories of jobs, for several instances on a
  * real Redis.
  */
-@ExtendWith(BackgroundCalls.class)
-class ScheduledJobsTests {
-
-	private final JobLog log = new JobLog();
-
-	private final JobInstances instances = new JobInstances(this.log);
-
-	@AfterEach
-	void close() {
-		this.instances.close();
-	}
+class ScheduledJobsTests extends AbstractJobTests {
 
 	@Test
 	void methodOfEachKindKnowsItsDueTime() {

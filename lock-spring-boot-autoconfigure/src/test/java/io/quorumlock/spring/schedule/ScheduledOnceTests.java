@@ -9,9 +9,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
@@ -29,17 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a scheduled method runs once for all instances, on a real Redis. The tests
  * call the methods as Spring's scheduler does, instead of waiting for their times.
  */
-@ExtendWith(BackgroundCalls.class)
-class ScheduledOnceTests {
-
-	private final JobLog log = new JobLog();
-
-	private final JobInstances instances = new JobInstances(this.log);
-
-	@AfterEach
-	void close() {
-		this.instances.close();
-	}
+class ScheduledOnceTests extends AbstractJobTests {
 
 	@Test
 	void methodAtAFixedRateRunsOnTheFirstInstanceThatIsCalled() {
