@@ -169,7 +169,7 @@ public final class InstalledServer implements AutoCloseable {
 			Process launched = new ProcessBuilder(Lifeline.tie(this.command)).redirectErrorStream(true)
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 				.start();
-			Await.until(this.command.get(0) + " answers", this::answers);
+			Await.sparinglyUntil(this.command.get(0) + " answers", this::answers);
 			return launched;
 		}
 		catch (IOException ex) {

@@ -86,7 +86,7 @@ final class PageClient {
 	}
 
 	void await(String what, Predicate<PageClient> condition) {
-		Await.until(what, () -> condition.test(this));
+		Await.sparinglyUntil(what, () -> condition.test(this));
 	}
 
 	void awaitCalm() {
