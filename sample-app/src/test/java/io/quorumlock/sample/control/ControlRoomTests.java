@@ -70,9 +70,15 @@ class ControlRoomTests {
 	private LauncherProcess launch(String store) {
 		LauncherProcess launcher = new LauncherProcess(this.directory, store, "--sample.http-port=" + this.page.port(),
 				"--lock.lease-time=3s");
-		launcher.awaitLine((line) -> line.contains("http://localhost:" + this.page.port() + "/"));
-		this.page.awaitCalm();
-		return launcher;
+		try {
+			launcher.awaitLine((line) -> line.contains("http://localhost:" + this.page.port() + "/"));
+			this.page.awaitCalm();
+			return launcher;
+		}
+		catch (RuntimeException | AssertionError ex) {
+			launcher.close();
+			throw ex;
+		}
 	}
 
 	/** The quarantine may be over before a failover has made its next standby server. */
