@@ -24,8 +24,14 @@ public final class ChildJvm implements AutoCloseable {
 	/** The last reply, once the process has ended. */
 	public static final String ENDED = "(ended)";
 
+	/**
+	 * JVM options for a quick start, including those in the environment variable
+	 * {@code QUICK_JVM_OPTIONS}, which need not work on every platform.
+	 */
+	public static final List<String> QUICK = quickOptionsAnd();
+
 	/** JVM options for a quick start and little memory. */
-	public static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m");
+	public static final List<String> SMALL = quickOptionsAnd("-Xmx128m");
 
 	private final String name;
 
@@ -44,6 +50,16 @@ public final class ChildJvm implements AutoCloseable {
 		Thread reader = new Thread(() -> read(listener), "output-of-" + name);
 		reader.setDaemon(true);
 		reader.start();
+	}
+
+	private static List<String> quickOptionsAnd(String... more) {
+		List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+		String fromEnvironment = System.getenv().getOrDefault("QUICK_JVM_OPTIONS", "").strip();
+		if (!fromEnvironment.isEmpty()) {
+			options.addAll(List.of(fromEnvironment.split("\\s+")));
+		}
+		options.addAll(List.of(more));
+		return List.copyOf(options);
 	}
 
 	/**

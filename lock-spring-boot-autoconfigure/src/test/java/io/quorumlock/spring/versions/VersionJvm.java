@@ -61,6 +61,8 @@ final class VersionJvm implements AutoCloseable {
 			.redirectErrorStream(true);
 		builder.environment().put("CLASSPATH", dependencies());
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+		// The compiler ends before optimizing it would pay off
+		builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", ChildJvm.QUICK));
 		Process build = builder.start();
 		List<String> output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines()
 			.toList();

@@ -19,9 +19,9 @@ public final class LauncherProcess implements AutoCloseable {
 	private final List<String> read = new ArrayList<>();
 
 	public LauncherProcess(Path directory, String... args) {
-		ProcessBuilder command = ChildJvm
-			.command(SampleLauncher.class, List.of("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory))
-			.redirectErrorStream(true);
+		List<String> options = new ArrayList<>(ChildJvm.QUICK);
+		options.add("-Djava.io.tmpdir=" + directory);
+		ProcessBuilder command = ChildJvm.command(SampleLauncher.class, options).redirectErrorStream(true);
 		command.command().addAll(List.of(args));
 		this.jvm = ChildJvm.start("launcher", command);
 	}
