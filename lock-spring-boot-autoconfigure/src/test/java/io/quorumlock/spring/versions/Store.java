@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.testkit.FreePorts;
-import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.SharedDatabases;
 import org.h2.tools.Server;
 
 /**
@@ -33,8 +33,8 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 				yield database(product, database.url(), database::close);
 			}
 			case H2 -> h2();
-			case MARIADB -> installed(product, InstalledServer.mariaDb());
-			case MYSQL -> installed(product, InstalledServer.mySql());
+			case MARIADB -> shared(product, SharedDatabases.mariaDb());
+			case MYSQL -> shared(product, SharedDatabases.mySql());
 		};
 	}
 
@@ -54,8 +54,10 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 		}
 	}
 
-	private static Store installed(Product product, InstalledServer server) {
-		return database(product, server.url(), server::close);
+	private static Store shared(Product product, String url) {
+		return database(product, url, () -> {
+			// The server ends with this JVM
+		});
 	}
 
 	private static Store database(Product product, String url, Runnable stop) {
