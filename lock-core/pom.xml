@@ -14,11 +14,6 @@
 	<name>Quorum Lock Core</name>
 	<description>The engine: leases, quorum, renewal and election. No I/O, no Spring</description>
 
-	<properties>
-		<!-- The simulation makes much garbage that dies young: no barriers, no helper threads -->
-		<argLine>-XX:+UseSerialGC</argLine>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>
@@ -111,4 +106,19 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<!-- The optimizing compiler pays off from about a thousand histories -->
+		<profile>
+			<id>many-histories</id>
+			<activation>
+				<property>
+					<name>histories</name>
+				</property>
+			</activation>
+			<properties>
+				<argLine>-XX:+UseSerialGC</argLine>
+			</properties>
+		</profile>
+	</profiles>
 </project>
