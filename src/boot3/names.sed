@@ -35,7 +35,7 @@ s/redis\.masterreplica/redis.cluster/g
 
 # Programs for Spring Boot 4, and the module for Spring Integration 7
 /<module>(sample-app|lock-compatibility|lock-spring-integration)</d
-s/<artifactId>lock-spring-integration</<artifactId>lock-core</
+/<dependencyManagement>/,/<\/dependencyManagement>/!s/<artifactId>lock-spring-integration</<artifactId>lock-core</
 
 # What Lettuce brings has configurations in the one jar of Spring Boot 3.5: for its meters, for Netty and for Reactor
 s/\|eactiveHealthContributorRegistry"/|eactiveHealth|ettuceMetrics|MicrometerOptions|etty(Auto|Prop)|eactor(Auto|Prop)"/
