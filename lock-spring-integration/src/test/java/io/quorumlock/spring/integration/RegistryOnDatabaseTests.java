@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("once")
 @Tag("slow")
+@SuppressWarnings("LockNotBeforeTry")
 class RegistryOnDatabaseTests {
 
 	@Test
