@@ -8,6 +8,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -95,6 +96,8 @@ class LockExceptionHandlerTests {
 	void reactiveControllersAreServedTheSame() {
 		WebTestClient.bindToController(new Orders())
 			.controllerAdvice(new LockExceptionHandler())
+			.configureClient()
+			.responseTimeout(Patience.LIMIT)
 			.build()
 			.get()
 			.uri("/mono")

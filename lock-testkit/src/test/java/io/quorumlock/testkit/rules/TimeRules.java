@@ -37,6 +37,8 @@ final class TimeRules {
 					"[.](?:verify|join)\\(" + NOT_PATIENCE
 							+ "(?:[1-9]|Duration\\.of|TimeUnit\\.|[A-Z_]+\\)|\\w+\\.toMillis)",
 					"(?<![.\\w])after\\(\\d"),
+			new Rule("has a time limit of 5 s by default. Set its responseTimeout to Patience.LIMIT",
+					"\\bWebTestClient\\s*\\.bindTo\\w+(?![^;]*responseTimeout\\(Patience)"),
 			new Rule("starts a JVM. Mark the test with @RealTime", "\\bChildJvm\\."),
 			new Rule("sleeps. Wait for an event, or advance virtual time", "\\b(?:sleep|parkNanos)\\("),
 			new Rule("is random without a seed. Use Cases.seed()", "\\b(?:Splittable)?Random\\(\\)",

@@ -96,6 +96,7 @@ class TimeRulesTests {
 			mono.block(timeout);                                 | time limit
 			future.get(Patience.MILLIS / 100, MILLISECONDS);     | time limit
 			verify(mock, after(100).never()).run();              | time limit
+			WebTestClient.bindToController(orders).build();      | time limit
 			ChildJvm.start("child", command);                    | starts a JVM
 			Thread.sleep(10);                                    | sleeps
 			new Random().nextInt();                              | without a seed
