@@ -1,6 +1,7 @@
 package io.quorumlock.quorum;
 
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.LockName;
@@ -9,6 +10,7 @@ import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -21,11 +23,20 @@ final class LockLog implements LockListener {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.class);
 
+	/** In an overload, calls fail and succeed in turn, thousands of times a second. */
+	private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
 	private final String instanceId;
+
+	private final Ticker ticker;
+
+	private volatile long mayWarnAt;
 
 	private final AtomicBoolean quorumLost = new AtomicBoolean();
 
-	LockLog(String instanceId) {
+	LockLog(String instanceId, Ticker ticker) {
+		this.ticker = ticker;
+		this.mayWarnAt = ticker.nanos();
 		this.instanceId = instanceId;
 	}
 
@@ -86,10 +97,13 @@ final class LockLog implements LockListener {
 	}
 
 	private void refused(LeaseEvent.Refused refusal) {
-		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.quorumLost.compareAndSet(false, true)) {
+		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.ticker.nanos() - this.mayWarnAt >= 0
+				&& this.quorumLost.compareAndSet(false, true)) {
+			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
 			logger.atWarn()
 				.addKeyValue("instance", this.instanceId)
-				.log("Too few nodes vote: no lock can be acquired until a quorum votes again");
+				.log("Too few nodes vote in time, because the store is down, too slow or overloaded. "
+						+ "Calls for locks fail until a quorum votes again");
 		}
 		about(logger.atDebug(), refusal.lock()).addKeyValue("instance", this.instanceId)
 			.addKeyValue("outcome", value(refusal.reason()))

@@ -108,8 +108,25 @@ class LockLogTests {
 		}
 		this.cluster.pass(SECOND.multipliedBy(3));
 		assertThat(this.log.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
-			.containsExactly("WARN Too few nodes vote: no lock can be acquired until a quorum votes again",
+			.containsExactly(
+					"WARN Too few nodes vote in time, because the store is down, too slow or overloaded. "
+							+ "Calls for locks fail until a quorum votes again",
 					"INFO A quorum of nodes votes again: locks can be acquired");
+	}
+
+	@Test
+	void callsThatFailAndSucceedInTurnAreReportedOnceInTenSeconds() {
+		for (int i = 0; i < 75; i++) {
+			this.cluster.hosts().forEach(SimulatedHost::stop);
+			new Call(this.client, LeaseRequest.of("failing"), Duration.ofMillis(50));
+			this.cluster.pass(Duration.ofMillis(100));
+			this.cluster.hosts().forEach(SimulatedHost::go);
+			new Call(this.client, LeaseRequest.of("succeeding", "" + i), SECOND);
+			this.cluster.pass(Duration.ofMillis(100));
+		}
+		assertThat(this.log.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
+			.extracting((line) -> line.substring(0, 4))
+			.containsExactly("WARN", "INFO", "WARN", "INFO");
 	}
 
 	@Test

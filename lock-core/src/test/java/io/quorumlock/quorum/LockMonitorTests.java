@@ -60,7 +60,7 @@ class LockMonitorTests {
 
 	@Test
 	void listenerThatFailsDoesNoHarm() {
-		LockListeners listeners = new LockListeners(new LockLog("one"));
+		LockListeners listeners = new LockListeners(new LockLog("one", this.client.process().clock()));
 		List<LockEvent> told = new ArrayList<>();
 		listeners.add((event) -> {
 			throw new IllegalStateException("logged, as this test wants it");
