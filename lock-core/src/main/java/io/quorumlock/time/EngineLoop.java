@@ -98,6 +98,10 @@ public final class EngineLoop implements Timers, AutoCloseable {
 			if (this.tasks.isEmpty()) {
 				rest(spare);
 			}
+			else if (this.turn.isLocked()) {
+				// Waiting for the turn would keep this thread from its own work
+				LockSupport.parkNanos(this, spare);
+			}
 			else {
 				takeTurn();
 			}
