@@ -2,8 +2,6 @@ package io.quorumlock.jdbc;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 import javax.sql.DataSource;
 
@@ -13,6 +11,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
+import io.quorumlock.time.CallbackPool;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -60,8 +59,7 @@ public final class JdbcLocks {
 		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
 		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread);
 		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
-		ExecutorService callbacks = Executors
-			.newCachedThreadPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
+		CallbackPool callbacks = new CallbackPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
 		node.start().toCompletableFuture().join();
 		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
 				Entropy.system(), callbacks);

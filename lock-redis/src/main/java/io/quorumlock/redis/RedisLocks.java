@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
@@ -15,6 +13,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.CallbackPool;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +156,7 @@ public final class RedisLocks {
 			QuorumSettings settings = (this.settings != null) ? this.settings : QuorumSettings.defaults(this.namespace,
 					"instance-" + Entropy.system().id().substring(0, 8), QuorumSettings.majority(this.nodes.size()));
 			RedisNodes connected = RedisNodes.connect(this.nodes, this.nodeSettings, guard(settings));
-			ExecutorService own = Executors.newCachedThreadPool(RedisLocks::callbackThread);
+			CallbackPool own = new CallbackPool(RedisLocks::callbackThread);
 			Runnable close = () -> {
 				connected.close();
 				own.shutdown();

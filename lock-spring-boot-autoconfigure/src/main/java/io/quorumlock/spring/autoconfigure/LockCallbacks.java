@@ -1,8 +1,8 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+
+import io.quorumlock.time.CallbackPool;
 
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
@@ -18,7 +18,7 @@ public record LockCallbacks(Executor executor, Runnable onClose) implements Auto
 	static LockCallbacks onPlatformThreads() {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory(THREAD_NAME_PREFIX);
 		threads.setDaemon(true);
-		ExecutorService executor = Executors.newCachedThreadPool(threads);
+		CallbackPool executor = new CallbackPool(threads);
 		return new LockCallbacks(executor, executor::shutdown);
 	}
 
