@@ -1,5 +1,7 @@
 package io.quorumlock.sample.instance;
 
+import java.util.concurrent.ExecutionException;
+
 import io.quorumlock.LockException;
 import io.quorumlock.sample.orders.Deliveries;
 import io.quorumlock.sample.orders.Prices;
@@ -27,14 +29,23 @@ class Visitors {
 	}
 
 	@Scheduled(fixedDelayString = "${sample.visit-pause}", initialDelayString = "${sample.visit-pause}")
-	void visit() throws InterruptedException {
+	void visit() {
 		try {
 			this.prices.price("tea");
 			this.deliveries.deliver("tea", 1);
-			this.shipping.ship("post", "tea").block();
+			this.shipping.ship("post", "tea").toFuture().get();
 		}
 		catch (LockException ex) {
 			// They come again
+		}
+		catch (ExecutionException ex) {
+			if (!(ex.getCause() instanceof LockException)) {
+				throw new IllegalStateException("The shipment failed", ex);
+			}
+		}
+		catch (InterruptedException ex) {
+			// The application is shutting down
+			Thread.currentThread().interrupt();
 		}
 	}
 
