@@ -49,6 +49,13 @@
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-jdbc</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>

@@ -14,7 +14,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 /**
  * Connects lock managers that do not give up on a slow database.
  */
-final class Managers {
+public final class Managers {
 
 	/** The default settings of a node, without their limit for an answer. */
 	static final JdbcNodeSettings PATIENT = withSilence(Patience.LIMIT);
@@ -30,8 +30,12 @@ final class Managers {
 				usual.fenceRetention(), silence);
 	}
 
-	/** Connects another instance of the application "shop", with long leases. */
-	static QuorumLockManager connect(DataSource dataSource) {
+	/**
+	 * Connects another instance of the application "shop", with long leases.
+	 * @param dataSource the database
+	 * @return the manager
+	 */
+	public static QuorumLockManager connect(DataSource dataSource) {
 		return connect(PatientSettings.of("shop", "instance-" + instances.incrementAndGet(), 1), dataSource);
 	}
 

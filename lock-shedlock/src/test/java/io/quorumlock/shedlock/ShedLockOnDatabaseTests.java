@@ -3,10 +3,8 @@ package io.quorumlock.shedlock;
 import java.time.Duration;
 import java.time.Instant;
 
-import io.quorumlock.jdbc.JdbcLocks;
-import io.quorumlock.jdbc.JdbcNodeSettings;
+import io.quorumlock.jdbc.Managers;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -26,8 +24,8 @@ class ShedLockOnDatabaseTests {
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() {
 		try (PostgresDatabase database = PostgresDatabase.create();
-				QuorumLockManager one = connect("one", database);
-				QuorumLockManager two = connect("two", database)) {
+				QuorumLockManager one = Managers.connect(database.dataSource()).confirmReleases();
+				QuorumLockManager two = Managers.connect(database.dataSource()).confirmReleases()) {
 			SimpleLock held = new QuorumLockProvider(one).lock(report()).orElseThrow();
 			assertThat(new QuorumLockProvider(two).lock(report())).isEmpty();
 			held.unlock();
@@ -37,15 +35,6 @@ class ShedLockOnDatabaseTests {
 
 	private static LockConfiguration report() {
 		return new LockConfiguration(Instant.EPOCH, "report", Patience.LEASE_TIME, Duration.ZERO);
-	}
-
-	private static QuorumLockManager connect(String instance, PostgresDatabase database) {
-		JdbcNodeSettings node = JdbcNodeSettings.defaults();
-		return JdbcLocks
-			.connect(PatientSettings.of("shop", instance, 1), database.dataSource(),
-					new JdbcNodeSettings(node.tablePrefix(), true, node.maxClockSkew(), node.fenceRetention(),
-							Patience.NODE_TIMEOUT))
-			.confirmReleases();
 	}
 
 }
