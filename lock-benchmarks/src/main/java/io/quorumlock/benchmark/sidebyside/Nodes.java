@@ -29,7 +29,7 @@ final class Nodes implements AutoCloseable {
 
 	private static final int PINGS = 1000;
 
-	private final RedisQuorum quorum = RedisQuorum.start(COUNT);
+	private final RedisQuorum quorum = RedisQuorum.start(COUNT + 1);
 
 	private final List<FaultProxy> proxies = this.quorum.servers()
 		.stream()
@@ -96,7 +96,8 @@ final class Nodes implements AutoCloseable {
 		boolean far = workload.isFar();
 		List<String> all = far ? this.proxies.stream().map((proxy) -> "redis://127.0.0.1:" + proxy.port()).toList()
 				: this.quorum.uris();
-		return all.subList(0, count);
+		// Instances with different sets of nodes must not share one
+		return (count == 1) ? all.subList(COUNT, COUNT + 1) : all.subList(0, count);
 	}
 
 	double roundTripMillis() {
@@ -113,7 +114,7 @@ final class Nodes implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the keys of the last contestant.
+	 * Deletes the keys of earlier contestants.
 	 */
 	void clear() {
 		this.quorum.servers().forEach(RedisServer::flushAll);

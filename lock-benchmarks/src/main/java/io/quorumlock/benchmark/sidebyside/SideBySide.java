@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,13 +14,15 @@ import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
 import io.quorumlock.testkit.Programs;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
+import org.openjdk.jmh.util.Statistics;
 
 /**
  * Compares this library with others. All contestants take turns, round after round, so
@@ -28,7 +33,7 @@ public final class SideBySide {
 	private static final int WARM_UP_SECONDS = 5;
 
 	/** Many threads leave the compiler little of the processors, so it is done later. */
-	private static final int CROWDED_WARM_UP_SECONDS = 15;
+	private static final int CROWDED_WARM_UP_SECONDS = 10;
 
 	private static final String RATE = "acquire and release [/s]";
 
@@ -47,9 +52,8 @@ public final class SideBySide {
 	 * @param rounds the number of rounds
 	 * @param seconds the length of a measurement
 	 * @param report receives the figures
-	 * @throws RunnerException if a library fails
 	 */
-	public static void run(String ids, int rounds, double seconds, Report report) throws RunnerException {
+	public static void run(String ids, int rounds, double seconds, Report report) {
 		List<String> known = Stream.of(Workload.values()).map(Workload::id).toList();
 		List<String> selected = ids.isEmpty() ? known : List.of(ids.split(",", -1));
 		if (!known.containsAll(selected)) {
@@ -68,20 +72,21 @@ public final class SideBySide {
 		}
 	}
 
-	private void measure(Workload workload, Nodes nodes, Report report) throws RunnerException {
+	private void measure(Workload workload, Nodes nodes, Report report) {
 		if (workload.isOnMariaDb() && Programs.find("mariadbd").isEmpty()) {
 			report.fact(workload.id(), "not measured, as MariaDB is not installed");
 			return;
 		}
 		Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
-		for (int round = 0; round < this.rounds; round++) {
+		if (workload == Workload.HELD) {
 			for (Contestant contestant : workload.contestants()) {
-				Map<String, List<Double>> row = figures.computeIfAbsent(contestant.label(),
-						(label) -> new LinkedHashMap<>());
-				measure(workload, contestant, nodes)
-					.forEach((figure, value) -> row.computeIfAbsent(figure, (key) -> new ArrayList<>()).add(value));
+				figures.put(contestant.label(), measureHeap(contestant, nodes));
 				nodes.clear();
 			}
+		}
+		else {
+			measureInTurns(workload, nodes, figures);
+			nodes.clear();
 		}
 		if (workload.isOnDatabase() || workload == Workload.PERMITS) {
 			addRatios(figures, workload.contestants().get(1).label());
@@ -99,34 +104,67 @@ public final class SideBySide {
 						.toList()));
 	}
 
-	private Map<String, Double> measure(Workload workload, Contestant contestant, Nodes nodes) throws RunnerException {
-		boolean held = (workload == Workload.HELD);
-		int warmUp = (workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS;
-		RunResult run = new Runner(new OptionsBuilder()
-			.include((held ? HeldBenchmark.class : PairBenchmark.class).getName())
+	private void measureInTurns(Workload workload, Nodes nodes, Map<String, Map<String, List<Double>>> figures) {
+		ExecutorService threads = Executors.newCachedThreadPool();
+		try (Turns turns = new Turns()) {
+			Map<String, CompletableFuture<RunResult>> runs = new LinkedHashMap<>();
+			for (Contestant contestant : workload.contestants()) {
+				Options options = options(PairBenchmark.class, workload, contestant, nodes)
+					.warmupIterations((workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS)
+					.warmupTime(TimeValue.seconds(1))
+					.measurementIterations(this.rounds)
+					.addProfiler(Turns.Taker.class.getName())
+					.jvmArgsPrepend(turns.jvmOption())
+					.build();
+				runs.put(contestant.label(), CompletableFuture.supplyAsync(() -> run(options), threads));
+			}
+			runs.forEach((label, run) -> figures.put(label, speeds(workload, run.join())));
+		}
+		finally {
+			threads.shutdown();
+		}
+	}
+
+	private static Map<String, List<Double>> speeds(Workload workload, RunResult run) {
+		List<Statistics> rounds = run.getAggregatedResult()
+			.getIterationResults()
+			.stream()
+			.map((round) -> round.getPrimaryResult().getStatistics())
+			.toList();
+		Map<String, List<Double>> figures = new LinkedHashMap<>();
+		figures.put(RATE, rounds.stream().map((nanos) -> workload.threads() * 1e9 / nanos.getMean()).toList());
+		figures.put("p50 [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(50) / 1e6).toList());
+		figures.put("p99 [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(99) / 1e6).toList());
+		return figures;
+	}
+
+	/** Memory does not depend on the load of the machine, so one round is enough. */
+	private Map<String, List<Double>> measureHeap(Contestant contestant, Nodes nodes) {
+		RunResult run = run(options(HeldBenchmark.class, Workload.HELD, contestant, nodes).warmupIterations(0)
+			.measurementIterations(1)
+			.build());
+		return Map.of("heap per held lease [bytes]",
+				run.getSecondaryResults().values().stream().map((bytes) -> bytes.getScore()).toList());
+	}
+
+	private ChainedOptionsBuilder options(Class<?> benchmark, Workload workload, Contestant contestant, Nodes nodes) {
+		return new OptionsBuilder().include(benchmark.getName())
 			.verbosity(VerboseMode.SILENT)
 			.shouldFailOnError(true)
 			.forks(1)
 			.threads(workload.threads())
-			.warmupIterations(held ? 0 : warmUp)
-			.warmupTime(TimeValue.seconds(1))
-			.measurementIterations(1)
 			.measurementTime(this.length)
 			.jvmArgsAppend(
-					Instances.jvmOptions(workload, contestant.library(), nodes.uris(workload, contestant.nodes())))
-			.build()).runSingle();
-		Map<String, Double> figures = new LinkedHashMap<>();
-		if (held) {
-			run.getSecondaryResults()
-				.values()
-				.forEach((bytes) -> figures.put("heap per held lease [bytes]", bytes.getScore()));
-			return figures;
+					Instances.jvmOptions(workload, contestant.library(), nodes.uris(workload, contestant.nodes())));
+	}
+
+	private static RunResult run(Options options) {
+		try {
+			return new Runner(options).runSingle();
 		}
-		Result<?> nanos = run.getPrimaryResult();
-		figures.put(RATE, workload.threads() * 1e9 / nanos.getStatistics().getMean());
-		figures.put("p50 [ms]", nanos.getStatistics().getPercentile(50) / 1e6);
-		figures.put("p99 [ms]", nanos.getStatistics().getPercentile(99) / 1e6);
-		return figures;
+		catch (RunnerException ex) {
+			throw new IllegalStateException("A contestant has failed", ex);
+		}
 	}
 
 }
