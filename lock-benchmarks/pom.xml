@@ -165,6 +165,7 @@
 			<properties>
 				<benchmark />
 				<workloads />
+				<contestant />
 				<rounds />
 				<seconds />
 				<publish>false</publish>
@@ -186,6 +187,9 @@
 									<arguments>
 										<argument>-Dbenchmark=${benchmark}</argument>
 										<argument>-Dworkloads=${workloads}</argument>
+										<argument>-Dcontestant=${contestant}</argument>
+										<!-- The contestants of a workload are started together, and take turns -->
+										<argument>-Djmh.ignoreLock=true</argument>
 										<argument>-Drounds=${rounds}</argument>
 										<argument>-Dseconds=${seconds}</argument>
 										<argument>-Dpublish=${publish}</argument>

@@ -10,6 +10,8 @@
 	<logger name="org.redisson" level="OFF" />
 	<!-- Warns with a stack trace that it falls back to a script on older servers -->
 	<logger name="org.springframework.integration" level="OFF" />
+	<!-- Warns of the clients that are left open until the JVM ends -->
+	<logger name="io.lettuce.core.resource" level="OFF" />
 	<root level="WARN">
 		<appender-ref ref="console" />
 	</root>

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.benchmark.faults.Faults;
+import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.versions.VersionComparison;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -13,6 +14,7 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures calls within one process, and this library side by side with others. System
@@ -23,15 +25,30 @@ final class Benchmarks {
 	private static final Map<String, String> TITLES = Map.of("sizes", "Many names", "faults",
 			"The same faults for everybody");
 
+	/** Measures only the sections of the page "faults" that are about overload. */
+	private static final String OVERLOAD = "overload";
+
 	private Benchmarks() {
 	}
 
 	/**
-	 * Measures.
+	 * Measures, and then ends the JVM, as clients of other libraries may still be
+	 * running.
 	 * @param arguments none
-	 * @throws Exception if a benchmark fails
 	 */
-	public static void main(String[] arguments) throws Exception {
+	public static void main(String[] arguments) {
+		int status = 1;
+		try {
+			measure();
+			status = 0;
+		}
+		catch (Exception | Error ex) {
+			LoggerFactory.getLogger(Benchmarks.class).error("The measurement has failed", ex);
+		}
+		System.exit(status);
+	}
+
+	private static void measure() throws Exception {
 		String benchmark = System.getProperty("benchmark", "");
 		String workloads = System.getProperty("workloads", "");
 		boolean everything = benchmark.isEmpty() && workloads.isEmpty();
@@ -49,13 +66,18 @@ final class Benchmarks {
 		else if (workloads.equals("faults")) {
 			Faults.run(report);
 		}
+		else if (workloads.equals(OVERLOAD)) {
+			report.fact("command", "the same with `-Dworkloads=" + OVERLOAD + "`");
+			Overloads.run(report);
+		}
 		else if (everything || !workloads.isEmpty()) {
 			SideBySide.run(workloads, Integer.parseInt(property("rounds", "3")),
 					Double.parseDouble(property("seconds", "1.5")), report);
 		}
 	}
 
-	private static Report report(String workloads) {
+	private static Report report(String selection) {
+		String workloads = selection.equals(OVERLOAD) ? "faults" : selection;
 		boolean hasOwnPage = TITLES.containsKey(workloads);
 		Path page = Path.of((hasOwnPage ? workloads : "side-by-side") + ".md");
 		String head = "# " + TITLES.getOrDefault(workloads, "Side by side")
@@ -66,7 +88,7 @@ final class Benchmarks {
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
 		Report report = new Report(
 				publish ? List.of(target, Path.of(property("docs", "src/docs")).resolve(page)) : List.of(target), head,
-				publish && !hasOwnPage && !workloads.isEmpty());
+				publish && (selection.equals(OVERLOAD) || (!hasOwnPage && !workloads.isEmpty())));
 		report.fact("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
 		report.fact("java", Runtime.version().toString());
 		report.fact("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +69,18 @@ public final class Report {
 		add(table.toString());
 	}
 
+	/** Adds a section with a description and a table of texts, and writes the files. */
+	public void section(String title, String description, List<String> columns, List<List<String>> rows) {
+		add("\n## " + title + "\n\n" + description + table(columns, rows.stream()));
+	}
+
+	/** Returns a table in Markdown, after an empty line. */
+	public static String table(List<String> columns, Stream<List<String>> rows) {
+		return Stream.concat(Stream.of(columns, Collections.nCopies(columns.size(), "---")), rows)
+			.map((cells) -> "| " + String.join(" | ", cells) + " |\n")
+			.collect(Collectors.joining("", "\n", ""));
+	}
+
 	/** Adds any Markdown, and writes the files. */
 	public void add(String text) {
 		logger.info("{}", text);
@@ -93,7 +107,8 @@ public final class Report {
 		String differences = this.facts.toString()
 			.lines()
 			.filter((fact) -> !top.contains(fact + "\n"))
-			.collect(Collectors.joining("\n", "\nFrom a run of its own.\n\n", "\n"));
+			.collect(Collectors.joining("\n", "\nFrom a run of its own.\n\n", "\n"))
+			.stripTrailing() + "\n";
 		sections(this.tables.toString()).forEach((title, table) -> sections.put(title, table + differences));
 		return top + String.join("", sections.values());
 	}

@@ -20,15 +20,15 @@ import org.openjdk.jmh.annotations.Setup;
  * <a href="https://etcd.io/docs/v3.4/dev-guide/api_concurrency_reference_v3/">concurrency
  * API</a>. Its token is the revision of the grant.
  */
-record EtcdLocks(Client client, Duration lease) implements Locks {
+record EtcdLocks(Client client, Duration lease, boolean patient) implements Locks {
 
 	EtcdLocks(Setup setup) {
-		this(Client.builder().endpoints(setup.address()).build(), setup.lease());
+		this(Client.builder().endpoints(setup.address()).build(), setup.lease(), setup.patient());
 	}
 
 	@Override
 	public @Nullable Held acquire(String name) throws Exception {
-		long id = this.client.getLeaseClient().grant(this.lease.toSeconds()).get(5, TimeUnit.SECONDS).getID();
+		long id = this.client.getLeaseClient().grant(this.lease.toSeconds()).get(seconds(5), TimeUnit.SECONDS).getID();
 		AtomicBoolean held = new AtomicBoolean(true);
 		CloseableClient renewal = this.client.getLeaseClient()
 			.keepAlive(id,
@@ -38,12 +38,12 @@ record EtcdLocks(Client client, Duration lease) implements Locks {
 						.build());
 		AutoCloseable release = () -> {
 			renewal.close();
-			this.client.getLeaseClient().revoke(id).get(5, TimeUnit.SECONDS);
+			this.client.getLeaseClient().revoke(id).get(seconds(5), TimeUnit.SECONDS);
 		};
 		try {
 			long revision = this.client.getLockClient()
 				.lock(ByteSequence.from(name, StandardCharsets.UTF_8), id)
-				.get(1, TimeUnit.SECONDS)
+				.get(seconds(1), TimeUnit.SECONDS)
 				.getHeader()
 				.getRevision();
 			return new Held(revision, held::get, release);
@@ -52,6 +52,11 @@ record EtcdLocks(Client client, Duration lease) implements Locks {
 			release.close();
 			return null;
 		}
+	}
+
+	/** The client has no timeouts of its own. */
+	private long seconds(long usually) {
+		return this.patient ? 60 : usually;
 	}
 
 }

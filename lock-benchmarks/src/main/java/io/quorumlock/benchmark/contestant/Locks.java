@@ -36,8 +36,18 @@ public interface Locks {
 	record Held(long token, Callable<Boolean> isHeld, AutoCloseable release) {
 	}
 
-	/** Where the store is, with the replica if it has one, and how long leases last. */
-	record Setup(List<String> addresses, @Nullable String replica, Duration lease) {
+	/**
+	 * Where the store is, with the replica if it has one, and how long leases last.
+	 *
+	 * @param patient whether clients keep their default timeouts, which are long, instead
+	 * of giving up after 5 s
+	 */
+	record Setup(List<String> addresses, @Nullable String replica, Duration lease, boolean patient) {
+
+		/** A setup for connections that may be cut. */
+		public Setup(List<String> addresses, @Nullable String replica, Duration lease) {
+			this(addresses, replica, lease, false);
+		}
 
 		String address() {
 			return this.addresses.get(0);
@@ -45,6 +55,10 @@ public interface Locks {
 
 		DataSource pool() {
 			HikariDataSource pool = new HikariDataSource();
+			if (this.patient) {
+				pool.setJdbcUrl(address());
+				return pool;
+			}
 			// Without a timeout, a statement on a connection that was cut would wait for
 			// ever
 			pool.setJdbcUrl(address() + "&socketTimeout=5");
@@ -56,7 +70,8 @@ public interface Locks {
 			URI uri = URI.create(address());
 			LettuceConnectionFactory factory = new LettuceConnectionFactory(
 					new RedisStandaloneConfiguration(uri.getHost(), uri.getPort()),
-					LettuceClientConfiguration.builder().commandTimeout(Duration.ofSeconds(5)).build());
+					this.patient ? LettuceClientConfiguration.defaultConfiguration()
+							: LettuceClientConfiguration.builder().commandTimeout(Duration.ofSeconds(5)).build());
 			factory.afterPropertiesSet();
 			factory.start();
 			return factory;

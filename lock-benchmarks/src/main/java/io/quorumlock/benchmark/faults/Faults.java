@@ -3,18 +3,17 @@ package io.quorumlock.benchmark.faults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.etcd.jetcd.Client;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.benchmark.library.Library;
+import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisServer;
@@ -55,9 +54,9 @@ public final class Faults {
 	private Faults() {
 	}
 
-	/** Takes about a quarter of an hour. */
+	/** Takes about 25 minutes. */
 	public static void run(Report report) throws Exception {
-		List<String> missing = Stream.of("etcd", "pg_dump", "redis-cli", "faketime", "cc")
+		List<String> missing = Stream.of("etcd", "mariadbd", "pg_dump", "redis-cli", "faketime", "cc")
 			.filter((name) -> Programs.find(name).isEmpty())
 			.toList();
 		Assert.state(missing.isEmpty(), () -> "Install these programs first: " + missing);
@@ -76,14 +75,15 @@ public final class Faults {
 				}
 			}
 		}
-		report.add(METHOD + "\n## Updates lost\n" + table(
-				Stream
-					.concat(Stream.of("", "all", "without a warning"),
-							outcomes.keySet().stream().map((fault) -> fault.title))
-					.toList(),
-				Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
+		report.add(METHOD + "\n## Updates lost\n"
+				+ Report.table(
+						Stream.concat(Stream.of("", "all", "without a warning"),
+								outcomes.keySet().stream().map((fault) -> fault.title))
+							.toList(),
+						Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
 		outcomes.forEach((fault, rows) -> report.add("\n## " + fault.title + "\n\n" + fault.description + "\n"
-				+ table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
+				+ Report.table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
+		Overloads.run(report);
 	}
 
 	private static List<String> summary(Contestant contestant, Collection<List<Outcome>> trials) {
@@ -98,12 +98,6 @@ public final class Faults {
 		List<Outcome> own = outcomes.stream().filter((outcome) -> outcome.contestant() == contestant).toList();
 		return own.isEmpty() ? "–"
 				: own.stream().mapToInt(lost).sum() + " of " + own.stream().mapToInt(Outcome::deposits).sum();
-	}
-
-	private static String table(List<String> columns, Stream<List<String>> rows) {
-		return Stream.concat(Stream.of(columns, Collections.nCopies(columns.size(), "---")), rows)
-			.map((cells) -> "| " + String.join(" | ", cells) + " |\n")
-			.collect(Collectors.joining("", "\n", ""));
 	}
 
 }

@@ -32,7 +32,7 @@ public final class DatabaseClients {
 			+ "lock_until timestamp(3) not null, locked_at timestamp(3) not null, locked_by varchar(255) not "
 			+ "null)";
 
-	public static final String REGISTRY_TABLE = "create table if not exists int_lock(lock_key char(36), region "
+	public static final String REGISTRY_TABLE = "create table if not exists INT_LOCK(lock_key char(36), region "
 			+ "varchar(100), "
 			+ "client_id char(36), created_date timestamp not null, expired_after timestamp not null, "
 			+ "constraint int_lock_pk primary key (lock_key, region))";

@@ -1,0 +1,88 @@
+package io.quorumlock.benchmark.overload;
+
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+
+/** Lets thousands of threads ask one contestant for free locks at the same moment. */
+final class Burst {
+
+	static final String METHOD = """
+			5,000 threads ask for 5,000 free locks at the same moment, and release them at once. A round trip to the store
+			takes 30 ms. On MariaDB there are 3,000 threads and 40 ms. The contestants take turns, each with its default
+			settings, so a connection pool has ten connections, and fails a call that has waited 30 s for one. Each holds
+			another lock meanwhile. The time to recover runs from the end of the last call until a new call has ended
+			successfully, which takes two round trips at least.
+			""";
+
+	static final List<String> COLUMNS = List.of("", "failed calls", "all calls ended [s]", "time to recover [s]",
+			"held lock");
+
+	private static final long STACK_BYTES = 512 * 1024;
+
+	private Burst() {
+	}
+
+	static List<String> run(Entrant entrant) throws InterruptedException {
+		Holder holder = new Holder(entrant.locks());
+		Calls calls = new Calls(entrant.locks());
+		entrant.store().setRoundTrip(entrant.kind().roundTrip);
+		long nanos = atOnce(entrant.kind().callers, calls);
+		String recovery = Calls.recovery(entrant.locks());
+		entrant.store().heal();
+		return List.of(entrant.title(), calls.failures(), Overloads.seconds(nanos), recovery, holder.finish());
+	}
+
+	/**
+	 * Makes calls in threads that have all been started before, and that end afterwards.
+	 * @return how many nanoseconds the calls took together
+	 */
+	static long atOnce(int callers, Calls calls) throws InterruptedException {
+		CountDownLatch ready = new CountDownLatch(callers);
+		CountDownLatch done = new CountDownLatch(callers);
+		Gate start = new Gate();
+		Gate end = new Gate();
+		Thread[] threads = new Thread[callers];
+		for (int i = 0; i < callers; i++) {
+			threads[i] = new Thread(null, () -> {
+				ready.countDown();
+				start.pass();
+				calls.make();
+				done.countDown();
+				end.pass();
+			}, "caller", STACK_BYTES);
+			threads[i].start();
+		}
+		ready.await();
+		long began = System.nanoTime();
+		start.open(threads);
+		done.await();
+		long nanos = System.nanoTime() - began;
+		end.open(threads);
+		for (Thread thread : threads) {
+			thread.join();
+		}
+		return nanos;
+	}
+
+	/** Unlike a latch, which has each thread wake the next, this wakes all at once. */
+	private static final class Gate {
+
+		private volatile boolean open;
+
+		void pass() {
+			while (!this.open) {
+				LockSupport.park();
+			}
+		}
+
+		void open(Thread[] waiting) {
+			this.open = true;
+			for (Thread thread : waiting) {
+				LockSupport.unpark(thread);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,73 @@
+package io.quorumlock.benchmark.overload;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.benchmark.contestant.Contestant;
+import io.quorumlock.benchmark.contestant.Locks;
+import io.quorumlock.benchmark.overload.DistantStore.Kind;
+import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.redis.RedisLocks;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/**
+ * A library that is connected to a store with its default settings.
+ *
+ * @param manager the lock manager if the library is this one, otherwise {@code null}
+ */
+record Entrant(String title, Kind kind, DistantStore store, Locks locks, @Nullable QuorumLockManager manager) {
+
+	private static final Duration LEASE = Duration.ofSeconds(30);
+
+	private static final Map<Kind, String> STORES = Map.of(Kind.POSTGRES, "PostgreSQL", Kind.MARIADB, "MariaDB",
+			Kind.REDIS, "1 Redis", Kind.THREE_REDIS, "3 Redis");
+
+	/** Connects this library, and then its peers on the same store. */
+	static List<Entrant> connectAll(Kind kind, DistantStore store) {
+		List<Entrant> all = new ArrayList<>();
+		if (kind != Kind.ETCD) {
+			all.add(ours(kind, store));
+		}
+		Locks.Setup setup = new Locks.Setup(store.addresses(), null, LEASE, true);
+		for (Contestant peer : peers(kind)) {
+			String title = (kind == Kind.MARIADB) ? peer.title().replace("PostgreSQL", "MariaDB") : peer.title();
+			all.add(new Entrant(title, kind, store, peer.connect(setup), null));
+		}
+		return all;
+	}
+
+	private static List<Contestant> peers(Kind kind) {
+		return switch (kind) {
+			case POSTGRES -> List.of(Contestant.SHEDLOCK_JDBC, Contestant.REGISTRY_JDBC, Contestant.ADVISORY);
+			case MARIADB -> List.of(Contestant.SHEDLOCK_JDBC, Contestant.REGISTRY_JDBC);
+			case REDIS -> List.of(Contestant.SHEDLOCK_REDIS, Contestant.REDISSON, Contestant.REDISSON_FENCED,
+					Contestant.REGISTRY_REDIS, Contestant.SET_NX, Contestant.SET_NX_PX);
+			case THREE_REDIS -> List.of();
+			case ETCD -> List.of(Contestant.ETCD);
+		};
+	}
+
+	/** Half of the calls have no wait time, and the others have the default one. */
+	private static Entrant ours(Kind kind, DistantStore store) {
+		List<String> addresses = store.addresses();
+		QuorumLockManager manager = addresses.get(0).startsWith("jdbc:")
+				? JdbcLocks.connect("overload", new DriverManagerDataSource(addresses.get(0)))
+				: RedisLocks.connect(addresses.toArray(String[]::new));
+		Locks locks = (name) -> {
+			LeaseRequest request = LeaseRequest.of("call", name);
+			Optional<Lease> lease = (name.hashCode() % 2 == 0) ? manager.tryAcquire(request)
+					: Optional.of(manager.acquire(request));
+			return lease.map((held) -> new Locks.Held(0, held::isHeld, held)).orElse(null);
+		};
+		return new Entrant("Quorum Lock, " + STORES.get(kind), kind, store, locks, manager);
+	}
+
+}

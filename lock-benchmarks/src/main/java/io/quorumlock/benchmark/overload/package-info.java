@@ -1,0 +1,7 @@
+/**
+ * Measures how each library copes with a store that is slow, and with a burst of callers.
+ */
+@NullMarked
+package io.quorumlock.benchmark.overload;
+
+import org.jspecify.annotations.NullMarked;
