@@ -1,5 +1,6 @@
 package io.quorumlock.quorum;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Checks whether every node answers, bypassing the circuit breakers. */
 final class HealthCheck {
 
+	/** Those who ask for the health need an answer, however long the store timeout is. */
+	private static final Duration LIMIT = Duration.ofSeconds(5);
+
 	private final VotingNodes nodes;
 
 	HealthCheck(VotingNodes nodes) {
@@ -29,7 +33,7 @@ final class HealthCheck {
 	void start(Consumer<QuorumHealth> result) {
 		Poll<NodeHealth> poll = new Poll<>(this.nodes.size(),
 				(healths) -> result.accept(new QuorumHealth(this.nodes.quorum(), present(healths))));
-		QuorumWait wait = this.nodes.patience();
+		QuorumWait wait = this.nodes.patience(LIMIT);
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
 			this.nodes.link(i)

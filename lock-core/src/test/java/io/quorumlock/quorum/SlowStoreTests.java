@@ -3,9 +3,11 @@ package io.quorumlock.quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
+import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
@@ -88,6 +90,18 @@ class SlowStoreTests {
 			.isInstanceOf(AcquireResult.Contended.class);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 900, 1000, 1100, 1200, 2000, 5000 })
+	void quarantineIsReportedAsTheReasonWheneverTheWaitEnds(int waitMillis) {
+		Cluster cluster = new Cluster(this.world, 1);
+		cluster.host(0).crash();
+		cluster.host(0).restart(false);
+		Duration wait = Duration.ofMillis(waitMillis);
+		assertThat(new Call(cluster.client(SLOW), ORDER, wait).after(cluster, wait.plusMillis(50)))
+			.isInstanceOfSatisfying(AcquireResult.Unavailable.class,
+					(unavailable) -> assertThat(unavailable.votes().get(0).vote()).isEqualTo(Vote.QUARANTINED));
+	}
+
 	@Test
 	void storeThatStopsDuringTheWaitIsReportedAsUnavailable() {
 		Cluster cluster = new Cluster(this.world, 1);
@@ -110,6 +124,94 @@ class SlowStoreTests {
 		assertThat(calls).allMatch((call) -> call.result() == null);
 		cluster.pass(Duration.ofMillis(51));
 		assertThat(calls).allMatch((call) -> call.result() != null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 6 })
+	void callersBehindEachOtherAreAllToldThatTheStoreIsUnavailable(int silentSeconds) {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client();
+		cluster.host(0).stop();
+		new Call(client, LeaseRequest.of("first"));
+		cluster.pass(Duration.ofSeconds(silentSeconds));
+		List<Call> calls = Stream.of(2000, 2000, 2010, 1000, 2000)
+			.map((millis) -> new Call(client, ORDER, Duration.ofMillis(millis)))
+			.toList();
+		cluster.pass(Duration.ofSeconds(3));
+		assertThat(calls).extracting(Call::result).hasOnlyElementsOfType(AcquireResult.Unavailable.class);
+	}
+
+	@Test
+	void callWithoutAWaitTimeBehindAnotherIsToldThatTheStoreIsUnavailableOnceItIsDown() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client();
+		cluster.host(0).stop();
+		new Call(client, ORDER, Duration.ofSeconds(30));
+		cluster.pass(SECOND);
+		assertThat(new Call(client, ORDER).after(cluster, Duration.ZERO)).isInstanceOf(AcquireResult.Contended.class);
+		cluster.pass(STORE_TIMEOUT);
+		assertThat(new Call(client, ORDER).after(cluster, Duration.ZERO)).isInstanceOf(AcquireResult.Unavailable.class);
+	}
+
+	@Test
+	void callerThatHasWaitedForAHolderOfItsOwnInstanceIsToldThatTheLockWasTaken() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client(SLOW);
+		Call holder = new Call(client, ORDER);
+		cluster.pass(SECOND);
+		// With another lease time, the next caller has to ask the store
+		new Call(client, ORDER.withLeaseTime(Duration.ofSeconds(20)), STORE_TIMEOUT);
+		Call last = new Call(client, ORDER, SECOND);
+		cluster.pass(SECOND.minus(ROUND_TRIP.dividedBy(2)));
+		holder.lease().release();
+		assertThat(last.after(cluster, SECOND)).isInstanceOf(AcquireResult.Contended.class);
+	}
+
+	@Test
+	void callerBehindAnotherIsToldThatTheLockIsTakenOnceTheStoreIsBack() {
+		Cluster cluster = new Cluster(this.world, 1);
+		new Call(cluster.client(), ORDER).after(cluster, SECOND);
+		Client client = cluster.client();
+		cluster.host(0).stop();
+		new Call(client, ORDER, Duration.ofSeconds(30));
+		cluster.pass(STORE_TIMEOUT.plus(SECOND));
+		cluster.host(0).go();
+		cluster.pass(SECOND);
+		assertThat(new Call(client, ORDER, SECOND).after(cluster, SECOND)).isInstanceOf(AcquireResult.Contended.class);
+	}
+
+	@Test
+	void callWithoutAWaitTimeSurvivesAStallThatOutlastsItsLeaseTime() {
+		Cluster cluster = new Cluster(this.world, 1);
+		cluster.host(0).stop();
+		Call call = new Call(cluster.client(), ORDER.withLeaseTime(Duration.ofSeconds(2)));
+		cluster.pass(Duration.ofSeconds(3));
+		cluster.host(0).go();
+		assertThat(call.after(cluster, SECOND)).isInstanceOf(AcquireResult.Acquired.class);
+	}
+
+	@Test
+	void shortestHoldOutlastsAShutdownOnASlowStore() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client(SLOW);
+		Call call = new Call(client, ORDER.withMinHold(Duration.ofMinutes(10)));
+		cluster.pass(SECOND);
+		call.lease().release();
+		client.manager().engine().close(Duration.ZERO);
+		cluster.pass(Duration.ofMinutes(2));
+		assertThat(new Call(cluster.client(), ORDER).after(cluster, SECOND))
+			.isInstanceOf(AcquireResult.Contended.class);
+	}
+
+	@Test
+	void healthIsKnownBeforeALongStoreTimeoutIsOver() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client((settings) -> settings.withStoreTimeout(Duration.ofMinutes(1)));
+		cluster.host(0).stop();
+		List<QuorumHealth> health = new ArrayList<>();
+		client.manager().engine().probe(health::add);
+		cluster.pass(STORE_TIMEOUT);
+		assertThat(health).singleElement().matches((each) -> !each.hasQuorum());
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,9 @@ import io.quorumlock.time.Entropy;
  * acquire}.
  */
 public final class AcquisitionRegistry {
+
+	/** How long a shutdown waits at most for a slow store to extend a shortest hold. */
+	private static final Duration SHUTDOWN_PATIENCE = Duration.ofSeconds(2);
 
 	private final VotingNodes nodes;
 
@@ -61,6 +65,12 @@ public final class AcquisitionRegistry {
 	 * @param failed receives the outcome if there is no lease, on the engine's thread
 	 */
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed) {
+		return acquire(request, granted, failed, RoundListener.NONE);
+	}
+
+	/** Acquires a lease, and reports what the nodes say meanwhile. From any thread. */
+	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed,
+			RoundListener rounds) {
 		Acquisition acquisition = create(request, this.settings.storeTimeout(), granted, failed);
 		this.thread.run(() -> {
 			if (this.closed) {
@@ -70,7 +80,7 @@ public final class AcquisitionRegistry {
 				acquisition.end(new AcquireResult.Unavailable(Duration.ZERO, this.nodes.overload()));
 			}
 			else {
-				start(acquisition);
+				start(acquisition, rounds);
 			}
 		}, () -> failed.accept(new AcquireResult.Closed()));
 		return () -> this.thread.run(acquisition::cancel);
@@ -81,11 +91,11 @@ public final class AcquisitionRegistry {
 		return new Acquisition(request, this, this.thread, this.settings.nodeTimeout(), storeTimeout, granted, failed);
 	}
 
-	private void start(Acquisition acquisition) {
+	private void start(Acquisition acquisition, RoundListener rounds) {
 		if (!acquisition.isOver()) {
 			this.messages.listen(this.nodes);
 			this.underWay.add(acquisition);
-			acquisition.start(this.nodes.mayBeStale());
+			acquisition.start(this.nodes.mayBeStale(), rounds);
 		}
 	}
 
@@ -138,13 +148,13 @@ public final class AcquisitionRegistry {
 		lease.yieldTo(this.settings.instanceId());
 		Duration left = Duration
 			.ofMillis(Math.min(TimeUnit.NANOSECONDS.toMillis(nanos), QuorumSettings.MAX_LEASE_TIME.toMillis()));
-		// The shutdown does not wait for a slow store
-		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.fence(), 1, false), Duration.ZERO,
+		Duration patience = Collections.min(List.of(this.settings.storeTimeout(), SHUTDOWN_PATIENCE));
+		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.fence(), 1, false), patience,
 				(longer) -> {
 					longer.release(nanos);
 					group.endKept(lease);
 					tried.complete(null);
-				}, (refused) -> tried.complete(null)));
+				}, (refused) -> tried.complete(null)), RoundListener.NONE);
 		return tried;
 	}
 

@@ -20,6 +20,8 @@ public final class QuorumWait {
 
 	private final VotingNodes nodes;
 
+	private final long patienceNanos;
+
 	private final long startedAt;
 
 	/** How many operations each node has yet to answer. */
@@ -35,8 +37,9 @@ public final class QuorumWait {
 
 	private Timers.@Nullable Timer timer;
 
-	QuorumWait(VotingNodes nodes) {
+	QuorumWait(VotingNodes nodes, long patienceNanos) {
 		this.nodes = nodes;
+		this.patienceNanos = patienceNanos;
 		this.startedAt = nodes.thread().nanos();
 		this.open = new int[nodes.size()];
 	}
@@ -72,7 +75,7 @@ public final class QuorumWait {
 			return;
 		}
 		this.overdue.removeIf((relay) -> relay.done);
-		long left = this.nodes.patienceNanos() - (this.nodes.thread().nanos() - this.startedAt);
+		long left = this.patienceNanos - (this.nodes.thread().nanos() - this.startedAt);
 		if (this.overdue.isEmpty() || !dependsOnSlowNodes() || (left <= 0 && this.timer == null)) {
 			giveUp();
 		}

@@ -29,6 +29,8 @@ final class Silence {
 
 	private long nanos;
 
+	private @Nullable String error;
+
 	/**
 	 * Creates the silence of a node that has not missed an answer.
 	 * @param probe sends a request, or returns {@code false} if there is no connection
@@ -42,10 +44,22 @@ final class Silence {
 
 	/** The node has missed an answer, and has been silent for a time. */
 	void began(long silentNanos) {
+		this.error = null;
 		if (this.timer == null && this.patienceNanos > 0) {
 			this.nanos = silentNanos;
 			probeLater();
 		}
+	}
+
+	/** A request has ended with an error instead of an answer. */
+	void failed(String reason) {
+		began(0);
+		this.error = reason;
+	}
+
+	/** The error in place of the last missing answer, {@code null} if there was none. */
+	@Nullable String error() {
+		return this.error;
 	}
 
 	/** The node has answered, or has a new connection. */

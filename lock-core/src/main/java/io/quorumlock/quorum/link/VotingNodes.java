@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.link;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -32,7 +33,12 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 
 	/** Begins a question that waits for slow nodes if its outcome depends on them. */
 	public QuorumWait patience() {
-		return new QuorumWait(this);
+		return new QuorumWait(this, this.patienceNanos);
+	}
+
+	/** Begins such a question for a caller that cannot wait longer than a limit. */
+	public QuorumWait patience(Duration limit) {
+		return new QuorumWait(this, Math.min(this.patienceNanos, limit.toNanos()));
 	}
 
 	/** Whether a node would be asked for its vote now, and may give it. */

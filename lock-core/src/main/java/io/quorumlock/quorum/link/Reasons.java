@@ -1,0 +1,28 @@
+package io.quorumlock.quorum.link;
+
+import java.util.concurrent.TimeUnit;
+
+/** Explains to users why the answer of a node is missing. */
+final class Reasons {
+
+	static final String LATE = "no answer in time";
+
+	private Reasons() {
+	}
+
+	/** The node has been silent for the store timeout. */
+	static String silent(LinkSettings settings) {
+		return "no answer for " + settings.patience().toMillis() + " ms, which is lock.store-timeout";
+	}
+
+	/** The node may be too far away for the longest node timeout. */
+	static String distant(LinkSettings settings, long latencyNanos) {
+		// On its own, lock.node-timeout would end the waiting for a slow store
+		String advice = settings.isPatient()
+				? "if that is normal, raise lock.node-timeout and also set lock.store-timeout"
+				: "raise lock.node-timeout if that is normal";
+		return "no answer within " + settings.timeout().toMillis() + " ms, and its last one took "
+				+ TimeUnit.NANOSECONDS.toMillis(latencyNanos) + " ms: " + advice;
+	}
+
+}
