@@ -1,6 +1,7 @@
 package io.quorumlock.redis.connection;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,7 +36,12 @@ final class Login {
 
 	private final Duration timeout;
 
+	/** The time for logging in after an attempt has failed. */
+	private final Duration retryTimeout;
+
 	private final Timers thread;
+
+	private boolean retrying;
 
 	private int place;
 
@@ -46,6 +52,10 @@ final class Login {
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
 		this.timeout = settings.handshakeTimeout();
+		// A slow server needs more time, as logging in takes several round trips. If
+		// another server may take over, it is better to look for that one soon
+		this.retryTimeout = settings.failover() ? this.timeout
+				: Collections.max(List.of(this.timeout, settings.silence()));
 		this.thread = thread;
 	}
 
@@ -58,6 +68,7 @@ final class Login {
 	}
 
 	void succeeded() {
+		this.retrying = false;
 		this.redirections = 0;
 	}
 
@@ -78,6 +89,7 @@ final class Login {
 		this.redirections = 0;
 		this.target = null;
 		this.place = (this.place + 1) % this.uris.size();
+		this.retrying = true;
 		return this.place > 0;
 	}
 
@@ -107,7 +119,9 @@ final class Login {
 	private RedisURI with(RedisURI uri, @Nullable RedisCredentials credentials) {
 		StaticCredentialsProvider known = (credentials != null) ? new StaticCredentialsProvider(credentials)
 				: new StaticCredentialsProvider(null, null);
-		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(this.timeout);
+		RedisURI.Builder builder = RedisURI.builder(uri)
+			.withAuthentication(known)
+			.withTimeout(this.retrying ? this.retryTimeout : this.timeout);
 		// Or the client would send CLIENT SETINFO, and each refusal of it is logged by
 		// the server
 		builder.withLibraryName("").withLibraryVersion("");

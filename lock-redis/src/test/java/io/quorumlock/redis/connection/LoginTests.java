@@ -1,0 +1,51 @@
+package io.quorumlock.redis.connection;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.lettuce.core.RedisURI;
+import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.simulation.SimulatedClock;
+import io.quorumlock.simulation.SimulatedProcess;
+import io.quorumlock.simulation.World;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How long logging in to a server may take. */
+class LoginTests {
+
+	private static final RedisNodeSettings SETTINGS = RedisNodeSettings.defaults();
+
+	private final World world = new World(1);
+
+	@Test
+	void serverThatWasTooSlowGetsMoreTimeUntilItIsConnected() {
+		Login login = login(SETTINGS);
+		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+		login.tryNextTarget(null);
+		assertThat(timeout(login)).isEqualTo(SETTINGS.silence());
+		login.succeeded();
+		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+	}
+
+	@Test
+	void serverThatMayFailOverGetsNoMoreTime() {
+		Login login = login(SETTINGS.withFailover(true, 0));
+		login.tryNextTarget(null);
+		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+	}
+
+	private Login login(RedisNodeSettings settings) {
+		return new Login(List.of(RedisURI.create("redis://localhost")), settings,
+				new SimulatedProcess("client", this.world, new SimulatedClock(this.world, 1, 0)));
+	}
+
+	private Duration timeout(Login login) {
+		var prepared = login.prepare().toCompletableFuture();
+		this.world.runFor(0);
+		assertThat(prepared).isCompleted();
+		return prepared.join().getTimeout();
+	}
+
+}
