@@ -5,6 +5,7 @@ import java.util.List;
 import io.quorumlock.quorum.EngineParts.LinkFactory;
 import io.quorumlock.quorum.link.OverloadRules;
 import io.quorumlock.quorum.link.OverloadedLinkMutants;
+import io.quorumlock.quorum.queue.HandOverMutants;
 import io.quorumlock.simulation.Spell;
 import io.quorumlock.simulation.Variant;
 
@@ -31,6 +32,10 @@ public record OverloadMutant(Variant variant, Spell spell) {
 				of("breaker holds back releases", Spell.RETURNING_MINORITY,
 						OverloadedLinkMutants.HOLDING_BACK_RELEASES),
 				of("oldest caller always served first", Spell.LASTING_OVERLOAD, OverloadedLinkMutants.OLDEST_FIRST),
+				new OverloadMutant(new Mutant("turn never ends if messages are lost")
+					.withParts((parts) -> parts.withHandOffs(HandOverMutants.ENDLESS_TURN)), Spell.LOST_MESSAGES),
+				of("survey reports held permits as free", Spell.SCARCE_PERMITS,
+						OverloadedLinkMutants::findingEverythingFree),
 				of("queue without a limit", Spell.FLOOD, OverloadedLinkMutants.WITHOUT_LIMIT));
 	}
 

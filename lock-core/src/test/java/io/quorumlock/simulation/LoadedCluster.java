@@ -41,6 +41,8 @@ final class LoadedCluster {
 
 	private final List<SimulatedConnection> connections = new ArrayList<>();
 
+	private final List<SimulatedConnection> otherConnections = new ArrayList<>();
+
 	private final long usualDelayNanos;
 
 	private final LockEngine busy;
@@ -62,7 +64,7 @@ final class LoadedCluster {
 			this.hosts.add(new SimulatedHost(this.nodes.get(i)));
 		}
 		this.busy = engine("busy", this.connections, variant);
-		this.other = engine("other", new ArrayList<>(), variant);
+		this.other = engine("other", this.otherConnections, variant);
 	}
 
 	private LockEngine engine(String id, List<SimulatedConnection> own, Variant variant) {
@@ -139,6 +141,13 @@ final class LoadedCluster {
 		this.delayNanos = this.usualDelayNanos;
 	}
 
+	/** Loses the messages of the nodes to both instances, or delivers them again. */
+	void loseMessages(boolean lost) {
+		Consumer<SimulatedConnection> change = lost ? SimulatedConnection::deafen : SimulatedConnection::hearAgain;
+		this.connections.forEach(change);
+		this.otherConnections.forEach(change);
+	}
+
 	void pass(Duration duration) {
 		this.world.runFor(duration.toNanos());
 	}
@@ -165,18 +174,48 @@ final class LoadedCluster {
 
 	/** Lets the busy instance take a free lock and release it at once. */
 	void call(Duration wait, Consumer<Outcome> check) {
-		call(this.busy, "name-" + ++this.names, wait, check);
+		call(LeaseRequest.of("name-" + ++this.names), wait, check);
+	}
+
+	/** Lets the busy instance take a certain lock and release it at once. */
+	void call(LeaseRequest request, Duration wait, Consumer<Outcome> check) {
+		call(this.busy, request, wait, check);
+	}
+
+	/** Lets a caller of the busy instance work under a lock again and again. */
+	void keepTaking(Lease former, long until) {
+		this.busy.acquire(LeaseRequest.of(former.lock()), WAIT, (result) -> {
+			if (!(result instanceof AcquireResult.Acquired acquired)) {
+				throw new Violation("I9", "A caller of the busy instance did not get its turn: " + result);
+			}
+			this.world.schedule(5 * OPERATION_NANOS, () -> {
+				acquired.lease().release();
+				if (this.world.now() < until) {
+					keepTaking(former, until);
+				}
+			});
+		});
+	}
+
+	/** Lets the other instance take permits and keep them. */
+	List<Lease> holdElsewhere(LeaseRequest permit, int count) {
+		List<Lease> held = new ArrayList<>();
+		for (int i = 0; i < count; i++) {
+			this.other.acquire(permit, WAIT, (result) -> held.add(((AcquireResult.Acquired) result).lease()));
+		}
+		pass(Duration.ofSeconds(1));
+		return held;
 	}
 
 	/** Lets the other instance take a lock and release it at once. */
 	void callElsewhere(Lease former, Duration wait, Consumer<Outcome> check) {
-		call(this.other, former.lock().name(), wait, check);
+		call(this.other, LeaseRequest.of(former.lock()), wait, check);
 	}
 
-	private void call(LockEngine engine, String name, Duration wait, Consumer<Outcome> check) {
+	private void call(LockEngine engine, LeaseRequest request, Duration wait, Consumer<Outcome> check) {
 		long startedAt = this.world.now();
 		this.open++;
-		engine.acquire(LeaseRequest.of(name), wait, (result) -> {
+		engine.acquire(request, wait, (result) -> {
 			this.open--;
 			Outcome outcome = new Outcome(result, Duration.ofNanos(this.world.now() - startedAt));
 			if (outcome.took().toNanos() > (wait.isZero() ? WAIT : wait).toNanos() + GRACE_NANOS) {

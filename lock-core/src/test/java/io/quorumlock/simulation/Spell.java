@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.link.OverloadRules;
 
@@ -163,6 +164,47 @@ public enum Spell {
 			cluster.repeat(Duration.ofMillis(10), Duration.ofSeconds(3), callers);
 			requireThroughput(granted[0], Duration.ofSeconds(3));
 			cluster.pass(SECOND);
+		}
+	},
+
+	/**
+	 * All messages are lost while the callers of one instance hand a lock on to each
+	 * other. Another instance gets its turn within a second.
+	 */
+	LOST_MESSAGES(3) {
+		@Override
+		void play(LoadedCluster cluster) {
+			Lease first = cluster.hold(Duration.ofSeconds(30));
+			cluster.loseMessages(true);
+			long until = cluster.world().now() + Duration.ofSeconds(3).toNanos();
+			IntStream.range(0, 3).forEach((i) -> cluster.keepTaking(first, until));
+			first.release();
+			cluster.pass(Duration.ofMillis(cluster.between(10, 1000)));
+			cluster.callElsewhere(first, SECOND, (outcome) -> outcome.requireGranted("beside a busy instance"));
+			cluster.pass(Duration.ofSeconds(4));
+			cluster.loseMessages(false);
+		}
+	},
+
+	/**
+	 * Another instance holds most permits of a lock, and the nodes are far away. A call
+	 * finds a free permit in three round trips.
+	 */
+	SCARCE_PERMITS(30) {
+		@Override
+		void play(LoadedCluster cluster) {
+			LeaseRequest permit = LeaseRequest.of("exports").withPermits(20);
+			List<Lease> held = cluster.holdElsewhere(permit, cluster.between(10, 19));
+			cluster.setRoundTrip(SECOND.dividedBy(2));
+			// Each delay varies by a fifth, and the nodes need some time as well
+			Duration threeRoundTrips = Duration.ofMillis(1900);
+			cluster.call(permit, cluster.anyWait(), (outcome) -> {
+				outcome.requireGranted("although a permit was free");
+				outcome.requireWithin(threeRoundTrips, "to find a free permit");
+			});
+			cluster.pass(LoadedCluster.WAIT);
+			cluster.restoreRoundTrip();
+			held.forEach(Lease::release);
 		}
 	},
 

@@ -133,6 +133,20 @@ public final class OverloadedLinkMutants {
 		};
 	}
 
+	public static NodeLink findingEverythingFree(LeaseNode node, LinkSettings settings, Ticker ticker, Timers timers) {
+		return new NodeLink(node, settings, ticker, timers) {
+
+			@Override
+			public void send(Operation operation, Consumer<Answer> reply) {
+				super.send(operation,
+						(answer) -> reply
+							.accept((operation instanceof Operation.QueryOwner && answer instanceof Answer.Taken taken)
+									? new Answer.Free(taken.fence()) : answer));
+			}
+
+		};
+	}
+
 	public static NodeLink neverWithdrawing(LeaseNode node, LinkSettings settings, Ticker ticker, Timers timers) {
 		return new NodeLink(node, settings, ticker, timers) {
 

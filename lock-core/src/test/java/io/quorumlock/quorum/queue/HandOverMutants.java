@@ -17,6 +17,15 @@ public final class HandOverMutants {
 
 	};
 
+	public static final HandOverPolicy ENDLESS_TURN = new HandOverPolicy() {
+
+		@Override
+		boolean isTurnOver(long ageNanos) {
+			return false;
+		}
+
+	};
+
 	public static final HandOverPolicy SAME_TOKEN = new HandOverPolicy() {
 
 		@Override
