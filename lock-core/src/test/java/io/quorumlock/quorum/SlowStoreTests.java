@@ -76,6 +76,17 @@ class SlowStoreTests {
 			.noneMatch(NodeEvent.RenewalFailed.class::isInstance);
 	}
 
+	@Test
+	void slowStoreGetsNoMoreRenewalsThanAFastOne() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Client client = cluster.client(SLOW);
+		new Call(client).after(cluster, SECOND);
+		List<LockEvent> events = new ArrayList<>();
+		client.manager().engine().monitor().listen(events::add);
+		cluster.pass(Duration.ofMinutes(1));
+		assertThat(events).filteredOn(NodeEvent.Renewed.class::isInstance).hasSizeBetween(5, 7);
+	}
+
 	private static long failures(Client client) {
 		return client.manager().engine().monitor().nodes().stream().mapToLong((node) -> node.failed()).sum();
 	}
