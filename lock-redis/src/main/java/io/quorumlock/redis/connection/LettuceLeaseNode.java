@@ -207,7 +207,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
 				this.thread, this.failures, this::doubt, this::lost);
 		this.candidate = next;
-		next.start(this.name, this.servers).whenComplete((done, failure) -> whileConnecting(() -> {
+		next.start(this.name, this.servers, this.login.limit()).whenComplete((done, failure) -> whileConnecting(() -> {
 			if (failure != null) {
 				lost(next, ConnectionFailure.problem(failure), failure);
 			}

@@ -36,7 +36,7 @@ final class Login {
 
 	private final Duration timeout;
 
-	/** The time for logging in after an attempt has failed. */
+	/** The limit after an attempt has failed. */
 	private final Duration retryTimeout;
 
 	private final Timers thread;
@@ -52,7 +52,7 @@ final class Login {
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
 		this.timeout = settings.handshakeTimeout();
-		// A slow server needs more time, as logging in takes several round trips. If
+		// A slow server needs more time, as connecting takes several round trips. If
 		// another server may take over, it is better to look for that one soon
 		this.retryTimeout = settings.failover() ? this.timeout
 				: Collections.max(List.of(this.timeout, settings.silence()));
@@ -65,6 +65,11 @@ final class Login {
 
 	boolean isEncrypted() {
 		return uri().isSsl();
+	}
+
+	/** How long the next attempt may take to log in, and again for its handshake. */
+	Duration limit() {
+		return this.retrying ? this.retryTimeout : this.timeout;
 	}
 
 	void succeeded() {
@@ -119,9 +124,7 @@ final class Login {
 	private RedisURI with(RedisURI uri, @Nullable RedisCredentials credentials) {
 		StaticCredentialsProvider known = (credentials != null) ? new StaticCredentialsProvider(credentials)
 				: new StaticCredentialsProvider(null, null);
-		RedisURI.Builder builder = RedisURI.builder(uri)
-			.withAuthentication(known)
-			.withTimeout(this.retrying ? this.retryTimeout : this.timeout);
+		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(limit());
 		// Or the client would send CLIENT SETINFO, and each refusal of it is logged by
 		// the server
 		builder.withLibraryName("").withLibraryVersion("");

@@ -1,6 +1,7 @@
 package io.quorumlock.redis.connection;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,7 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	/** Makes the connection ready for batches, or ends it if that takes too long. */
-	CompletionStage<Void> start(String node, RedisServers servers) {
+	CompletionStage<Void> start(String node, RedisServers servers, Duration limit) {
 		this.connection.addListener(new RedisConnectionStateListener() {
 
 			@Override
@@ -119,7 +120,7 @@ final class NodeConnection implements ServerConnection {
 			// It was lost before there was a listener
 			this.thread.later(() -> end("connection lost"));
 		}
-		Timers.Timer timeout = this.thread.schedule(this.settings.handshakeTimeout().toNanos(),
+		Timers.Timer timeout = this.thread.schedule(limit.toNanos(),
 				() -> end(NodeProblem.silent("no answer in time")));
 		return handshake.whenComplete((done, failure) -> timeout.cancel());
 	}
