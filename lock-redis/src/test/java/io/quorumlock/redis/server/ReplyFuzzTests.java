@@ -139,13 +139,18 @@ class ReplyFuzzTests {
 		List<AcquireResult> results = new ArrayList<>();
 		List<QuorumHealth> health = new ArrayList<>();
 		List<OwnerReport> sightings = new ArrayList<>();
-		engine.acquire(LeaseRequest.of("orders"), Duration.ofMillis(this.random.nextInt(100)), results::add);
+		Duration wait = Duration.ofMillis(this.random.nextInt(100));
+		engine.acquire(LeaseRequest.of("orders"), wait, results::add);
 		engine.probe(health::add);
 		engine.queryOwner(LockName.of("orders"), sightings::add);
 		world.runFor(Duration.ofSeconds(2).toNanos());
-		assertThat(results).hasSize(1).doesNotHaveAnyElementsOfTypes(AcquireResult.Acquired.class);
 		assertThat(health).hasSize(1);
 		assertThat(sightings).hasSize(1);
+		if (wait.isZero()) {
+			// Such a call repeats lost requests until the store timeout is over
+			world.runFor(QuorumSettings.DEFAULT_STORE_TIMEOUT.minusSeconds(1).toNanos());
+		}
+		assertThat(results).hasSize(1).doesNotHaveAnyElementsOfTypes(AcquireResult.Acquired.class);
 		world.runFor(Duration.ofMinutes(3).toNanos());
 		assertThat(engine.watched()).isZero();
 		assertThat(nodes).allSatisfy((node) -> assertThat(node.occupied()).isEmpty());
