@@ -17,9 +17,7 @@ import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.UnknownFormatException;
-import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -222,16 +220,14 @@ final class JdbcConnection implements AutoCloseable {
 	}
 
 	/**
-	 * Runs operations, those on one name in order.
+	 * Answers requests, those on one name in order.
 	 * @throws SQLException if the connection is of no more use; some of the operations
 	 * may have had an effect
 	 */
-	List<Answer> run(List<Operation> operations) throws SQLException {
-		List<Request> requests = Request.of(operations);
+	void run(List<Request> requests) throws SQLException {
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
 		this.usedAt = this.ticker.nanos();
-		return Request.answers(requests);
 	}
 
 	/** Runs other statements, again after a deadlock or a wait for a lock. */

@@ -2,7 +2,6 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -187,6 +186,12 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return 2 * BatchQueue.MAX_TAKEN;
 	}
 
+	/** A {@link Run} may answer a later batch first, but leaves none without a result. */
+	@Override
+	public boolean answersInOrder() {
+		return false;
+	}
+
 	@Override
 	public void onConnected(Runnable listener) {
 		this.thread.runOrQueue(() -> {
@@ -348,14 +353,13 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 			this.worker.execute(this::runWaiting);
 		}
 		if (!batches.isEmpty()) {
-			List<Operation> operations = new ArrayList<>();
-			batches.forEach((batch) -> operations.addAll(batch.operations()));
-			BatchResult result = run(operations);
-			if (result instanceof BatchResult.Answered) {
+			Run run = new Run(batches, this.ticker, this.thread, this::deliver);
+			BatchResult failure = run(run);
+			if (failure == null) {
 				this.waiting.answered();
 			}
 			// Until there is more to do, this thread also runs the tasks of the engine
-			this.thread.standIn(() -> answer(batches, result), this::spareNanos);
+			this.thread.standIn(() -> run.finish(failure), this::spareNanos);
 		}
 	}
 
@@ -364,24 +368,20 @@ public final class JdbcLeaseNode implements LeaseNode, AutoCloseable {
 		return this.worker.isNeeded() ? this.waiting.nanosToWait() : Long.MAX_VALUE;
 	}
 
-	private void answer(List<Batch> batches, BatchResult result) {
-		int from = 0;
-		for (Batch batch : batches) {
-			int to = from + batch.operations().size();
-			BatchResult part = result.part(from, to);
-			this.failures.run("handling an answer", () -> batch.result().accept(part));
-			from = to;
-		}
+	private void deliver(Batch batch, BatchResult result) {
+		this.failures.run("handling an answer", () -> batch.result().accept(result));
 	}
 
-	private BatchResult run(List<Operation> operations) {
+	/** Returns the reason why the run has failed, or {@code null} if it has not. */
+	private @Nullable BatchResult run(Run run) {
 		JdbcConnection current = this.connection;
 		if (current == null) {
 			// The status may not know it yet
 			return new Answer.NotSent("not connected (the connection was just lost)");
 		}
 		try {
-			return new BatchResult.Answered(alive(current).run(operations));
+			alive(current).run(run.requests());
+			return null;
 		}
 		catch (SQLException | RuntimeException | LinkageError ex) {
 			return lost("running lock operations", ex);

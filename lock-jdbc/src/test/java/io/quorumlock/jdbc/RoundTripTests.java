@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -101,6 +102,7 @@ class RoundTripTests {
 			this.token = Tokens.now();
 			freeNames();
 			takenNames();
+			mixedLoad();
 			statement.execute("update lock_session set expires_at = 1 where id = 'bob'");
 			endedSession();
 			statement.execute("delete from lock_node");
@@ -143,6 +145,33 @@ class RoundTripTests {
 		expect("releases with waiters", release(ANN, "a"), Answer.Ok.class, 5, 5, 3);
 		assertThat(expect("queries", each("a", Operation.QueryOwner::new), Answer.Taken.class, 1, 1, 1))
 			.allMatch((answer) -> ((Answer.Taken) answer).holder().equals("bob"));
+	}
+
+	/**
+	 * What an application sends in ten seconds must take as many statements as what it
+	 * sends in one. Otherwise, the batches for a slow database grow without end.
+	 */
+	private void mixedLoad() throws SQLException {
+		this.counts.assertThat(statementsOfMixedLoad("n", 10))
+			.as("ten seconds of a mixed load")
+			.isEqualTo(statementsOfMixedLoad("m", 1));
+	}
+
+	private int statementsOfMixedLoad(String prefix, int seconds) throws SQLException {
+		List<Operation> batch = new ArrayList<>();
+		for (int second = 0; second < seconds; second++) {
+			batch.addAll(acquire(ANN, prefix + second + "-", false).subList(0, 10));
+			batch.add(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis()));
+			batch.add(new Operation.QueryOwner("a0"));
+			batch.add(new Operation.QueryOwner("a1"));
+			batch.add(new Operation.Announce("jobs", "second " + second));
+			batch.addAll(acquire(ANN, prefix + second + "+", false).subList(0, 10));
+		}
+		// A run puts the listings last
+		batch.addAll(Collections.nCopies(seconds, new Operation.ListHeld("none/", Operation.ListHeld.BEGINNING)));
+		this.statements.clear();
+		assertThat(this.store.run(batch, 1)).noneMatch(Answer.Missing.class::isInstance);
+		return this.statements.executed().size();
 	}
 
 	private void endedSession() throws SQLException {

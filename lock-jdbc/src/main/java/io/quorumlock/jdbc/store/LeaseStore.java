@@ -3,6 +3,7 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,27 +98,68 @@ public class LeaseStore {
 	 */
 	public final void answer(List<Request> requests, long connection) throws SQLException {
 		Map<String, NameRequests> byName = new LinkedHashMap<>();
+		Map<Operation, Answer> statuses = new HashMap<>();
+		Map<Operation, Answer> listings = new HashMap<>();
+		List<Request> announcements = new ArrayList<>();
 		try {
 			for (Request request : requests) {
 				if (!request.isOpen()) {
 					continue;
 				}
-				String name = request.operation().name();
-				if (name == null || (byName.size() == MAX_NAMES && !byName.containsKey(name))) {
+				Operation operation = request.operation();
+				String name = operation.name();
+				boolean isFull = name != null && byName.size() == MAX_NAMES && !byName.containsKey(name);
+				boolean lists = operation instanceof Operation.ListHeld;
+				if (!lists) {
+					listings.clear();
+				}
+				if (isFull || lists || operation instanceof Operation.Open || operation instanceof Operation.Close) {
 					runOnNames(new ArrayList<>(byName.values()), connection);
 					byName.clear();
 				}
-				if (name == null) {
-					request.answer(runWithoutName(request.operation(), connection));
+				if (name != null) {
+					byName.computeIfAbsent(name, NameRequests::new).add(request);
+				}
+				else if (operation instanceof Operation.Announce) {
+					announcements.add(request);
+				}
+				else if (lists || operation instanceof Operation.QueryStatus) {
+					request.answer(runOnce(operation, lists ? listings : statuses, connection));
 				}
 				else {
-					byName.computeIfAbsent(name, NameRequests::new).add(request);
+					request.answer(runWithoutName(operation, connection));
 				}
 			}
 			runOnNames(new ArrayList<>(byName.values()), connection);
+			announce(announcements);
 		}
 		catch (Snapshot.ReadFailedException ex) {
 			throw ex.failure();
+		}
+	}
+
+	/**
+	 * Runs a query unless the batch has an equal one before it. The slower a database is,
+	 * the more health checks and listings wait for the same batch. If each took a
+	 * statement, every batch would take longer than the one before.
+	 */
+	private Answer runOnce(Operation query, Map<Operation, Answer> known, long connection) throws SQLException {
+		Answer answer = known.get(query);
+		if (answer == null) {
+			answer = runWithoutName(query, connection);
+			known.put(query, answer);
+		}
+		return answer;
+	}
+
+	/** Sends messages last, as they may announce what the batch has done. */
+	private void announce(List<Request> requests) throws SQLException {
+		if (!requests.isEmpty()) {
+			this.tables.publish(requests.stream()
+				.map((request) -> (Operation.Announce) request.operation())
+				.map((announce) -> new Decision.Message(announce.channel(), announce.text()))
+				.toList());
+			requests.forEach((request) -> request.answer(new Answer.Ok()));
 		}
 	}
 
@@ -185,10 +227,6 @@ public class LeaseStore {
 
 	/** Runs an operation that concerns a session or the node as a whole. */
 	private Answer runWithoutName(Operation operation, long connection) throws SQLException {
-		if (operation instanceof Operation.Announce announce) {
-			this.tables.publish(List.of(new Decision.Message(announce.channel(), announce.text())));
-			return new Answer.Ok();
-		}
 		for (int i = 0; i < MAX_TRIES; i++) {
 			StoredState state = this.tables.read(null, operation.session());
 			if (requireIncarnation(state)) {

@@ -46,21 +46,28 @@ final class NameRequests {
 
 	/**
 	 * Returns the next operations that one change of the row can store: consecutive
-	 * acquires and releases of one session, or else a single operation. Each such step
-	 * can be repeated without harm if it is not known whether it was stored.
+	 * acquires and releases of one session, consecutive queries, or else a single
+	 * operation. Each such step can be repeated without harm if it is not known whether
+	 * it was stored.
 	 */
 	List<Operation> nextStep() {
 		SessionId session = first().session();
 		List<Operation> step = new ArrayList<>(2);
+		boolean reads = isQuery(first());
 		for (Request request : this.open) {
 			Operation operation = request.operation();
-			boolean joins = operation instanceof Operation.Acquire || operation instanceof Operation.Release;
+			boolean joins = reads ? isQuery(operation)
+					: operation instanceof Operation.Acquire || operation instanceof Operation.Release;
 			if (!joins || !Objects.equals(session, operation.session())) {
 				break;
 			}
 			step.add(operation);
 		}
 		return step.isEmpty() ? List.of(first()) : step;
+	}
+
+	private static boolean isQuery(Operation operation) {
+		return operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText;
 	}
 
 	/** Gives the first requests their final answers. */

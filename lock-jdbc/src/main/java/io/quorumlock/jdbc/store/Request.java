@@ -16,17 +16,29 @@ public final class Request {
 
 	private final Operation operation;
 
+	private final Runnable answered;
+
 	private @Nullable Answer answer;
 
-	private Request(Operation operation) {
+	private Request(Operation operation, Runnable answered) {
+		this.answered = answered;
 		this.operation = operation;
 	}
 
 	/** Returns a request without an answer for each operation. */
 	public static List<Request> of(List<Operation> operations) {
+		return of(operations, () -> {
+		});
+	}
+
+	/**
+	 * Returns a request without an answer for each operation.
+	 * @param answered is run once for each request, when it has got its answer
+	 */
+	public static List<Request> of(List<Operation> operations, Runnable answered) {
 		List<Request> requests = new ArrayList<>(operations.size());
 		for (Operation operation : operations) {
-			requests.add(new Request(operation));
+			requests.add(new Request(operation, answered));
 		}
 		return requests;
 	}
@@ -50,7 +62,11 @@ public final class Request {
 	}
 
 	public void answer(Answer answer) {
+		boolean wasOpen = isOpen();
 		this.answer = answer;
+		if (wasOpen) {
+			this.answered.run();
+		}
 	}
 
 }

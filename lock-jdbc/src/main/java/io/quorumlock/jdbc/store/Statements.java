@@ -180,7 +180,7 @@ final class Statements {
 
 	/**
 	 * Returns {@link #read} with a row for each name.
-	 * @param names a table {@code q} with the columns {@code name} and {@code place}
+	 * @param names a table {@code q} with the columns "name" and "place"
 	 */
 	String readAll(String names) {
 		return this.read.replace("l.name = ?", "l.name = q.name").replace(ONE_ROW, ", q.place from " + names + " ");
