@@ -1,5 +1,6 @@
 package io.quorumlock.simulation;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class OverloadSimulationTests {
 
 	/** All but the flood, which takes much longer than the others. */
-	private static final List<Spell> MIXED = List.of(Spell.values()).subList(0, Spell.FLOOD.ordinal());
+	private static final List<Spell> MIXED = List.copyOf(EnumSet.complementOf(EnumSet.of(Spell.FLOOD)));
 
 	private static final int MUTANT_HISTORIES = 12;
 

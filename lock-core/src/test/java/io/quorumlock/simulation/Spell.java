@@ -218,7 +218,7 @@ public enum Spell {
 				cluster.call(SECOND, (outcome) -> refused[0] += isRefusedAsOverload(outcome) ? 1 : 0);
 			}
 			cluster.pass(SECOND);
-			if (refused[0] < surplus / 2 || refused[0] > 2 * surplus) {
+			if (refused[0] < surplus / 2 || refused[0] > 2L * surplus) {
 				throw new Violation("limit", refused[0] + " calls were refused at once instead of about " + surplus);
 			}
 		}

@@ -15,10 +15,10 @@ import io.quorumlock.quorum.QuorumLockManager;
 final class Flood {
 
 	static final String METHOD = """
-			The same burst and one that is ten times as large, for Quorum Lock alone and through `executeAsync`, as so many
-			threads are not realistic. Calls that the store cannot serve within their wait time of 5 s fail. The lock that
-			is held meanwhile has a lease time of only 6.1 s, and is checked after a lease time. The heap is what the larger
-			burst keeps alive once all its calls have been made, measured in a repetition.
+			The same burst and one that is ten times as large, for Quorum Lock alone and through `executeAsync`, as
+			so many threads are not realistic. Calls that the store cannot serve within their wait time of 5 s fail.
+			The lock that is held meanwhile has a lease time of only 6.1 s, and is checked after a lease time. The
+			heap is what the larger burst keeps alive once all its calls have been made, measured in a repetition.
 			""";
 
 	static final List<String> COLUMNS = List.of("", "served in the burst [/s]", "served at ten times [/s]",

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 final class SlowStore {
 
 	static final String METHOD = """
-			Each contestant has its default settings, holds one lock, and asks for new ones. First the store stalls five
-			times, for 0.5 to 2 s, while ten calls arrive each second. Then every request takes 300 ms for 15 s, while four
-			calls arrive each second. Half of the calls to Quorum Lock have no wait time. A call has failed if it did not
-			get its free lock, or if the release threw an exception. The time to recover runs from the end of the fault
-			until a new call has ended successfully.
+			Each contestant has its default settings, holds one lock, and asks for new ones. First the store stalls
+			five times, for 0.5 to 2 s, while ten calls arrive each second. Then every request takes 300 ms for 15 s,
+			while four calls arrive each second. Half of the calls to Quorum Lock have no wait time. A call has
+			failed if it did not get its free lock, or if the release threw an exception. The time to recover runs
+			from the end of the fault until a new call has ended successfully.
 			""";
 
 	static final List<String> COLUMNS = List.of("", "failed in stalls", "failed at 300 ms", "time to recover [s]",

@@ -181,6 +181,7 @@ class TurnTests {
 
 		PERMITS(ORDER.withPermits(3), 5, Duration.ZERO);
 
+		@SuppressWarnings("ImmutableEnumChecker")
 		private final LeaseRequest request;
 
 		private final int threads;
