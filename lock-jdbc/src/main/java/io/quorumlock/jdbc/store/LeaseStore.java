@@ -139,7 +139,7 @@ public class LeaseStore {
 	}
 
 	/**
-	 * Runs a query unless the batch has an equal one before it. The slower a database is,
+	 * Runs a query unless the last one of its kind was equal. The slower a database is,
 	 * the more health checks and listings wait for the same batch. If each took a
 	 * statement, every batch would take longer than the one before.
 	 */
@@ -147,6 +147,9 @@ public class LeaseStore {
 		Answer answer = known.get(query);
 		if (answer == null) {
 			answer = runWithoutName(query, connection);
+			// A status query with another restart guard may have changed the earlier
+			// answer
+			known.clear();
 			known.put(query, answer);
 		}
 		return answer;
