@@ -51,6 +51,16 @@ public abstract class RandomSequencesContract {
 	}
 
 	/**
+	 * Whether the nodes run the operations of a batch name by name. Their answers must be
+	 * the same as ever, but messages about different names may come in another order, so
+	 * the messages of a phase are compared without their order.
+	 * @return {@code false} unless overridden
+	 */
+	protected boolean groupsByName() {
+		return false;
+	}
+
+	/**
 	 * Lets time go by on all the nodes.
 	 * @param duration how much at least
 	 */
@@ -96,10 +106,13 @@ public abstract class RandomSequencesContract {
 		for (long seed : seeds) {
 			RandomSequence sequence = new RandomSequence(seed, expiring);
 			Duration retention = (expiring && !keepsFences()) ? SHORT : LONG;
-			pairs.add(new Pair(sequence,
-					new SequencePlayer(sequence,
-							new SimulatedSequenceNode(new SimulatedClock(world, 1, 0), Duration.ofHours(1), retention)),
-					new SequencePlayer(sequence, fresh(Duration.ofHours(1), retention))));
+			pairs
+				.add(new Pair(sequence,
+						new SequencePlayer(sequence,
+								new SimulatedSequenceNode(new SimulatedClock(world, 1, 0), Duration.ofHours(1),
+										retention),
+								groupsByName()),
+						new SequencePlayer(sequence, fresh(Duration.ofHours(1), retention), groupsByName())));
 		}
 		int phases = pairs.get(0).sequence().phases();
 		for (int phase = 0; phase < phases; phase++) {

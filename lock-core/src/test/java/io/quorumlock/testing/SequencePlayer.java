@@ -26,6 +26,8 @@ final class SequencePlayer {
 
 	private final SequenceNode node;
 
+	private final boolean sortsMessages;
+
 	private final List<String> notes = new ArrayList<>();
 
 	private final List<CompletionStage<BatchResult>> open = new ArrayList<>();
@@ -40,7 +42,8 @@ final class SequencePlayer {
 
 	private long base = -1;
 
-	SequencePlayer(RandomSequence sequence, SequenceNode node) {
+	SequencePlayer(RandomSequence sequence, SequenceNode node, boolean sortsMessages) {
+		this.sortsMessages = sortsMessages;
 		this.sequence = sequence;
 		this.node = node;
 	}
@@ -84,12 +87,16 @@ final class SequencePlayer {
 			}
 		}
 		this.open.clear();
+		int firstMessage = this.notes.size();
 		for (String message : this.heard.toCompletableFuture().join()) {
 			String[] parts = message.split(": ", 2);
 			// When a store removes a session that has expired is no rule of a node
 			if (!message.equals("births: expired")) {
 				this.notes.add(parts[0] + " hears -> " + describe(parts[1]));
 			}
+		}
+		if (this.sortsMessages) {
+			this.notes.subList(firstMessage, this.notes.size()).sort(null);
 		}
 		return this.notes;
 	}

@@ -37,6 +37,11 @@ final class TableSequences extends RandomSequencesContract implements SequenceNo
 	}
 
 	@Override
+	protected boolean groupsByName() {
+		return true;
+	}
+
+	@Override
 	protected int atOnce() {
 		return 1;
 	}
