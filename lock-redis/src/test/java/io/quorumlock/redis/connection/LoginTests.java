@@ -22,18 +22,18 @@ class LoginTests {
 	@Test
 	void serverThatWasTooSlowGetsMoreTimeUntilItIsConnected() {
 		Login login = login(SETTINGS);
-		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+		assertThat(limitOf(login)).isEqualTo(SETTINGS.handshakeTimeout());
 		login.tryNextTarget(null);
-		assertThat(timeout(login)).isEqualTo(SETTINGS.silence());
+		assertThat(limitOf(login)).isEqualTo(SETTINGS.silence());
 		login.succeeded();
-		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+		assertThat(limitOf(login)).isEqualTo(SETTINGS.handshakeTimeout());
 	}
 
 	@Test
 	void serverThatMayFailOverGetsNoMoreTime() {
 		Login login = login(SETTINGS.withFailover(true, 0));
 		login.tryNextTarget(null);
-		assertThat(timeout(login)).isEqualTo(SETTINGS.handshakeTimeout());
+		assertThat(limitOf(login)).isEqualTo(SETTINGS.handshakeTimeout());
 	}
 
 	private Login login(RedisNodeSettings settings) {
@@ -41,7 +41,7 @@ class LoginTests {
 				new SimulatedProcess("client", this.world, new SimulatedClock(this.world, 1, 0)));
 	}
 
-	private Duration timeout(Login login) {
+	private Duration limitOf(Login login) {
 		var prepared = login.prepare().toCompletableFuture();
 		this.world.runFor(0);
 		assertThat(prepared).isCompleted();
