@@ -5,6 +5,10 @@ lock:
   lease-time: 5s
   # A paused instance cannot commit after a later holder of the same lock has begun a transaction.
   fence-transactions: true
+  # A lease must last six node timeouts, and the default for a database is too long for so short a lease.
+  node-timeout: 250ms
+  # With a node timeout of its own, an application waits for a slow store only if it sets this too.
+  store-timeout: 5s
   # The launcher waits for the nodes before it starts instances.
   startup-check: none
   leader:
