@@ -99,7 +99,8 @@ final class SimulatedJob {
 	private void look(Lease lease) {
 		long known = this.record.saved();
 		lease.checkpoint("job").readAsync().whenComplete((saved, failure) -> later(() -> {
-			if (failure != null) {
+			// The process may have been paused since the answer came
+			if (failure != null || !lease.isHeld()) {
 				lease.release();
 				askAgain();
 			}

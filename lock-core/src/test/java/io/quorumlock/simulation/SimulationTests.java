@@ -69,7 +69,8 @@ class SimulationTests {
 	}
 
 	@ParameterizedTest(name = "{1}")
-	@CsvSource("1798175444687, a late vote of one node while the others are free")
+	@CsvSource({ "1798175444687, a late vote of one node while the others are free",
+			"1798287083773, a long pause between reading the last run of a job and beginning the next" })
 	void rareHistoryBreaksNothing(long seed, String situation) {
 		assertThat(Simulation.run(new Production(), seed, 1).failures()).as(situation).isEmpty();
 	}
