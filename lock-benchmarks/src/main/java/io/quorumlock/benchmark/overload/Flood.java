@@ -54,6 +54,14 @@ final class Flood {
 		}
 	}
 
+	/** The asynchronous calls have not been compiled yet when the first burst comes. */
+	static void warmUp(QuorumLockManager manager, int calls) throws InterruptedException {
+		for (int i = 0; i < 2; i++) {
+			new Flood(manager, calls).ended.await();
+			Thread.sleep(1000);
+		}
+	}
+
 	static List<String> run(Entrant entrant, QuorumLockManager manager) throws InterruptedException {
 		int burst = entrant.kind().callers;
 		entrant.store().setRoundTrip(entrant.kind().roundTrip);

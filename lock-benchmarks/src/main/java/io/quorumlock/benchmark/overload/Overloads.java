@@ -64,6 +64,7 @@ public final class Overloads {
 		for (Entrant entrant : entrants) {
 			QuorumLockManager manager = entrant.manager();
 			if (manager != null) {
+				Flood.warmUp(manager, entrant.kind().callers);
 				floods.add(Flood.run(entrant, manager));
 			}
 		}

@@ -18,7 +18,9 @@ final class SlowStore {
 			five times, for 0.5 to 2 s, while ten calls arrive each second. Then every request takes 300 ms for 15 s,
 			while four calls arrive each second. Half of the calls to Quorum Lock have no wait time. A call has
 			failed if it did not get its free lock, or if the release threw an exception. The time to recover runs
-			from the end of the fault until a new call has ended successfully.
+			from the end of the fault until a new call has ended successfully. The held lock counts as lost if its
+			library said so, or failed to release it. `SET NX PX` is never renewed, so it expires however fast the
+			store is.
 			""";
 
 	static final List<String> COLUMNS = List.of("", "failed in stalls", "failed at 300 ms", "time to recover [s]",
