@@ -62,6 +62,13 @@
 			<scope>provided</scope>
 		</dependency>
 
+		<!-- Likewise, a module that uses ActiveMqBroker brings ActiveMQ itself -->
+		<dependency>
+			<groupId>org.apache.activemq</groupId>
+			<artifactId>activemq-broker</artifactId>
+			<scope>provided</scope>
+		</dependency>
+
 		<!-- Test -->
 		<dependency>
 			<groupId>org.assertj</groupId>
