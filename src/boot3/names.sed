@@ -6,6 +6,9 @@ s/boot\.web\.server\.(servlet\.context|context)/boot.web.\1/
 s/boot\.(webmvc\.autoconfigure|tomcat\.autoconfigure\.servlet)/boot.autoconfigure.web.servlet/
 s/boot\.micrometer\.(metrics|observation)\.autoconfigure/boot.actuate.autoconfigure.\1/
 s/boot\.(jdbc|jackson|transaction|flyway|liquibase|http)(\.converter)?\.autoconfigure/boot.autoconfigure.\1/
+s/boot\.(kafka|jms)\.autoconfigure/boot.autoconfigure.\1/
+s/boot\.rabbitmq\.autoconfigure/boot.autoconfigure.amqp/
+s/boot\.activemq\.autoconfigure/boot.autoconfigure.jms.activemq/
 s/jdbc\.DataSourceInitializationAuto/sql.init.SqlInitializationAuto/
 s/DataSourceInitializationAuto/SqlInitializationAuto/
 s/boot\.servlet\.autoconfigure\.actuate\.web/boot.actuate.autoconfigure.web.servlet/

@@ -1,0 +1,42 @@
+package io.quorumlock.spring.boot;
+
+import java.util.Map;
+
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Leaves out Spring Boot's auto-configuration for a message broker unless the test has
+ * set the broker's address. The clients are on the class path of all tests, so their
+ * health indicators would otherwise connect to whatever listens on a default port.
+ */
+class NamedBrokersOnly implements AutoConfigurationImportFilter, EnvironmentAware {
+
+	/** The keys are simple names, which are the same on Spring Boot 3.5 and 4. */
+	private static final Map<String, String> ADDRESS_PROPERTIES = Map.of("KafkaAutoConfiguration",
+			"spring.kafka.bootstrap-servers", "RabbitAutoConfiguration", "spring.rabbitmq.port",
+			"ActiveMQAutoConfiguration", "spring.activemq.broker-url");
+
+	private Environment environment;
+
+	@Override
+	public void setEnvironment(Environment environment) {
+		this.environment = environment;
+	}
+
+	@Override
+	public boolean[] match(String[] candidates, AutoConfigurationMetadata metadata) {
+		boolean[] matches = new boolean[candidates.length];
+		for (int i = 0; i < candidates.length; i++) {
+			// A candidate is null if another filter has already rejected it
+			String property = (candidates[i] != null) ? ADDRESS_PROPERTIES.get(ClassUtils.getShortName(candidates[i]))
+					: null;
+			matches[i] = property == null || this.environment.containsProperty(property);
+		}
+		return matches;
+	}
+
+}
