@@ -42,6 +42,8 @@ final class Campaign {
 
 	final PreemptionCheck preemption;
 
+	final FirstAttempt firstAttempt;
+
 	private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
 	volatile @Nullable TermLifecycle term;
@@ -60,16 +62,20 @@ final class Campaign {
 	Campaign(RoleContext context, RoleChannel channel, LeaderCounts counts) {
 		this.context = context;
 		this.channel = channel;
+		this.firstAttempt = new FirstAttempt(context);
 		this.leaders = new LeaderWatch(context);
 		this.candidates = new Candidates(context, channel, counts, this::isAvailable);
 		this.acquirer = new RoleAcquirer(context, this.transitions, this.leaders, this::isCampaigning,
-				this.candidates::standBackNanos, this::beginTerm);
+				this.candidates::standBackNanos, this::beginTerm, this.firstAttempt);
 
 		this.preemption = new PreemptionCheck(context, this.candidates, () -> this.term);
 
 	}
 
 	void start() {
+		if (!this.started && !this.quiesced && this.pauses.isEmpty()) {
+			this.firstAttempt.begin();
+		}
 		this.context.later(() -> {
 			if (!this.started && !this.quiesced) {
 				this.started = true;
@@ -87,6 +93,7 @@ final class Campaign {
 		GrantCause cause = this.leaders.vacancy();
 		this.term = begun;
 		begun.begin(previous, cause);
+		this.firstAttempt.end();
 		long number = begun.gate().number();
 		this.leaders.saw(this.context.self(), number);
 		this.channel.post(new RoleMessage.Leads(this.context.role(), number, this.context.self()));
@@ -119,6 +126,7 @@ final class Campaign {
 
 	CommandResult pause(PauseReason reason) {
 		this.pauses.add(reason);
+		this.firstAttempt.end();
 		this.acquirer.cancel("paused");
 		this.candidates.withdraw();
 		if (this.term != null) {
@@ -148,6 +156,7 @@ final class Campaign {
 	private void close() {
 		if (!this.quiesced) {
 			this.quiesced = true;
+			this.firstAttempt.end();
 			this.acquirer.cancel("shutdown");
 			if (this.started) {
 				this.candidates.withdraw();

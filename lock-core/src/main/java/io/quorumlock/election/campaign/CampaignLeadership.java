@@ -12,6 +12,7 @@ import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.TermLifecycle;
@@ -88,6 +89,11 @@ final class CampaignLeadership implements Leadership {
 
 	@Override
 	public CompletionStage<CommandResult> command(LeadershipCommand command) {
+		if (command instanceof LeadershipCommand.Resume resume && resume.reason() == PauseReason.SUSPENDED
+				&& this.campaign.started && this.campaign.pauses.equals(Set.of(PauseReason.SUSPENDED))) {
+			// An application that is started again is in the same position as a new one
+			this.campaign.firstAttempt.begin();
+		}
 		CompletableFuture<CommandResult> result = new CompletableFuture<>();
 		boolean accepted = this.campaign.context.later(() -> {
 			CommandResult outcome = this.campaign.quiesced ? CommandResult.NOT_CAMPAIGNING : handle(command);

@@ -1,5 +1,6 @@
 package io.quorumlock.election.campaign;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -19,9 +20,13 @@ import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleEvents;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link LeaderElection} in which a role is a lease that a quorum of nodes grants. */
 public final class QuorumLeaderElection implements LeaderElection, AutoCloseable {
+
+	/** How long after the start of a campaign its first attempt is over at the latest. */
+	public static final Duration FIRST_ATTEMPT_LIMIT = FirstAttempt.LIMIT;
 
 	private final LockEngine engine;
 
@@ -93,6 +98,18 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 			leadership.campaign.quiesce();
 		}
 		return leadership;
+	}
+
+	/**
+	 * Returns the end of the first attempt to acquire a role, for callers that should not
+	 * be treated as followers merely because the campaign has just begun. Internal: may
+	 * change in any version.
+	 * @param role the role
+	 * @return a future that completes when it is known whether this instance leads, or
+	 * {@code null} if that is known already or there is no campaign
+	 */
+	public @Nullable CompletableFuture<Void> firstAttempt(String role) {
+		return view(role).campaign.firstAttempt.outcome();
 	}
 
 	@Override

@@ -40,6 +40,8 @@ final class RoleAcquirer {
 
 	private final Consumer<Lease> won;
 
+	private final FirstAttempt firstAttempt;
+
 	private final LeaseRequest request;
 
 	private Runnable cancellation = () -> {
@@ -56,13 +58,14 @@ final class RoleAcquirer {
 	private Timers.@Nullable Timer cooldown;
 
 	RoleAcquirer(RoleContext context, Transitions transitions, LeaderWatch leaders, BooleanSupplier eligible,
-			LongSupplier standBackNanos, Consumer<Lease> won) {
+			LongSupplier standBackNanos, Consumer<Lease> won, FirstAttempt firstAttempt) {
 		this.context = context;
 		this.transitions = transitions;
 		this.leaders = leaders;
 		this.eligible = eligible;
 		this.standBackNanos = standBackNanos;
 		this.won = won;
+		this.firstAttempt = firstAttempt;
 		this.request = request(context);
 	}
 
@@ -169,6 +172,9 @@ final class RoleAcquirer {
 
 	private void leaderReported(OwnerReport report) {
 		this.leaders.saw(report);
+		if (!report.quorum() || !report.remaining().isZero()) {
+			this.firstAttempt.end();
+		}
 		if (mayTry() && report.quorum()) {
 			if (report.remaining().isZero()) {
 				attempt(Duration.ZERO);
@@ -224,6 +230,7 @@ final class RoleAcquirer {
 		}
 		else {
 			this.leaders.unconfirmed();
+			this.firstAttempt.end();
 		}
 	}
 
@@ -234,6 +241,7 @@ final class RoleAcquirer {
 			tryAfter(this.standBackNanos.getAsLong() + 5 * MILLI, retryInterval());
 		}
 		else {
+			this.firstAttempt.end();
 			tryWhenFree(contended.remaining());
 		}
 	}
