@@ -17,6 +17,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.PermitSourceResolver;
 import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
@@ -95,7 +96,8 @@ class AnnotatedMethodConfiguration {
 			ConfigurableListableBeanFactory beanFactory) {
 		int order = order(environment);
 		PermitSourceResolver sources = new PermitSourceResolver(election::getObject,
-				() -> skips.getIfAvailable(() -> SkipListener.NONE), runs::getObject);
+				() -> skips.getIfAvailable(() -> SkipListener.NONE), runs::getObject,
+				() -> beanFactory.getBeanProvider(ListenerGate.class).getIfAvailable(() -> ListenerGate.NONE));
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
 				leased(leaderReader(environment, beanFactory), sources, transaction, observations));
@@ -192,7 +194,7 @@ class AnnotatedMethodConfiguration {
 				() -> settings.getObject()::times, names::getObject);
 	}
 
-	private static LeaderDefinitionReader leaderReader(Environment environment, ConfigurableBeanFactory beanFactory) {
+	static LeaderDefinitionReader leaderReader(Environment environment, ConfigurableBeanFactory beanFactory) {
 		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, schedules(beanFactory));
 	}
 

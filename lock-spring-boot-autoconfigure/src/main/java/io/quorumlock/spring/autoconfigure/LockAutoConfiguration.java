@@ -22,9 +22,10 @@ import org.springframework.core.env.Environment;
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
 @Import({ LockEventConfiguration.class, LockManagerConfiguration.class, ReplacedLockManager.class,
-		LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class, TransactionConfiguration.class,
-		ObserveConfiguration.class, AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class,
-		FormerProperties.class, UnknownProperties.class, LockExceptionHandler.class })
+		LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class, ListenerConfiguration.class,
+		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
+		DurationUnitCheck.class, EmptyValues.class, FormerProperties.class, UnknownProperties.class,
+		LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 
 	@Bean

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import io.quorumlock.spring.listener.UnlockedContainers;
 import io.quorumlock.spring.schedule.UnlockedJobs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,11 @@ public final class LocksDisabledAutoConfiguration {
 	@Bean
 	UnlockedJobs lockJobs() {
 		return new UnlockedJobs();
+	}
+
+	@Bean
+	UnlockedContainers lockLeaderContainers() {
+		return new UnlockedContainers();
 	}
 
 	@Bean

@@ -1,18 +1,31 @@
 package io.quorumlock.spring.leader;
 
+import java.lang.reflect.Method;
+
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import org.jspecify.annotations.Nullable;
 
 /** The annotation of a method, read once and with its placeholders resolved. */
-record LeaderDefinition(String role, LockName lock, OnFollower onFollower, boolean runOnGrant, CallStyle style,
+record LeaderDefinition(String role, LockName lock, Refusal refusal, boolean runOnGrant, CallStyle style,
 		@Nullable ScheduledJob job) {
 
-	LeaderDefinition(String role, OnFollower onFollower, boolean runOnGrant, CallStyle style,
-			@Nullable ScheduledJob job) {
-		this(role, LockName.ofRole(role), onFollower, runOnGrant, style, job);
+	LeaderDefinition(String role, Refusal refusal, boolean runOnGrant, CallStyle style, @Nullable ScheduledJob job) {
+		this(role, LockName.ofRole(role), refusal, runOnGrant, style, job);
+	}
+
+	/**
+	 * How a call of the method ends on a follower.
+	 *
+	 * @param onFollower what takes effect, which for a listener may differ from the
+	 * annotation
+	 * @param chosen whether the author of a listener has set {@code onFollower}
+	 */
+	record Refusal(Method method, ListenerKind listener, OnFollower onFollower, boolean chosen) {
+
 	}
 
 }

@@ -14,6 +14,7 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.Fallback;
 import io.quorumlock.spring.method.call.LossReaction;
@@ -30,25 +31,53 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 
 	@Override
 	public LeaderDefinition read(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
-		LeaderOnly annotation = AnnotationLookup.find(LeaderOnly.class, type, method);
-		if (annotation == null) {
-			throw new IllegalStateException("No @LeaderOnly on " + InvalidAnnotation.describe(type, method));
-		}
+		LeaderOnly annotation = annotation(type, method);
+		LeaderDefinition.Refusal refusal = refusal(annotation, type, method);
 		BiConsumer<String, String> here = (problem, remedy) -> mistakes
 			.accept(InvalidAnnotation.of(type, method, problem, remedy));
 		ReturnStyle.check("@LeaderOnly", type, method, mistakes);
-		if (annotation.onFollower() == OnFollower.SKIP) {
+		if (refusal.onFollower() == OnFollower.SKIP) {
 			SkippedResult.check("onFollower", type, method, mistakes);
 		}
 		if (annotation.runOnGrant() && parameters(method) > 0) {
 			here.accept("runOnGrant = true has no arguments to call the method with",
 					"Remove the parameters, or call it from a listener of LeadershipGranted");
 		}
-		return new LeaderDefinition(role(annotation, here), annotation.onFollower(), annotation.runOnGrant(),
+		return new LeaderDefinition(role(annotation, here), refusal, annotation.runOnGrant(),
 				CallStyle.of(method, onLeaseLost(annotation, method, here),
 						fallback(annotation, type, method, mistakes)),
 				(annotation.onMissed() == OnMissed.RUN)
 						? this.schedules.read(type, method, annotation.onMissed(), mistakes) : null);
+	}
+
+	/** Returns the role of an annotated method. Mistakes in it are reported elsewhere. */
+	public String role(Class<?> type, Method method) {
+		return role(annotation(type, method), (problem, remedy) -> {
+		});
+	}
+
+	private static LeaderOnly annotation(Class<?> type, Method method) {
+		LeaderOnly annotation = AnnotationLookup.find(LeaderOnly.class, type, method);
+		if (annotation == null) {
+			throw new IllegalStateException("No @LeaderOnly on " + InvalidAnnotation.describe(type, method));
+		}
+		return annotation;
+	}
+
+	/**
+	 * The caller of a message listener takes a normal return for success, so a follower
+	 * throws. Only the author of a listener whose container is not managed can choose
+	 * otherwise.
+	 */
+	private static LeaderDefinition.Refusal refusal(LeaderOnly annotation, Class<?> type, Method method) {
+		ListenerKind listener = ListenerKind.of(type, method);
+		if (listener == ListenerKind.NONE) {
+			return new LeaderDefinition.Refusal(method, listener, annotation.onFollower(), false);
+		}
+		boolean chosen = listener != ListenerKind.MANAGED
+				&& (annotation.onFollower() == OnFollower.THROW || WrittenAttribute.hasOnFollower(type, method));
+		return new LeaderDefinition.Refusal(method, listener, chosen ? annotation.onFollower() : OnFollower.THROW,
+				chosen);
 	}
 
 	private String role(LeaderOnly annotation, BiConsumer<String, String> here) {

@@ -4,15 +4,20 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds mistakes in the use of {@link LeaderOnly}, the roles to campaign for, and the
@@ -20,9 +25,15 @@ import io.quorumlock.spring.schedule.ScheduledRuns;
  */
 public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
+	private static final Logger logger = LoggerFactory.getLogger(LeaderInspection.class);
+
 	private final Set<String> roles = ConcurrentHashMap.newKeySet();
 
 	private final Set<GrantedRun> runsOnGrant = ConcurrentHashMap.newKeySet();
+
+	private final Set<ThrowingListener> throwingListeners = new CopyOnWriteArraySet<>();
+
+	private final Set<String> warnings = new CopyOnWriteArraySet<>();
 
 	private final BooleanSupplier leaderElection;
 
@@ -35,9 +46,19 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		this.runs = runs;
 	}
 
-	/** The roles found on the methods that were inspected. */
+	/** Returns the roles of the inspected methods, and those that were added. */
 	public Set<String> roles() {
 		return Set.copyOf(this.roles);
+	}
+
+	/** Adds a role that the application needs although no annotation names it. */
+	public void addRole(String role) {
+		this.roles.add(role);
+	}
+
+	/** Returns the listeners that throw on a follower without having asked for it. */
+	public List<ThrowingListener> throwingListeners() {
+		return List.copyOf(this.throwingListeners);
 	}
 
 	List<GrantedRun> runsOnGrant(String role) {
@@ -53,11 +74,39 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 					"it is called while the application starts, when no instance leads yet, so it would never run",
 					ProxyReach.RUN_ON_GRANT));
 		}
+		if (ListenerKind.createsStreamFunction(type, method)) {
+			mistakes.accept(InvalidAnnotation.of(type, method,
+					"the annotation applies to the creation of the bean, not to the messages that it receives",
+					"Implement the function in a class, and put @LeaderOnly on its accept or apply method"));
+		}
+		checkListener(definition, InvalidAnnotation.describe(type, method));
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",
 					"Add lock-spring-boot-starter, define a LeaderElection bean, or set lock.enabled=false "
 							+ "to run the method on every instance"));
 		}
+	}
+
+	private void checkListener(LeaderDefinition definition, String name) {
+		LeaderDefinition.Refusal refusal = definition.refusal();
+		if (refusal.listener() == ListenerKind.MANAGED) {
+			if (definition.style().fallback() != null) {
+				this.warnings.add("The fallback method of " + name + " is never called, because the listener's "
+						+ "container runs only on the leader. Remove fallbackMethod");
+			}
+		}
+		else if (refusal.listener() != ListenerKind.NONE && !refusal.chosen()) {
+			this.throwingListeners.add(new ThrowingListener(name, definition.role(), refusal.listener()));
+		}
+		else if (refusal.chosen() && refusal.onFollower() == OnFollower.SKIP) {
+			this.warnings.add(name + " is a message listener with onFollower = SKIP, so each message that a follower "
+					+ "receives counts as handled and is lost. Remove onFollower unless that is intended");
+		}
+	}
+
+	@Override
+	protected void end() {
+		this.warnings.forEach(logger::warn);
 	}
 
 	@Override
@@ -69,6 +118,11 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		if (definition.job() != null) {
 			this.runs.add(definition.job(), definition.role(), call);
 		}
+	}
+
+	/** A listener whose container is not managed, and which throws on a follower. */
+	public record ThrowingListener(String name, String role, ListenerKind kind) {
+
 	}
 
 }

@@ -16,18 +16,20 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the permits of annotated methods from the leader election. */
 public record PermitSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
-		Supplier<ScheduledRuns> runs) implements LeaseSourceResolver<LeaderDefinition> {
+		Supplier<ScheduledRuns> runs,
+		Supplier<ListenerGate> listeners) implements LeaseSourceResolver<LeaderDefinition> {
 
 	/** Asks each supplier once, at the first call that needs it. */
 	public PermitSourceResolver {
 		election = SingletonSupplier.of(election);
 		skips = SingletonSupplier.of(skips);
 		runs = SingletonSupplier.of(runs);
+		listeners = SingletonSupplier.of(listeners);
 	}
 
 	@Override
 	public LeaseSource source(LeaderDefinition definition, MethodCall call) {
-		PermitSource permits = new PermitSource(this.election.get(), definition, this.skips.get());
+		PermitSource permits = new PermitSource(this.election.get(), definition, this.skips.get(), this.listeners);
 		ScheduledJob job = definition.job();
 		Trigger trigger = (job != null) ? Trigger.ofCall() : null;
 		return (trigger != null)

@@ -47,6 +47,8 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 
 	private boolean running;
 
+	private boolean ready;
+
 	private boolean quiesced;
 
 	private @Nullable ApplicationContext context;
@@ -73,11 +75,19 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 	 */
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-		if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && this.running && !this.quiesced
-				&& this.campaigns.isEmpty()) {
-			this.campaigns = Set.copyOf(this.roles.get());
-			this.campaigns.forEach(this.election::campaign);
+		if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && this.running && !this.quiesced && !this.ready) {
+			this.ready = true;
+			update();
 			this.check.check(this.election.roles());
+		}
+	}
+
+	/** Campaigns for the roles that are new, if the application is ready. */
+	public synchronized void update() {
+		if (this.ready && !this.quiesced) {
+			Set<String> former = this.campaigns;
+			this.campaigns = Set.copyOf(this.roles.get());
+			this.campaigns.stream().filter((role) -> !former.contains(role)).forEach(this.election::campaign);
 		}
 	}
 

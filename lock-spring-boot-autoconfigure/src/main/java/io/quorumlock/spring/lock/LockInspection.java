@@ -4,7 +4,9 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -12,8 +14,11 @@ import java.util.stream.BaseStream;
 
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.OnContention;
+import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
 import io.quorumlock.spring.method.call.BeanMethod;
@@ -48,6 +53,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 */
 	private final Map<String, Map<String, Supplier<LockTimes>>> used = new TreeMap<>();
 
+	private final Set<String> skippingListeners = new TreeSet<>();
+
 	/** There are no runs in observe mode. */
 	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, Manager manager, LockPolicy policy,
 			@Nullable ScheduledRuns runs) {
@@ -76,6 +83,10 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		BiConsumer<String, String> here = (problem, remedy) -> mistakes
 			.accept(InvalidAnnotation.of(type, method, problem, remedy));
 		checkPolicy(definition, here);
+		if ((definition.onContention() == OnContention.SKIP || definition.onUnavailable() == OnUnavailable.SKIP)
+				&& ListenerKind.of(type, method) != ListenerKind.NONE) {
+			this.skippingListeners.add(InvalidAnnotation.describe(type, method));
+		}
 		if (definition.permits() > 1) {
 			checkPermits(definition, type, method, here);
 		}
@@ -157,6 +168,10 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	@Override
 	protected void end() {
+		this.skippingListeners.forEach((listener) -> logger.warn(
+				"{} is a message listener whose @DistributedLock skips calls, so a message that does not get the lock "
+						+ "counts as handled and is lost. Remove SKIP unless that is intended",
+				listener));
 		this.reader.names().unused().forEach((key, fitting) -> {
 			if (!fitting.isEmpty()) {
 				logger.atWarn()

@@ -34,6 +34,8 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 
 	private final Set<Class<?>> annotated = new LinkedHashSet<>();
 
+	private boolean scanned;
+
 	public AnnotatedMethodScanner(ConfigurableListableBeanFactory beanFactory, List<MethodInspection<?>> inspections,
 			EarlyBeans earlyBeans, Consumer<String> found) {
 		this.beanFactory = beanFactory;
@@ -44,6 +46,18 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		scan();
+	}
+
+	/**
+	 * Inspects the beans unless that has been done. It may be called once all singletons
+	 * exist.
+	 */
+	public void scan() {
+		if (this.scanned) {
+			return;
+		}
+		this.scanned = true;
 		// Beans of one class have the same mistakes
 		Set<InvalidAnnotation> mistakes = new LinkedHashSet<>();
 		for (String name : this.beanFactory.getBeanNamesForType(Object.class)) {

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 
+import io.quorumlock.annotation.LeaderOnly;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -35,8 +36,16 @@ public final class AnnotationLookup {
 	// An annotation on a class does not mean static methods, nor those of every object
 	private static boolean isCoveredByType(Class<? extends Annotation> annotationType, Method method) {
 		int modifiers = method.getModifiers();
-		return Modifier.isPublic(modifiers) && !Modifier.isStatic(modifiers) && !ReflectionUtils.isObjectMethod(method)
+		return (Modifier.isPublic(modifiers) || isLeadersHandler(annotationType, method))
+				&& !Modifier.isStatic(modifiers) && !ReflectionUtils.isObjectMethod(method)
 				&& isForTypes(annotationType);
+	}
+
+	// With both annotations on the class, the listener is meant, whatever its handlers
+	// are
+	private static boolean isLeadersHandler(Class<? extends Annotation> annotationType, Method method) {
+		return annotationType == LeaderOnly.class && !Modifier.isPrivate(method.getModifiers())
+				&& method.getDeclaredAnnotations().length > 0 && ListenerKind.isHandler(method);
 	}
 
 	private static boolean isForTypes(Class<? extends Annotation> annotationType) {

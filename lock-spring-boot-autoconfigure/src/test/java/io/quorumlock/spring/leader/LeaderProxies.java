@@ -39,12 +39,11 @@ final class LeaderProxies {
 		MockEnvironment environment = new MockEnvironment().withProperty("team", "blue");
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
-		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0,
-				new LeasedMethodInterceptor<>(
-						new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
-								new ScheduledJobReader((value) -> value)),
-						new PermitSourceResolver(() -> election, () -> skips, NoScheduledRuns::create),
-						() -> AmbientTransaction.NONE, () -> observations)));
+		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0, new LeasedMethodInterceptor<>(
+				new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
+						new ScheduledJobReader((value) -> value)),
+				new PermitSourceResolver(() -> election, () -> skips, NoScheduledRuns::create, () -> ListenerGate.NONE),
+				() -> AmbientTransaction.NONE, () -> observations)));
 		return (T) factory.getProxy();
 	}
 

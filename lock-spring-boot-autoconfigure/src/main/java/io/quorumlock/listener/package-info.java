@@ -1,0 +1,8 @@
+/**
+ * Runs message listener containers, and other components that can be started and stopped,
+ * only on the leader.
+ */
+@NullMarked
+package io.quorumlock.listener;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.quorumlock.spring.autoconfigure;
+
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.leader.RoleCampaigns;
+import io.quorumlock.spring.listener.EndpointRegistrations;
+import io.quorumlock.spring.listener.JmsListeners;
+import io.quorumlock.spring.listener.KafkaListeners;
+import io.quorumlock.spring.listener.ListenerRuntimeHints;
+import io.quorumlock.spring.listener.RabbitListeners;
+import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.listener.UnmanagedListenerCheck;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+
+/** Makes the containers of message listeners follow the leader. */
+@Configuration(proxyBeanMethods = false)
+@ImportRuntimeHints(ListenerRuntimeHints.class)
+class ListenerConfiguration {
+
+	@Bean
+	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
+			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
+			ApplicationContext context) {
+		return new RoleContainers(election::getObject, (role) -> {
+			inspection.getObject().addRole(role);
+			campaigns.getObject().update();
+		}, context);
+	}
+
+	@Bean
+	EndpointRegistrations lockEndpointRegistrations(RoleContainers containers,
+			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<LeaderInspection> inspection,
+			ConfigurableApplicationContext context) {
+		return new EndpointRegistrations(containers,
+				AnnotatedMethodConfiguration.leaderReader(context.getEnvironment(), context.getBeanFactory()), () -> {
+					scanner.getObject().scan();
+					return !inspection.getObject().roles().isEmpty();
+				}, context);
+	}
+
+	@Bean
+	UnmanagedListenerCheck lockUnmanagedListenerCheck(LeaderInspection inspection, RoleContainers containers,
+			ApplicationContext context) {
+		return new UnmanagedListenerCheck(inspection, containers, context);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "org.springframework.kafka.annotation.KafkaListenerConfigurer")
+	static class KafkaConfiguration {
+
+		@Bean
+		KafkaListeners lockKafkaListeners(EndpointRegistrations registrations, BeanFactory beans) {
+			return new KafkaListeners(registrations, beans);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer")
+	static class RabbitConfiguration {
+
+		@Bean
+		RabbitListeners lockRabbitListeners(EndpointRegistrations registrations) {
+			return new RabbitListeners(registrations);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = { "org.springframework.jms.annotation.JmsListenerConfigurer", "jakarta.jms.Session" })
+	static class JmsConfiguration {
+
+		@Bean
+		JmsListeners lockJmsListeners(EndpointRegistrations registrations) {
+			return new JmsListeners(registrations);
+		}
+
+	}
+
+}

@@ -1,0 +1,64 @@
+package io.quorumlock.spring.listener;
+
+import java.lang.reflect.Method;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * What differs between Spring's support for Kafka, RabbitMQ and JMS. The three have
+ * endpoints, registries and containers that are alike but share no types.
+ */
+interface Broker {
+
+	/**
+	 * Returns the listener behind an endpoint, or {@code null} if the endpoint does not
+	 * call a method of a bean.
+	 */
+	@Nullable Listener listenerOf(Object endpoint);
+
+	/** Called before the container of a leader's listener is created. */
+	default void prepareEndpoint(Object endpoint, LeaderListener listener, HandBack handBack) {
+	}
+
+	/**
+	 * Makes a container that is not initialized yet stop quickly, and keep messages from
+	 * being acknowledged once the role is gone.
+	 */
+	default void prepare(SmartLifecycle container, ContainerControl control) {
+	}
+
+	/** Reports each setting of an initialized container that can lose messages. */
+	void inspect(SmartLifecycle container, Consumer<String> warnings);
+
+	void setAutoStartup(SmartLifecycle container, boolean autoStartup);
+
+	/**
+	 * Returns whether the registry has a state of its own. Otherwise it is running only
+	 * while one of its containers is.
+	 */
+	default boolean isRegistryStateful() {
+		return false;
+	}
+
+	/**
+	 * The target of an endpoint.
+	 *
+	 * @param method the method, or {@code null} for a listener on the class
+	 */
+	record Listener(Object bean, @Nullable Method method) {
+
+	}
+
+	/** Decides whether a message must go back to the broker. */
+	@FunctionalInterface
+	interface HandBack {
+
+		/** See {@link ContainerControl#handsBack()}. */
+		boolean isNeeded();
+
+	}
+
+}

@@ -1,0 +1,81 @@
+package io.quorumlock.spring.listener;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.quorumlock.election.Leadership;
+import io.quorumlock.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * The thread that starts and stops one container. Each container has its own, because a
+ * start can block for a long time while a broker is down.
+ */
+final class ControlThread {
+
+	private static final Duration INTERVAL = Duration.ofMillis(250);
+
+	private static final Logger logger = LoggerFactory.getLogger(ControlThread.class);
+
+	private final ContainerControl control;
+
+	private final ScheduledExecutorService executor;
+
+	ControlThread(Container container, Supplier<Leadership> leadership, Ticker ticker) {
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-container-" + container.role() + "-");
+		threads.setDaemon(true);
+		this.executor = Executors.newSingleThreadScheduledExecutor(threads);
+		this.control = new ContainerControl(container, leadership, ticker, this::wakeUp);
+	}
+
+	ContainerControl control() {
+		return this.control;
+	}
+
+	/** Begins to look at the container regularly. */
+	void begin() {
+		Future<?> unused = this.executor.scheduleWithFixedDelay(() -> run(ContainerControl::follow), 0,
+				INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	private void wakeUp() {
+		Future<?> unused = submit(ContainerControl::follow);
+	}
+
+	/** Runs a step on this thread, unless the thread has been closed. */
+	CompletableFuture<Void> submit(Consumer<ContainerControl> step) {
+		try {
+			return CompletableFuture.runAsync(() -> run(step), this.executor);
+		}
+		catch (RejectedExecutionException ex) {
+			return CompletableFuture.completedFuture(null);
+		}
+	}
+
+	private void run(Consumer<ContainerControl> step) {
+		try {
+			step.accept(this.control);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.error("Could not start or stop {}", this.control.container().name(), ex);
+		}
+	}
+
+	/** Stops the container if it is still running, and then ends the thread. */
+	CompletableFuture<Void> close() {
+		CompletableFuture<Void> last = submit(ContainerControl::close);
+		this.executor.shutdown();
+		return last;
+	}
+
+}

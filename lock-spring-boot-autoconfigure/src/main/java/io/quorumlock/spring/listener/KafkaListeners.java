@@ -1,0 +1,126 @@
+package io.quorumlock.spring.listener;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import io.quorumlock.spring.method.call.ReturnStyle;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.kafka.annotation.KafkaListenerConfigurer;
+import org.springframework.kafka.config.KafkaListenerConfigUtils;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistrar;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.support.EndpointHandlerMethod;
+import org.springframework.kafka.support.EndpointHandlerMultiMethod;
+
+/** Makes the containers of Kafka listeners follow the leader. */
+public final class KafkaListeners implements KafkaListenerConfigurer {
+
+	private final EndpointRegistrations registrations;
+
+	private final BeanFactory beans;
+
+	public KafkaListeners(EndpointRegistrations registrations, BeanFactory beans) {
+		this.registrations = registrations;
+		this.beans = beans;
+	}
+
+	@Override
+	public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
+		KafkaListenerEndpointRegistry registry = this.registrations.watch(KafkaListenerEndpointRegistry.class,
+				registrar.getEndpointRegistry(), KafkaListenerConfigUtils.KAFKA_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
+				new Kafka(this.beans));
+		if (registry != null) {
+			registrar.setEndpointRegistry(registry);
+		}
+	}
+
+	private record Kafka(BeanFactory beans) implements Broker {
+
+		@Override
+		public @Nullable Listener listenerOf(Object endpoint) {
+			if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> method) || method.getBean() == null) {
+				return null;
+			}
+			boolean onClass = endpoint instanceof MultiMethodKafkaListenerEndpoint;
+			// The endpoints of retry topics refer to their bean indirectly
+			if (method.getBean() instanceof EndpointHandlerMethod handler) {
+				Object bean = handler.resolveBean(this.beans);
+				return new Listener(bean,
+						(onClass || handler instanceof EndpointHandlerMultiMethod) ? null : handler.getMethod());
+			}
+			return new Listener(method.getBean(), onClass ? null : method.getMethod());
+		}
+
+		@Override
+		public void prepareEndpoint(Object endpoint, LeaderListener listener, HandBack handBack) {
+			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
+				.read(MethodKafkaListenerEndpoint.class, "errorHandler", endpoint);
+			if (own != null
+					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
+				((MethodKafkaListenerEndpoint<?, ?>) endpoint)
+					.setErrorHandler(KafkaErrorHandling.ofListener(own, handBack));
+			}
+		}
+
+		@Override
+		public void prepare(SmartLifecycle container, ContainerControl control) {
+			if (container instanceof AbstractMessageListenerContainer<?, ?> kafka) {
+				KafkaErrorHandling.guard(kafka, control);
+				// A consumer that commits by itself would commit the rest of its poll
+				if (!commitsAutomatically(kafka)) {
+					kafka.getContainerProperties().setStopImmediate(true);
+				}
+			}
+		}
+
+		@Override
+		public void inspect(SmartLifecycle container, Consumer<String> warnings) {
+			if (!(container instanceof AbstractMessageListenerContainer<?, ?> kafka)) {
+				warnings.accept("can lose a record when the leader loses its role, because a "
+						+ container.getClass().getSimpleName() + " cannot be made to return one. Make sure that its "
+						+ "error handling does not acknowledge a NotLeaderException or a LeaseLostException");
+				return;
+			}
+			if (kafka.isAutoStartup()) {
+				// Without the annotation, a missing group id stops the application too
+				kafka.checkGroupId();
+			}
+			if (commitsAutomatically(kafka)) {
+				warnings.accept("can lose records when the leader loses its role, because its consumer commits "
+						+ "records that were not handled. Set spring.kafka.consumer.enable-auto-commit=false");
+			}
+		}
+
+		private static boolean commitsAutomatically(AbstractMessageListenerContainer<?, ?> container) {
+			String key = ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG;
+			Object value = container.getContainerProperties().getKafkaConsumerProperties().get(key);
+			if (value == null && ListenerProxies.read(AbstractMessageListenerContainer.class, "consumerFactory",
+					container) instanceof ConsumerFactory<?, ?> consumers) {
+				value = consumers.getConfigurationProperties().get(key);
+			}
+			return Boolean.parseBoolean(Objects.toString(value).strip());
+		}
+
+		@Override
+		public void setAutoStartup(SmartLifecycle container, boolean autoStartup) {
+			((MessageListenerContainer) container).setAutoStartup(autoStartup);
+		}
+
+		@Override
+		public boolean isRegistryStateful() {
+			return true;
+		}
+
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.quorumlock.spring.listener;
+
+import java.lang.reflect.Field;
+import java.util.Arrays;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.util.ReflectionUtils;
+
+/** Wraps the objects of a messaging library, and reads the settings that it hides. */
+final class ListenerProxies {
+
+	private ListenerProxies() {
+	}
+
+	/**
+	 * Returns a proxy that passes all calls through an interceptor.
+	 * @param type the class or the interface of the proxy
+	 * @param others further interfaces, which the proxy has if the target has them
+	 */
+	static Object around(Class<?> type, Object target, MethodInterceptor interceptor, Class<?>... others) {
+		ProxyFactory factory = factory(type, target);
+		Arrays.stream(others).filter((other) -> other.isInstance(target)).forEach(factory::addInterface);
+		factory.addAdvice(interceptor);
+		return factory.getProxy(type.getClassLoader());
+	}
+
+	/** Generates the class that {@link #around} uses, for ahead-of-time processing. */
+	static Class<?> proxyClass(Class<?> type) {
+		ProxyFactory factory = factory(type, type);
+		factory.addAdvice((MethodInterceptor) (call) -> call.proceed());
+		return factory.getProxyClass(type.getClassLoader());
+	}
+
+	private static ProxyFactory factory(Class<?> type, Object target) {
+		ProxyFactory factory = new ProxyFactory();
+		factory.setTargetSource(new SingletonTargetSource(target) {
+
+			@Override
+			public Class<?> getTargetClass() {
+				return type.isInterface() ? target.getClass() : type;
+			}
+
+		});
+		if (type.isInterface()) {
+			factory.addInterface(type);
+		}
+		else {
+			factory.setProxyTargetClass(true);
+		}
+		return factory;
+	}
+
+	/** Reads a setting that has a public setter or constructor but no public getter. */
+	static @Nullable Object read(Class<?> type, String name, Object target) {
+		Field field = ReflectionUtils.findField(type, name);
+		if (field == null) {
+			throw new IllegalStateException("@LeaderOnly cannot control a listener with this version of "
+					+ type.getName() + ", which has no field '" + name + "'. Update lock-spring-boot-starter");
+		}
+		ReflectionUtils.makeAccessible(field);
+		return ReflectionUtils.getField(field, target);
+	}
+
+}

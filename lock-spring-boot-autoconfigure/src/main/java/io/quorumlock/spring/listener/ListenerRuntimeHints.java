@@ -1,0 +1,73 @@
+package io.quorumlock.spring.listener;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Prepares what {@link ListenerProxies} needs in a native image, for those messaging
+ * libraries that the application has.
+ */
+public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
+
+	private static final String KAFKA = "org.springframework.kafka.";
+
+	private static final String RABBIT = "org.springframework.amqp.rabbit.listener.";
+
+	private static final String JMS = "org.springframework.jms.";
+
+	/** Each entry is the class of a proxy, or its interfaces. */
+	private static final List<List<String>> PROXIES = List.of(List.of(KAFKA + "config.KafkaListenerEndpointRegistry"),
+			List.of(KAFKA + "config.KafkaListenerContainerFactory"), List.of(KAFKA + "listener.CommonErrorHandler"),
+			List.of(KAFKA + "listener.AfterRollbackProcessor"),
+			List.of(KAFKA + "listener.AfterRollbackProcessor", KAFKA + "listener.DeliveryAttemptAware"),
+			List.of(RABBIT + "RabbitListenerEndpointRegistry"), List.of(RABBIT + "RabbitListenerContainerFactory"),
+			List.of(JMS + "config.JmsListenerEndpointRegistry"), List.of(JMS + "config.JmsListenerContainerFactory"));
+
+	private static final Map<String, String> FIELDS = Map.of(KAFKA + "config.MethodKafkaListenerEndpoint",
+			"errorHandler", KAFKA + "listener.AbstractMessageListenerContainer", "consumerFactory",
+			RABBIT + "AbstractMessageListenerContainer", "adviceChain",
+			JMS + "listener.AbstractPollingMessageListenerContainer", "transactionManager");
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+		for (List<String> names : PROXIES) {
+			if (ClassUtils.isPresent(names.get(0), classLoader)) {
+				registerProxy(hints,
+						names.stream()
+							.map((name) -> ClassUtils.resolveClassName(name, classLoader))
+							.toArray(Class<?>[]::new));
+			}
+		}
+		FIELDS.forEach((type, name) -> {
+			Field field = ClassUtils.isPresent(type, classLoader)
+					? ReflectionUtils.findField(ClassUtils.resolveClassName(type, classLoader), name) : null;
+			if (field != null) {
+				hints.reflection().registerField(field);
+			}
+		});
+	}
+
+	private static void registerProxy(RuntimeHints hints, Class<?>[] types) {
+		for (Class<?> type : types) {
+			hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
+		if (types[0].isInterface()) {
+			hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(types));
+		}
+		else {
+			// Spring records each class that is generated during the processing
+			ListenerProxies.proxyClass(types[0]);
+		}
+	}
+
+}

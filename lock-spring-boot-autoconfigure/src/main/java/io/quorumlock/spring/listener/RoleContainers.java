@@ -1,0 +1,209 @@
+package io.quorumlock.spring.listener;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.LeadershipEvent;
+import io.quorumlock.election.LeadershipGranted;
+import io.quorumlock.election.LeadershipRevoked;
+import io.quorumlock.election.LeadershipRevoking;
+import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.spring.leader.ListenerGate;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.util.Assert;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * All containers of the application that follow the leader of a role. This class passes
+ * events on to them, and {@link ContainerControl} decides what each one does.
+ */
+public final class RoleContainers implements LeaderContainers, ListenerGate, DisposableBean {
+
+	/**
+	 * How long a caller waits until the containers have been told to start or stop. It
+	 * never waits for their messages.
+	 */
+	private static final Duration BRIEFLY = Duration.ofSeconds(1);
+
+	private static final Logger logger = LoggerFactory.getLogger(RoleContainers.class);
+
+	private final List<ControlThread> threads = new CopyOnWriteArrayList<>();
+
+	private final Set<Method> methods = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> addedRoles = ConcurrentHashMap.newKeySet();
+
+	private final Supplier<LeaderElection> election;
+
+	private final Consumer<String> campaign;
+
+	private final ApplicationContext context;
+
+	private boolean refreshed;
+
+	/**
+	 * Creates an instance without containers.
+	 * @param campaign makes the application campaign for a role once it is ready
+	 */
+	public RoleContainers(Supplier<LeaderElection> election, Consumer<String> campaign, ApplicationContext context) {
+		this.election = SingletonSupplier.of(election);
+		this.campaign = campaign;
+		this.context = context;
+	}
+
+	@Override
+	public void add(String role, Lifecycle container) {
+		LockName.requireLegal("role", role);
+		Assert.notNull(container, "'container' must not be null");
+		add(create(new Container("the container " + container.getClass().getName(), role, container, true, () -> true,
+				false)), Set.of());
+		this.addedRoles.add(role);
+		this.campaign.accept(role);
+	}
+
+	/** Creates the control of a container, which does nothing until it is added. */
+	ControlThread create(Container container) {
+		return new ControlThread(container, () -> this.election.get().leadership(container.role()), Ticker.system());
+	}
+
+	synchronized void add(ControlThread thread, Collection<Method> listeners) {
+		Container container = thread.control().container();
+		Assert.isTrue(threadsOf(container.lifecycle()).findAny().isEmpty(),
+				() -> "Cannot add " + container.name() + ", because it follows a role already. Add it only once");
+		this.methods.addAll(listeners);
+		this.threads.add(thread);
+		if (this.refreshed) {
+			thread.begin();
+		}
+	}
+
+	/** Returns whether the application has added a container of its own for a role. */
+	public boolean hasAdded(String role) {
+		return this.addedRoles.contains(role);
+	}
+
+	@Override
+	public void stop(Lifecycle container) {
+		want(container, false);
+	}
+
+	@Override
+	public void start(Lifecycle container) {
+		want(container, true);
+	}
+
+	private void want(Lifecycle container, boolean running) {
+		Assert.notNull(container, "'container' must not be null");
+		Assert
+			.isTrue(threadsOf(container).findAny().isPresent(), () -> "The container " + container.getClass().getName()
+					+ " does not follow a role. Put @LeaderOnly on its listener, or add it to LeaderContainers first");
+		awaitBriefly(threadsOf(container), (thread) -> thread.submit((control) -> control.want(running)));
+	}
+
+	@Override
+	public boolean delivers(Method method) {
+		return !this.methods.isEmpty() && this.methods.contains(method);
+	}
+
+	@Override
+	public @Nullable Lease admit(String role) {
+		List<ContainerControl> controls = threadsOf(role).map(ControlThread::control).toList();
+		for (ContainerControl control : controls) {
+			Lease share = control.share();
+			if (share != null) {
+				return share;
+			}
+		}
+		controls.forEach(ContainerControl::handsBack);
+		return null;
+	}
+
+	@EventListener
+	synchronized void onRefreshed(ContextRefreshedEvent event) {
+		if (event.getApplicationContext().equals(this.context) && !this.refreshed) {
+			this.refreshed = true;
+			this.threads.forEach(ControlThread::begin);
+		}
+	}
+
+	/** Comes first, so that a restarted container stops on a follower without delay. */
+	@EventListener
+	@Order(Ordered.HIGHEST_PRECEDENCE)
+	void onStarted(ContextStartedEvent event) {
+		if (event.getApplicationContext().equals(this.context)) {
+			awaitBriefly(this.threads.stream(), (thread) -> thread.submit(ContainerControl::restarted));
+		}
+	}
+
+	/** Comes first, so that no other listener can delay the stop or prevent it. */
+	@EventListener({ LeadershipRevoking.class, LeadershipRevoked.class })
+	@Order(Ordered.HIGHEST_PRECEDENCE)
+	void onEnding(LeadershipEvent event) {
+		follow(event);
+	}
+
+	@EventListener
+	void onGranted(LeadershipGranted event) {
+		follow(event);
+	}
+
+	private void follow(LeadershipEvent event) {
+		awaitBriefly(threadsOf(event.role()), (thread) -> thread.submit(ContainerControl::follow));
+	}
+
+	@Override
+	public void destroy() {
+		awaitBriefly(this.threads.stream(), ControlThread::close);
+	}
+
+	private Stream<ControlThread> threadsOf(String role) {
+		return this.threads.stream().filter((thread) -> thread.control().container().role().equals(role));
+	}
+
+	private Stream<ControlThread> threadsOf(Object container) {
+		return this.threads.stream().filter((thread) -> thread.control().container().lifecycle() == container);
+	}
+
+	private static void awaitBriefly(Stream<ControlThread> threads,
+			Function<ControlThread, CompletableFuture<Void>> step) {
+		try {
+			CompletableFuture.allOf(threads.map(step).toArray(CompletableFuture<?>[]::new))
+				.get(BRIEFLY.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			logger.debug("A listener container is still starting or stopping", ex);
+		}
+	}
+
+}

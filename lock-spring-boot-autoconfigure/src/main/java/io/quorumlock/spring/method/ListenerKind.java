@@ -1,0 +1,129 @@
+package io.quorumlock.spring.method;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Whether a method receives messages from a caller that takes a normal return for
+ * success. Skipping such a method loses the message. Everything is recognized by name, so
+ * none of the libraries is needed.
+ */
+public enum ListenerKind {
+
+	/** The method is not a message listener. */
+	NONE,
+
+	/** A listener of Kafka, RabbitMQ or JMS, whose container follows the leader. */
+	MANAGED,
+
+	/** A listener whose container only the application can start and stop. */
+	UNMANAGED,
+
+	/** A listener for events that Spring Modulith stores until they are handled. */
+	PERSISTENT_EVENT;
+
+	private static final String KAFKA = "org.springframework.kafka.annotation.";
+
+	private static final String RABBIT = "org.springframework.amqp.rabbit.annotation.";
+
+	private static final String JMS = "org.springframework.jms.annotation.";
+
+	private static final String PULSAR = "org.springframework.pulsar.";
+
+	private static final String SQS = "io.awspring.cloud.sqs.annotation.";
+
+	private static final Set<String> HANDLERS = Set.of(KAFKA + "KafkaHandler", RABBIT + "RabbitHandler");
+
+	private static final Set<String> MANAGED_ANNOTATIONS = Set.of(KAFKA + "KafkaListener", KAFKA + "KafkaListeners",
+			KAFKA + "KafkaHandler", KAFKA + "DltHandler", RABBIT + "RabbitListener", RABBIT + "RabbitListeners",
+			RABBIT + "RabbitHandler", JMS + "JmsListener", JMS + "JmsListeners");
+
+	private static final Set<String> UNMANAGED_ANNOTATIONS = Set.of(SQS + "SqsListener", SQS + "SqsHandler",
+			"io.awspring.cloud.messaging.listener.annotation.SqsListener", PULSAR + "annotation.PulsarListener",
+			PULSAR + "annotation.PulsarListeners", PULSAR + "annotation.PulsarReader",
+			PULSAR + "reactive.config.annotation.ReactivePulsarListener",
+			"org.springframework.amqp.client.annotation.AmqpListener",
+			"com.azure.spring.messaging.servicebus.implementation.core.annotation.ServiceBusListener");
+
+	/** Interfaces whose {@code onMessage} methods are called by a container. */
+	private static final Set<String> INTERFACES = Set.of("jakarta.jms.MessageListener",
+			"org.springframework.jms.listener.SessionAwareMessageListener",
+			"org.springframework.kafka.listener.GenericMessageListener",
+			"org.springframework.amqp.core.MessageListener", "io.awspring.cloud.sqs.listener.MessageListener",
+			"org.apache.rocketmq.spring.core.RocketMQListener");
+
+	private static final Set<String> MODULITH_ANNOTATIONS = Set.of(
+			"org.springframework.modulith.events.ApplicationModuleListener",
+			"org.springframework.modulith.ApplicationModuleListener");
+
+	private static final String TRANSACTIONAL_LISTENER = "org.springframework.transaction.event.TransactionalEventListener";
+
+	private static final String MODULITH_REGISTRY = "org.springframework.modulith.events.core.EventPublicationRegistry";
+
+	private static final String STREAM = "org.springframework.cloud.stream.function.FunctionConfiguration";
+
+	/** Returns the kind of a method of a bean. */
+	public static ListenerKind of(Class<?> type, Method method) {
+		MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+		if (hasAny(annotations, MANAGED_ANNOTATIONS)) {
+			return MANAGED;
+		}
+		if (hasAny(annotations, UNMANAGED_ANNOTATIONS) || implementsListener(type, method)
+				|| isStreamFunction(type, method)) {
+			return UNMANAGED;
+		}
+		return (hasAny(annotations, MODULITH_ANNOTATIONS) || isStoredByModulith(type, annotations)) ? PERSISTENT_EVENT
+				: NONE;
+	}
+
+	/** Returns whether the method handles messages for a listener on its class. */
+	public static boolean isHandler(Method method) {
+		return hasAny(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY), HANDLERS);
+	}
+
+	/**
+	 * Returns whether the method creates a function that Spring Cloud Stream may bind to
+	 * a destination.
+	 */
+	public static boolean createsStreamFunction(Class<?> type, Method method) {
+		return List.of(Consumer.class, Function.class).contains(method.getReturnType())
+				&& MergedAnnotations.from(method).isPresent("org.springframework.context.annotation.Bean")
+				&& ClassUtils.isPresent(STREAM, type.getClassLoader());
+	}
+
+	private static boolean hasAny(MergedAnnotations annotations, Set<String> names) {
+		return annotations.stream().anyMatch((annotation) -> names.contains(annotation.getType().getName()));
+	}
+
+	private static boolean implementsListener(Class<?> type, Method method) {
+		return method.getName().startsWith("onMessage") && extendsListener(type);
+	}
+
+	private static boolean extendsListener(Class<?> type) {
+		Class<?> parent = type.getSuperclass();
+		return INTERFACES.contains(type.getName()) || (parent != null && extendsListener(parent))
+				|| List.of(type.getInterfaces()).stream().anyMatch(ListenerKind::extendsListener);
+	}
+
+	private static boolean isStreamFunction(Class<?> type, Method method) {
+		boolean functional = (Consumer.class.isAssignableFrom(type) && method.getName().equals("accept"))
+				|| (Function.class.isAssignableFrom(type) && method.getName().equals("apply"));
+		return functional && ClassUtils.isPresent(STREAM, type.getClassLoader());
+	}
+
+	/** Spring Modulith stores an event for each listener that runs after the commit. */
+	private static boolean isStoredByModulith(Class<?> type, MergedAnnotations annotations) {
+		MergedAnnotation<?> listener = annotations.get(TRANSACTIONAL_LISTENER);
+		return listener.isPresent() && listener.hasDefaultValue("phase")
+				&& ClassUtils.isPresent(MODULITH_REGISTRY, type.getClassLoader());
+	}
+
+}
