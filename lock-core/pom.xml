@@ -34,6 +34,12 @@
 			<groupId>org.slf4j</groupId>
 			<artifactId>slf4j-api</artifactId>
 		</dependency>
+		<dependency>
+			<!-- For one annotation on LockManager, which only the Kotlin compiler reads -->
+			<groupId>org.jetbrains.kotlin</groupId>
+			<artifactId>kotlin-stdlib</artifactId>
+			<scope>provided</scope>
+		</dependency>
 
 		<!-- Test -->
 		<dependency>
