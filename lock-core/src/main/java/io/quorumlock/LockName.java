@@ -108,6 +108,29 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	}
 
 	/**
+	 * The key that an annotated method locks for an array of bytes: {@code (bytes)},
+	 * followed by the SHA-256 of the bytes in hexadecimal.
+	 * @param bytes the data, of any length except zero
+	 * @return the key
+	 * @throws IllegalArgumentException if the array is empty
+	 */
+	public static String keyOf(byte[] bytes) {
+		return ArrayDigest.of(bytes);
+	}
+
+	/**
+	 * The key that an annotated method locks for an array of characters: {@code (chars)},
+	 * followed by the SHA-256 of their UTF-16 code units, high byte first, in
+	 * hexadecimal. It differs from the key of a string with the same characters.
+	 * @param chars the data, of any length except zero
+	 * @return the key
+	 * @throws IllegalArgumentException if the array is empty
+	 */
+	public static String keyOf(char[] chars) {
+		return ArrayDigest.of(chars);
+	}
+
+	/**
 	 * The name under which instances compete for a role. No other lock name equals it.
 	 * @param role the role
 	 * @return the lock name
@@ -211,7 +234,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 		}
 		if (key.length() > MAX_KEY_LENGTH) {
 			throw new IllegalArgumentException("The key of lock '" + name + "' has " + key.length()
-					+ " characters, at most " + MAX_KEY_LENGTH + " are allowed: use an id or a hash of it");
+					+ " characters, at most " + MAX_KEY_LENGTH + " are allowed: use an id, or a hash of the text. "
+					+ "A key that is a byte[] is hashed for you; in code, call LockName.keyOf(bytes)");
 		}
 		if (hasLoneSurrogate(key)) {
 			throw new IllegalArgumentException(

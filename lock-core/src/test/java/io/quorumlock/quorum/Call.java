@@ -1,6 +1,7 @@
 package io.quorumlock.quorum;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -31,8 +32,12 @@ public final class Call {
 	}
 
 	public Call(Client client, LeaseRequest request, Duration wait) {
+		this(client, request, List.of(), wait);
+	}
+
+	public Call(Client client, LeaseRequest request, List<String> oneOf, Duration wait) {
 		this.client = client;
-		this.cancellation = client.manager().engine().acquire(request, wait, (outcome) -> this.result = outcome);
+		this.cancellation = client.manager().engine().acquire(request, oneOf, wait, (outcome) -> this.result = outcome);
 	}
 
 	public Client client() {

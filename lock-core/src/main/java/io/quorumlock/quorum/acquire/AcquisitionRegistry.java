@@ -2,6 +2,7 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.quorumlock.LockName;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
@@ -17,12 +19,16 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The acquisitions under way. Confined to the engine's thread, except for {@link #acquire
  * acquire}.
  */
 public final class AcquisitionRegistry {
+
+	private static final Logger logger = LoggerFactory.getLogger(AcquisitionRegistry.class);
 
 	/** How long a shutdown waits at most for a slow store to extend a shortest hold. */
 	private static final Duration SHUTDOWN_PATIENCE = Duration.ofSeconds(2);
@@ -43,6 +49,11 @@ public final class AcquisitionRegistry {
 
 	private final Backoff backoff;
 
+	private final FreeLockFinder finder;
+
+	/** The names of the locks that {@link #warnOfTakenKeys} has warned of. */
+	private final Set<String> warned = new HashSet<>();
+
 	private final Set<Acquisition> underWay = new LinkedHashSet<>();
 
 	private boolean closed;
@@ -57,6 +68,7 @@ public final class AcquisitionRegistry {
 		this.leaseNumbers = leaseNumbers;
 		this.tokens = new TokenClock(thread.ticker());
 		this.backoff = new Backoff(settings.retry(), entropy);
+		this.finder = new FreeLockFinder(nodes, settings, entropy);
 	}
 
 	/**
@@ -105,6 +117,22 @@ public final class AcquisitionRegistry {
 
 	Backoff backoff() {
 		return this.backoff;
+	}
+
+	FreeLockFinder finder() {
+		return this.finder;
+	}
+
+	/** Explains, once for each name, why a call does not get a lock that is free. */
+	void warnOfTakenKeys(LockName lock) {
+		if (this.warned.add(lock.name())) {
+			logger.atWarn()
+				.addKeyValue("lock", lock.name())
+				.log("A call cannot get lock '{}' for an array, because the keys that versions up to 0.3 use for the "
+						+ "elements of the array are all taken, either by an instance of such a version or by calls "
+						+ "for other arrays. If no such instance is left, set lock.former-array-keys to false",
+						lock.name());
+		}
 	}
 
 	Attempt attempt(QuorumRequest request, Acquisition acquisition) {

@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.quorumlock.LockName;
 
@@ -14,9 +15,10 @@ import io.quorumlock.LockName;
  * @param tokens how many tokens to reserve for holders that follow each other
  * @param queued whether to wait in the queues of the nodes
  * @param polling whether the caller expects its turn soon, and no message to tell it
+ * @param oneOf further keys, of which the lease has to include any one; usually empty
  */
 public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens,
-		boolean queued, boolean polling) {
+		boolean queued, boolean polling, List<String> oneOf) {
 
 	/** How often a polling caller asks again before its pauses grow: for about 2 s. */
 	private static final int SHORT_PAUSES = 32;
@@ -28,7 +30,7 @@ public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime
 
 	/** Creates a request whose pauses grow from the start. */
 	public QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens, boolean queued) {
-		this(lock, leaseTime, waitTime, above, tokens, queued, false);
+		this(lock, leaseTime, waitTime, above, tokens, queued, false, List.of());
 	}
 
 	/** The step of the backoff for the first, second, … pause in the queues. */
@@ -36,9 +38,9 @@ public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime
 		return this.polling ? Math.max(1, pause - SHORT_PAUSES) : pause;
 	}
 
-	/** The same request, without waiting in the queues of the nodes. */
-	QuorumRequest unqueued() {
-		return new QuorumRequest(this.lock, this.leaseTime, this.waitTime, this.above, this.tokens, false);
+	/** The same request for several keys, without waiting in the queues of the nodes. */
+	QuorumRequest unqueued(LockName keys) {
+		return new QuorumRequest(keys, this.leaseTime, this.waitTime, this.above, this.tokens, false);
 	}
 
 	/**

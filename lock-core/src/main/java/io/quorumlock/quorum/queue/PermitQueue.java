@@ -285,7 +285,7 @@ final class PermitQueue {
 	}
 
 	/** What the callers of a queue have in common. */
-	record Key(LockName lock, int permits, Duration leaseTime) {
+	record Key(LockName lock, List<String> oneOf, int permits, Duration leaseTime) {
 	}
 
 	private enum State {
@@ -330,7 +330,7 @@ final class PermitQueue {
 			long request = ++this.requests;
 			Runnable cancellation = PermitQueue.this.queues.acquisitions()
 				.acquire(new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
-						this.fence, 1, true), this::granted, this::failed);
+						this.fence, 1, true, false, PermitQueue.this.key.oneOf()), this::granted, this::failed);
 			// It may have failed at once, and been followed by the next
 			if (request == this.requests) {
 				this.withdrawal = cancellation;

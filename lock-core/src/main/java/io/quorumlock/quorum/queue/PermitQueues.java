@@ -47,7 +47,7 @@ final class PermitQueues {
 
 	/** Waits for a permit, and returns what ends the wait. */
 	Runnable enter(QueuedCaller caller) {
-		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.request().permits(),
+		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.oneOf(), caller.request().permits(),
 				caller.leaseTime());
 		thread().run(() -> queue(key).enter(caller), () -> caller.refuse(new AcquireResult.Closed()));
 		return () -> {

@@ -1,11 +1,14 @@
 package io.quorumlock.quorum.queue;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LockListener;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueuedCaller {
 
 	private final LeaseRequest request;
+
+	private final List<String> oneOf;
 
 	private final Duration leaseTime;
 
@@ -41,9 +46,10 @@ public final class QueuedCaller {
 	private @Nullable Runnable withdrawal;
 
 	/** The wait begins now. The result is told unless the caller gives up. */
-	public QueuedCaller(LeaseRequest request, Duration leaseTime, Duration wait, Consumer<AcquireResult> result,
-			Ticker ticker, LockListener events) {
+	public QueuedCaller(LeaseRequest request, List<String> oneOf, Duration leaseTime, Duration wait,
+			Consumer<AcquireResult> result, Ticker ticker, LockListener events) {
 		this.request = request;
+		this.oneOf = oneOf;
 		this.leaseTime = leaseTime;
 		this.waitNanos = wait.toNanos();
 		this.result = result;
@@ -56,6 +62,16 @@ public final class QueuedCaller {
 
 	LeaseRequest request() {
 		return this.request;
+	}
+
+	/** The further keys, of which the lease has to include any one; usually empty. */
+	List<String> oneOf() {
+		return this.oneOf;
+	}
+
+	/** Whether a lease that was granted for another caller includes such a key. */
+	boolean accepts(LockName granted) {
+		return this.oneOf.isEmpty() || !Collections.disjoint(this.oneOf, granted.keys());
 	}
 
 	Duration leaseTime() {
