@@ -64,10 +64,10 @@ public @interface DistributedLock {
 	 * A SpEL expression over the arguments, as with {@code @Cacheable}, such as
 	 * {@code #order.id}, {@code #p0} or {@code #root.methodName}. Calls with different
 	 * keys do not block each other. A collection or an array, such as <code>{#from,
-	 * #to}</code>, locks all its elements at once, or none. May contain
-	 * <code>${…}</code>, which is resolved before the expression is parsed. A key that is
-	 * {@code null} or blank, or has such an element, is refused. Default: the name alone
-	 * is locked.
+	 * #to}</code>, locks all its elements at once, or none. But a {@code byte[]} or
+	 * {@code char[]} is one key. May contain <code>${…}</code>, which is resolved before
+	 * the expression is parsed. A key that is {@code null} or blank, or has such an
+	 * element, is refused. Default: the name alone is locked.
 	 * @return the expression
 	 */
 	String key() default "";

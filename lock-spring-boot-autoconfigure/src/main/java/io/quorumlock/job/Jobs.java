@@ -39,8 +39,8 @@ public interface Jobs {
 	 * item.
 	 * @param <T> the type of the items
 	 * @param name the name of the lock, of which the items are the keys
-	 * @param items the ids of the items: texts, numbers, or other values that may be the
-	 * key of a lock
+	 * @param items the ids of the items: texts, numbers, arrays of bytes, or other values
+	 * that may be the key of a lock
 	 * @param threads how many items each instance runs at a time
 	 * @param action the work for one item
 	 * @throws IllegalArgumentException if the name cannot be that of a lock; an item that

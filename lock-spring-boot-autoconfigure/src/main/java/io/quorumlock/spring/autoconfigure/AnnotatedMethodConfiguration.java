@@ -81,7 +81,8 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<BlockReports> reports, ObjectProvider<ScheduledRuns> runs, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
 		LockSourceResolver sources = new LockSourceResolver(locks::getObject,
-				isObserving(environment) ? reports::getObject : null, runs::getObject);
+				isObserving(environment) ? reports::getObject : null, runs::getObject,
+				Binder.get(environment).bind("lock.former-array-keys", Boolean.class).orElse(true));
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
 						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
+import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -27,18 +28,23 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 
 	private final Supplier<ScheduledRuns> runs;
 
+	private final boolean formerArrayKeys;
+
 	/**
 	 * New sources.
 	 * @param locks the lock manager, asked for at the first call
 	 * @param observed in observe mode, takes reports of calls that would have been
 	 * blocked; {@code null} to block them
 	 * @param runs the runs of scheduled methods, asked for at the first one
+	 * @param formerArrayKeys whether a call whose key is an array excludes versions up to
+	 * 0.3
 	 */
 	public LockSourceResolver(Supplier<LockManager> locks, @Nullable Supplier<BlockReports> observed,
-			Supplier<ScheduledRuns> runs) {
+			Supplier<ScheduledRuns> runs, boolean formerArrayKeys) {
 		this.locks = SingletonSupplier.of(locks);
 		this.observed = (observed != null) ? SingletonSupplier.of(observed) : null;
 		this.runs = SingletonSupplier.of(runs);
+		this.formerArrayKeys = formerArrayKeys;
 	}
 
 	@Override
@@ -48,26 +54,29 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 		}
 		ScheduledJob job = definition.job();
 		Trigger trigger = (job != null) ? Trigger.ofCall() : null;
-		LeaseRequest request = definition.request(call);
-		LockSource locked = new LockSource(this.locks.get(), request, definition, null);
+		CallKeys keys = definition.keys(call, this.formerArrayKeys);
+		LeaseRequest request = definition.request(keys.lock());
+		LockSource locked = new LockSource(this.locks.get(), request, keys.formerKeys(), definition, null);
 		if (job == null || trigger == null) {
 			return locked;
 		}
-		LockSource once = new LockSource(this.locks.get(), LockDefinition.scheduled(request, trigger), definition,
-				null);
+		LockSource once = new LockSource(this.locks.get(), LockDefinition.scheduled(request, trigger),
+				keys.formerKeys(), definition, null);
 		return new ScheduledSource(once, locked, () -> ScheduledCall.of(this.runs.get(), job, trigger));
 	}
 
 	private @Nullable LeaseSource observed(LockDefinition definition, MethodCall call, BlockReports reports) {
+		CallKeys keys;
 		LeaseRequest request;
 		try {
-			request = definition.request(call).withWaitTime(Duration.ZERO);
+			keys = definition.keys(call, this.formerArrayKeys);
+			request = definition.request(keys.lock()).withWaitTime(Duration.ZERO);
 		}
 		catch (IllegalArgumentException ex) {
 			reports.refused(LockName.of(definition.name()).in(definition.scope()), ex);
 			return null;
 		}
-		return new LockSource(this.locks.get(), request, definition, reports);
+		return new LockSource(this.locks.get(), request, keys.formerKeys(), definition, reports);
 	}
 
 }

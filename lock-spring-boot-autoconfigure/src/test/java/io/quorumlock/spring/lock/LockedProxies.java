@@ -34,18 +34,18 @@ final class LockedProxies {
 	}
 
 	static <T> T of(Supplier<LockManager> locks, T target) {
-		return proxy(target, true, new LockSourceResolver(locks, null, NoScheduledRuns::create),
+		return proxy(target, true, new LockSourceResolver(locks, null, NoScheduledRuns::create, true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T of(LockManager locks, T target, boolean classProxy) {
-		return proxy(target, classProxy, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create),
+		return proxy(target, classProxy, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T observed(LockManager locks, T target, AmbientTransaction transaction, CallObservations observations) {
-		return proxy(target, true, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create), transaction,
-				observations);
+		return proxy(target, true, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
+				transaction, observations);
 	}
 
 	static <T> T observeMode(LockManager locks, T target, BlockReports reports) {
@@ -58,7 +58,7 @@ final class LockedProxies {
 
 	static <T> T observeMode(LockManager locks, T target, BlockReports reports, AmbientTransaction transaction,
 			CallObservations observations) {
-		return proxy(target, true, new LockSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create),
+		return proxy(target, true, new LockSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create, true),
 				transaction, observations);
 	}
 

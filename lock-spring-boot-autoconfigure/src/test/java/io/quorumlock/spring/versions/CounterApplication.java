@@ -107,6 +107,9 @@ class CounterApplication {
 					else if (words[0].equals("catalog")) {
 						answer = context.getBean(Catalog.class).answer(List.of(words).subList(1, words.length));
 					}
+					else if (words[0].equals("documents")) {
+						answer = context.getBean(Documents.class).answer(List.of(words).subList(1, words.length));
+					}
 					else {
 						context.getBean(CounterApplication.class).run(words, number);
 					}
@@ -140,6 +143,9 @@ class CounterApplication {
 		SpringApplicationBuilder application = new SpringApplicationBuilder(CounterApplication.class);
 		if (List.of(properties).contains(Catalog.ARGUMENT)) {
 			application.sources(Catalog.class);
+		}
+		if (List.of(properties).contains(Documents.ARGUMENT)) {
+			application.sources(Documents.class);
 		}
 		return application
 			.sources(Configurations.getClasses(AutoConfigurations.of(configurations.toArray(Class[]::new)),

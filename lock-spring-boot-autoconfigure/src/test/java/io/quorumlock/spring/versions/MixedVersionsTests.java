@@ -2,9 +2,12 @@ package io.quorumlock.spring.versions;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -150,6 +154,43 @@ class MixedVersionsTests {
 		assertThat(second.ask("catalog permit")).isEqualTo("granted");
 		assertThat(first.ask("catalog permit")).isEqualTo("refused");
 		assertThat(second.ask("catalog permit")).isEqualTo("refused");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS" })
+	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
+		use(release, product, "arrays");
+		this.properties.add(Documents.ARGUMENT);
+		List<String> keys = List.of(digest(0), "chars secret");
+		start(present);
+		List<Long> tokens = keys.stream().map((key) -> open(present, "try", key)).toList();
+		// The released version starts while the locks are held, as in a rollback
+		start(this.released);
+		keys.forEach((key) -> assertThat(this.released.ask("documents try " + key)).isEqualTo(Documents.REFUSED));
+		for (int i = 1; i <= 50; i++) {
+			open(present, "try", digest(i));
+		}
+		present.run("documents close");
+		for (int i = 0; i < keys.size(); i++) {
+			long token = open(this.released, "wait", keys.get(i));
+			assertThat(present.ask("documents try " + keys.get(i))).isEqualTo(Documents.REFUSED);
+			this.released.run("documents close");
+			assertThat(token).isGreaterThan(tokens.get(i)).isLessThan(open(present, "wait", keys.get(i)));
+			present.run("documents close");
+		}
+		this.released.run("stop");
+		present.run("stop");
+	}
+
+	private static long open(VersionJvm version, String how, String key) {
+		String answer = version.ask("documents " + how + " " + key);
+		assertThat(answer).as(key).containsOnlyDigits();
+		return Long.parseLong(answer);
+	}
+
+	private static String digest(int document) throws NoSuchAlgorithmException {
+		byte[] digest = MessageDigest.getInstance("SHA-256").digest(new byte[] { (byte) document });
+		return "bytes " + HexFormat.of().formatHex(digest);
 	}
 
 	/** Version 0.1 keeps its locks elsewhere, so the nodes must not be shared with it. */

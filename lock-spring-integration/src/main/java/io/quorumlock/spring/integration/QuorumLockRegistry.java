@@ -58,11 +58,11 @@ public final class QuorumLockRegistry
 	/**
 	 * Returns the lock of a key, the same for all callers as long as it is held or
 	 * referred to.
-	 * @param lockKey the key, a string
+	 * @param lockKey the key: a string, a {@code byte[]} or a {@code char[]}
 	 * @return the lock; its methods throw {@link QuorumUnavailableException} if too few
 	 * nodes answer, those that wait without limit only after ten seconds
-	 * @throws IllegalArgumentException if the key is not a string, blank or longer than
-	 * {@value LockName#MAX_KEY_LENGTH} characters
+	 * @throws IllegalArgumentException if the key is of another type, empty, blank or
+	 * longer than {@value LockName#MAX_KEY_LENGTH} characters
 	 */
 	@Override
 	public DistributedLock obtain(Object lockKey) {
@@ -102,8 +102,18 @@ public final class QuorumLockRegistry
 	}
 
 	private LeasedLock lock(Object lockKey) {
-		Assert.isInstanceOf(String.class, lockKey, "The key of a lock must be a string");
-		return this.locks.get(LockName.of(this.name, (String) lockKey));
+		return this.locks.get(LockName.of(this.name, text(lockKey)));
+	}
+
+	private static String text(Object lockKey) {
+		if (lockKey instanceof byte[] bytes) {
+			return LockName.keyOf(bytes);
+		}
+		if (lockKey instanceof char[] chars) {
+			return LockName.keyOf(chars);
+		}
+		Assert.isInstanceOf(String.class, lockKey, "The key of a lock must be a string, a byte[] or a char[]");
+		return (String) lockKey;
 	}
 
 }

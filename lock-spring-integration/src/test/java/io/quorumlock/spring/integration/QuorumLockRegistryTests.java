@@ -86,7 +86,15 @@ class QuorumLockRegistryTests {
 	}
 
 	@Test
-	void keysOtherThanStringsAreRefused() {
+	void arrayIsOneKey() {
+		assertThat(this.registry.obtain(new byte[] { 1, 2 }))
+			.isSameAs(this.registry.obtain(LockName.keyOf(new byte[] { 1, 2 })));
+		assertThat(this.registry.obtain(new char[] { 1, 2 }))
+			.isSameAs(this.registry.obtain(LockName.keyOf(new char[] { 1, 2 })));
+	}
+
+	@Test
+	void keysOfOtherTypesAreRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.obtain(new Object()))
 			.withMessageContaining("must be a string");
 	}

@@ -73,6 +73,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param confirmRelease Whether a locked method returns only when the nodes have
  * confirmed the release. If not, an instance that does not wait for the lock may still
  * find it taken for a moment.
+ * @param formerArrayKeys Whether a call whose key is a byte or char array also locks one
+ * element of the array, to exclude instances of version 0.3 or earlier. Disable it when
+ * no such instance can start any more, as it limits how many arrays can be locked at a
+ * time.
  * @param mode Whether methods need their lock to run, or locks are only observed.
  * @param policy Which locks the application may take, and for how long.
  * @param locks Times for the locks of a name, which override those of the annotation.
@@ -93,10 +97,10 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		@Nullable Duration minNodeTimeout, @Nullable Duration restartGuard, @DefaultValue("1h") Duration maxClockSkew,
 		@DefaultValue("refuse") NodeSetConflict nodeSetConflict, @DefaultValue("2147483547") int advisorOrder,
 		@DefaultValue("defer") WithinTransaction transaction, @Nullable Boolean fenceTransactions,
-		@DefaultValue("false") boolean confirmRelease, @DefaultValue("enforce") LockMode mode,
-		@DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks, @DefaultValue ClockDrift clockDrift,
-		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Jdbc jdbc, @DefaultValue Leader leader,
-		@DefaultValue Shedlock shedlock) {
+		@DefaultValue("false") boolean confirmRelease, @DefaultValue("true") boolean formerArrayKeys,
+		@DefaultValue("enforce") LockMode mode, @DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks,
+		@DefaultValue ClockDrift clockDrift, @DefaultValue Retry retry, @DefaultValue Audit audit,
+		@DefaultValue Jdbc jdbc, @DefaultValue Leader leader, @DefaultValue Shedlock shedlock) {
 
 	/**
 	 * The order of the lock's advice if it is not set: a little outside of transactions.

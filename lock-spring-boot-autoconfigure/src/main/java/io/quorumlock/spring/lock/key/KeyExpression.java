@@ -78,15 +78,21 @@ public final class KeyExpression {
 	}
 
 	/**
-	 * The lock that a call needs.
+	 * The keys that a call needs.
+	 * @param withFormerKeys whether the call has to exclude versions up to 0.3
 	 * @throws IllegalLockKeyException if the result cannot be a key
 	 */
-	public LockName lockName(String name, MethodCall call) {
+	public CallKeys keys(String name, MethodCall call, boolean withFormerKeys) {
 		Object value = ObjectUtils.unwrapOptional(value(context(call)));
 		try {
+			String array = ArrayKeys.keyOf(value);
+			if (value != null && array != null) {
+				return new CallKeys(LockName.of(name, array),
+						withFormerKeys ? ArrayKeys.formerKeys(value, array) : List.of());
+			}
 			boolean several = value instanceof Collection || ObjectUtils.isArray(value);
 			List<String> texts = (value != null && several) ? texts(elements(value)) : List.of(text("", value));
-			return withCanonical(LockName.of(name, texts), value, call);
+			return new CallKeys(withCanonical(LockName.of(name, texts), value, call), List.of());
 		}
 		catch (IllegalLockKeyException ex) {
 			throw ex;
@@ -152,6 +158,10 @@ public final class KeyExpression {
 	private String text(String which, @Nullable Object value) {
 		if (value == null) {
 			throw refused(which + "is null: pass a value that tells this call from others", null);
+		}
+		String array = ArrayKeys.keyOf(value);
+		if (array != null) {
+			return array;
 		}
 		if (value instanceof Collection || value instanceof Map || value.getClass().isArray()) {
 			throw refused(which + "is of type " + ClassUtils.getShortName(value.getClass())

@@ -66,6 +66,10 @@ public final class KeyText {
 	}
 
 	public static String ofItem(@Nullable Object item) {
+		String array = ArrayKeys.keyOf(item);
+		if (array != null) {
+			return array;
+		}
 		if (item == null || !overrides(item.getClass(), "toString")) {
 			throw new IllegalArgumentException(
 					"An item is "

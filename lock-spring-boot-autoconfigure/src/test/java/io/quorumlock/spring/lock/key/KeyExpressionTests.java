@@ -60,7 +60,7 @@ class KeyExpressionTests {
 	void evaluatesTheSameOnceCompiled(String expression, String key) {
 		KeyExpression parsed = KeyExpression.parse(expression, Orders.class, METHOD, METHOD);
 		for (int i = 0; i < 300; i++) {
-			assertThat(parsed.lockName("orders", call(args())).keys()).containsExactly(key);
+			assertThat(parsed.keys("orders", call(args()), true).lock().keys()).containsExactly(key);
 		}
 	}
 
@@ -135,7 +135,7 @@ class KeyExpressionTests {
 	}
 
 	private static LockName lockName(String expression, Object[] args) {
-		return KeyExpression.parse(expression, Orders.class, METHOD, METHOD).lockName("orders", call(args));
+		return KeyExpression.parse(expression, Orders.class, METHOD, METHOD).keys("orders", call(args), true).lock();
 	}
 
 	static MethodCall call(Object[] args) {

@@ -102,7 +102,7 @@ class KeyTextTests {
 	}
 
 	private static List<String> keys(String key, Object value) {
-		return parse(key).lockName("uploads", KeyExpressionTests.call(new Object[] { value })).keys();
+		return parse(key).keys("uploads", KeyExpressionTests.call(new Object[] { value }), true).lock().keys();
 	}
 
 	interface Uploads {
