@@ -128,6 +128,24 @@
 			<version>${spring-integration.version}</version>
 			<scope>test</scope>
 		</dependency>
+		<!-- For the order of the lock among retries and circuit breakers -->
+		<dependency>
+			<groupId>io.github.resilience4j</groupId>
+			<artifactId>resilience4j-spring-boot4</artifactId>
+			<version>${resilience4j.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.aspectj</groupId>
+			<artifactId>aspectjweaver</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.retry</groupId>
+			<artifactId>spring-retry</artifactId>
+			<version>2.0.13</version>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 	<profiles>
 		<!-- The reference as HTML in target/docs: -pl lock-docs -Pdocs -->

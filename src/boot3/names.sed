@@ -23,6 +23,8 @@ s/pool\.setCredentialsProvider.*/org.junit.jupiter.api.Assumptions.abort("Needs 
 s/onMethodInvocation/onMethod/
 s/context\.pause\(\)/context.stop()/
 s/context\.restart\(\)/context.start()/
+s/resilience4j-spring-boot4/resilience4j-spring-boot3/
+s/resilience4j\.springboot\./resilience4j.springboot3./
 s/starter-webmvc/starter-web/
 s/"server\.port=0",/& "management.endpoint.health.probes.enabled=true",/
 s/(<spring-integration.version>)[^<]*/\16.5.0/

@@ -1,0 +1,4 @@
+/**
+ * Applications that combine locks with the annotations of other libraries.
+ */
+package com.example.advice;
