@@ -37,6 +37,8 @@ public class Mutant extends Production {
 
 	private UnaryOperator<Plan> plans = UnaryOperator.identity();
 
+	private long likelySeed;
+
 	Mutant(String name) {
 		this.name = name;
 	}
@@ -92,6 +94,20 @@ public class Mutant extends Production {
 	Mutant withPlans(UnaryOperator<Plan> focus) {
 		this.plans = focus;
 		return this;
+	}
+
+	/** Names a history that has caught this mutant, which saves a long search. */
+	Mutant caughtBy(long seed) {
+		this.likelySeed = seed;
+		return this;
+	}
+
+	/**
+	 * Returns the history to try first.
+	 * @return its seed
+	 */
+	public long likelySeed() {
+		return this.likelySeed;
 	}
 
 	/**

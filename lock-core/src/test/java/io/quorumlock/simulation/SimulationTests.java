@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 import io.quorumlock.quorum.Mutant;
@@ -38,6 +39,8 @@ class SimulationTests {
 	private static final long FIRST_SEED = Cases.seed();
 
 	private static final long MUTANT_HISTORIES = 2_000;
+
+	private static final long LONG_SEARCH = 50;
 
 	private static final int TRACE_LINES = 100;
 
@@ -79,13 +82,27 @@ class SimulationTests {
 	@MethodSource("io.quorumlock.quorum.Mutant#all")
 	@Tag("slow")
 	void mutantIsCaught(Mutant mutant) {
+		report.caught(mutant.name(), requireCaught(mutant.name(), mutant, mutant.likelySeed()));
+	}
+
+	/**
+	 * Searches for a history that notices a mutant, and returns how many it took. A
+	 * change of the protocol changes the histories, so the search goes on if the likely
+	 * one passes.
+	 */
+	static long requireCaught(String name, Variant mutant, long likelySeed) {
 		Simulation simulation = new Simulation(mutant);
-		boolean caught = LongStream.range(0, MUTANT_HISTORIES)
+		OptionalLong caughtBy = LongStream
+			.concat(LongStream.of(likelySeed),
+					LongStream.range(0, MUTANT_HISTORIES).filter((seed) -> seed != likelySeed))
 			.filter((seed) -> simulation.run(seed) != null)
-			.findFirst()
-			.isPresent();
-		report.caught(mutant.name(), caught ? simulation.histories() : 0);
-		assertThat(caught).as("whether '%s' was noticed in %d histories", mutant, simulation.histories()).isTrue();
+			.findFirst();
+		assertThat(caughtBy).as("the history that noticed '%s', out of %d", name, simulation.histories()).isPresent();
+		if (simulation.histories() > LONG_SEARCH) {
+			System.out.printf("To save a search through %d histories, let the mutant '%s' begin with the seed %d%n",
+					simulation.histories(), name, caughtBy.getAsLong());
+		}
+		return simulation.histories();
 	}
 
 	/**

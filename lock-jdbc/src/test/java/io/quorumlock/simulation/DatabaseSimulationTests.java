@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
@@ -45,8 +44,6 @@ class DatabaseSimulationTests {
 
 	private static final long FIRST_SEED = Cases.seed();
 
-	private static final long MUTANT_HISTORIES = 2000;
-
 	@Test
 	void historiesBreakNothing() {
 		Simulation simulation = Simulation.run(new OnDatabases(null), FIRST_SEED, HISTORIES);
@@ -61,33 +58,41 @@ class DatabaseSimulationTests {
 	@EnumSource
 	@Tag("slow")
 	void mutantIsCaught(Mutant mutant) {
-		Simulation simulation = new Simulation(new OnDatabases(mutant));
-		assertThat(LongStream.range(0, MUTANT_HISTORIES).anyMatch((seed) -> simulation.run(seed) != null)).isTrue();
+		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), mutant.likelySeed);
 	}
 
-	/** The statements with one of their conditions left out. */
+	/**
+	 * The statements with one of their conditions left out, each with the seed of a
+	 * history that has caught it.
+	 */
 	enum Mutant {
 
 		/** A renewal needs no session that is alive. */
-		RENEWAL_OF_ANY_SESSION,
+		RENEWAL_OF_ANY_SESSION(139),
 
 		/** A renewal looks at the clock, waits for the row, and does not look again. */
-		CLOCK_READ_BEFORE_A_WAIT,
+		CLOCK_READ_BEFORE_A_WAIT(160),
 
 		/** A name is taken from a session that may still be renewed. */
-		NAME_TAKEN_FROM_THE_LIVING,
+		NAME_TAKEN_FROM_THE_LIVING(119),
 
 		/** A change needs no row that is as it was read. */
-		VERSION_NOT_COMPARED,
+		VERSION_NOT_COMPARED(0),
 
 		/** The same, but only in the statement that changes many names. */
-		VERSIONS_NOT_COMPARED_IN_A_BATCH,
+		VERSIONS_NOT_COMPARED_IN_A_BATCH(0),
 
 		/** All changes of a batch count as stored, although some rows were refused. */
-		BATCH_TAKEN_FOR_STORED,
+		BATCH_TAKEN_FOR_STORED(0),
 
 		/** The mark lies in one table, and others are emptied without it. */
-		MARK_IN_ONE_TABLE
+		MARK_IN_ONE_TABLE(2);
+
+		private final long likelySeed;
+
+		Mutant(long likelySeed) {
+			this.likelySeed = likelySeed;
+		}
 
 	}
 
