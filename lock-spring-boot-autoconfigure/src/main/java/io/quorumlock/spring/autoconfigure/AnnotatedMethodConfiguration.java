@@ -82,7 +82,7 @@ class AnnotatedMethodConfiguration {
 			ConfigurableListableBeanFactory beanFactory) {
 		LockSourceResolver sources = new LockSourceResolver(locks::getObject,
 				isObserving(environment) ? reports::getObject : null, runs::getObject,
-				Binder.get(environment).bind("lock.former-array-keys", Boolean.class).orElse(true));
+				takesFormerArrayKeys(environment));
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
 						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));
@@ -212,6 +212,11 @@ class AnnotatedMethodConfiguration {
 	private static int order(Environment environment) {
 		Integer order = Binder.get(environment).bind("lock.advisor-order", Integer.class).orElse(null);
 		return (order != null) ? order : LockProperties.DEFAULT_ADVISOR_ORDER;
+	}
+
+	private static boolean takesFormerArrayKeys(Environment environment) {
+		return !Boolean.FALSE
+			.equals(Binder.get(environment).bind("lock.former-array-keys", Boolean.class).orElse(null));
 	}
 
 	// The advisor is created too early for the properties
