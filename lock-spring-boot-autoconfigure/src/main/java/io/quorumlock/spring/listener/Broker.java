@@ -33,6 +33,11 @@ interface Broker {
 	/** Reports each setting of an initialized container that can lose messages. */
 	void inspect(SmartLifecycle container, Consumer<String> warnings);
 
+	/** Returns whether the container would call its listener with another message. */
+	default boolean takesMessages(SmartLifecycle container) {
+		return container.isRunning();
+	}
+
 	void setAutoStartup(SmartLifecycle container, boolean autoStartup);
 
 	/**

@@ -11,10 +11,10 @@ import org.springframework.context.Lifecycle;
  * @param autoStartup whether the application wants it to run without being asked
  * @param registryRuns whether its registry is running. A container that was stopped
  * together with its registry starts again with it
- * @param stopsAtOnce whether the container reports that it is not running before it waits
- * for its listeners, so that a listener can wait for that
+ * @param takesMessages whether the container would call its listener again. A listener
+ * that hands a message back waits for this to end, so it must not depend on that listener
  */
 record Container(String name, String role, Lifecycle lifecycle, boolean autoStartup, BooleanSupplier registryRuns,
-		boolean stopsAtOnce) {
+		BooleanSupplier takesMessages) {
 
 }

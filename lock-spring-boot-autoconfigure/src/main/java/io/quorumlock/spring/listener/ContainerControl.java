@@ -162,6 +162,7 @@ final class ContainerControl {
 		try {
 			lifecycle().start();
 			this.startFailedAt = null;
+			this.wasRunning = true;
 		}
 		catch (RuntimeException ex) {
 			logger.atError()
@@ -170,9 +171,9 @@ final class ContainerControl {
 				.log("Could not start {}. No other instance consumes its messages while this one leads role '{}'. "
 						+ "Trying again in {} seconds", this.container.name(), role(), RETRY_DELAY.toSeconds());
 			this.startFailedAt = this.ticker.nanos();
+			this.wasRunning = lifecycle().isRunning();
 			this.permit.release();
 		}
-		this.wasRunning = lifecycle().isRunning();
 	}
 
 	private void stop() {
@@ -251,7 +252,7 @@ final class ContainerControl {
 		this.wakeUp.run();
 		// A JMS connection must not be stopped by the thread of its listener
 		long begunAt = this.ticker.nanos();
-		while (this.container.stopsAtOnce() && this.handingBack && lifecycle().isRunning() && !this.closed
+		while (this.handingBack && this.container.takesMessages().getAsBoolean() && !this.closed
 				&& this.ticker.nanos() - begunAt < STOP_LIMIT.toNanos()) {
 			LockSupport.parkNanos(POLL.toNanos());
 		}

@@ -138,7 +138,8 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 				ControlThread created = EndpointRegistrations.this.containers
 					.create(new Container("the container of " + this.listener.name(), this.listener.role(), container,
 							container.isAutoStartup(),
-							this.broker.isRegistryStateful() ? this.registry::isRunning : () -> true, true));
+							this.broker.isRegistryStateful() ? this.registry::isRunning : () -> true,
+							() -> this.broker.takesMessages(container)));
 				this.broker.prepare(container, created.control());
 				this.thread = created;
 			}

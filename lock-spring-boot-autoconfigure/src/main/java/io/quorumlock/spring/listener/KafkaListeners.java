@@ -17,6 +17,7 @@ import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.EndpointHandlerMethod;
@@ -42,6 +43,12 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		if (registry != null) {
 			registrar.setEndpointRegistry(registry);
 		}
+	}
+
+	/** A concurrent container reports its stop before it has told its consumers. */
+	static boolean takesMessages(SmartLifecycle container) {
+		return container.isRunning() || (container instanceof ConcurrentMessageListenerContainer<?, ?> concurrent
+				&& concurrent.getContainers().stream().anyMatch(SmartLifecycle::isRunning));
 	}
 
 	private record Kafka(BeanFactory beans) implements Broker {
@@ -109,6 +116,11 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 				value = consumers.getConfigurationProperties().get(key);
 			}
 			return Boolean.parseBoolean(Objects.toString(value).strip());
+		}
+
+		@Override
+		public boolean takesMessages(SmartLifecycle container) {
+			return KafkaListeners.takesMessages(container);
 		}
 
 		@Override

@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.util.Arrays;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -24,14 +25,14 @@ final class ListenerProxies {
 	static Object around(Class<?> type, Object target, MethodInterceptor interceptor, Class<?>... others) {
 		ProxyFactory factory = factory(type, target);
 		Arrays.stream(others).filter((other) -> other.isInstance(target)).forEach(factory::addInterface);
-		factory.addAdvice(interceptor);
+		factory.addAdvice(new Around(interceptor));
 		return factory.getProxy(type.getClassLoader());
 	}
 
 	/** Generates the class that {@link #around} uses, for ahead-of-time processing. */
 	static Class<?> proxyClass(Class<?> type) {
 		ProxyFactory factory = factory(type, type);
-		factory.addAdvice((MethodInterceptor) (call) -> call.proceed());
+		factory.addAdvice(new Around(MethodInvocation::proceed));
 		return factory.getProxyClass(type.getClassLoader());
 	}
 
@@ -63,6 +64,16 @@ final class ListenerProxies {
 		}
 		ReflectionUtils.makeAccessible(field);
 		return ReflectionUtils.getField(field, target);
+	}
+
+	/** Spring reuses a generated proxy class only for advice of the same class. */
+	private record Around(MethodInterceptor interceptor) implements MethodInterceptor {
+
+		@Override
+		public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+			return this.interceptor.invoke(call);
+		}
+
 	}
 
 }

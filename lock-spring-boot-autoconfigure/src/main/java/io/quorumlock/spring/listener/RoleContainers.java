@@ -84,7 +84,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		LockName.requireLegal("role", role);
 		Assert.notNull(container, "'container' must not be null");
 		add(create(new Container("the container " + container.getClass().getName(), role, container, true, () -> true,
-				false)), Set.of());
+				() -> false)), Set.of());
 		this.addedRoles.add(role);
 		this.campaign.accept(role);
 	}
