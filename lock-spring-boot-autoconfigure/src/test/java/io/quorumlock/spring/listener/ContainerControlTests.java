@@ -1,0 +1,264 @@
+package io.quorumlock.spring.listener;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.quorumlock.Lease;
+import io.quorumlock.spring.fake.FakeLeaderElection;
+import io.quorumlock.spring.fake.FakeLease;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link ContainerControl}, in which the test is the control thread. */
+class ContainerControlTests {
+
+	private final FakeLeaderElection election = new FakeLeaderElection();
+
+	private final FakeContainer container = new FakeContainer();
+
+	private long nanos;
+
+	private boolean registryRuns = true;
+
+	private int wakeUps;
+
+	private ContainerControl control = control(true);
+
+	@Test
+	void containerStartsWithAPermitOnceTheInstanceLeads() {
+		this.control.follow();
+		assertThat(this.container.starts).hasValue(0);
+		lead();
+		this.control.follow();
+		assertThat(this.container.starts).hasValue(1);
+		assertThat(this.election.permits).hasSize(1);
+	}
+
+	@Test
+	void handOverWaitsUntilTheContainerHasStopped() {
+		lead();
+		closeGate();
+		pass(Duration.ofHours(1));
+		assertThat(this.container.isRunning()).isFalse();
+		assertThat(this.election.permits).hasSize(1);
+		finishStop();
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	@Test
+	void messageThatArrivesDuringAHandOverIsAdmittedAndKeepsTheRole() {
+		lead();
+		closeGate();
+		Lease message = this.control.share();
+		assertThat(this.control.handsBack()).isFalse();
+		finishStop();
+		assertThat(message.isHeld()).isTrue();
+		Lease nested = this.control.share();
+		message.close();
+		message.close();
+		assertThat(this.election.permits).hasSize(1);
+		nested.close();
+		assertThat(this.election.permits).isEmpty();
+		assertThat(this.control.share()).isNull();
+	}
+
+	@Test
+	void lostPermitStopsTheContainerAndAdmitsNothing() {
+		lead();
+		lose();
+		assertThat(this.wakeUps).isOne();
+		assertThat(this.control.share()).isNull();
+		assertThat(this.control.handsBack()).isTrue();
+		this.control.follow();
+		assertThat(this.container.isRunning()).isFalse();
+	}
+
+	@Test
+	void containerOfAFormerTermStopsAlthoughTheInstanceLeadsAgain() {
+		lead();
+		lose();
+		lead();
+		assertThat(this.container.isRunning()).isFalse();
+		assertThat(this.control.handsBack()).isTrue();
+		finishStop();
+		assertThat(this.container.starts).hasValue(2);
+		assertThat(this.control.handsBack()).isFalse();
+	}
+
+	// Kafka delivers a record again only to a consumer that is new
+	@Test
+	void containerThatHandedAMessageBackStopsEvenIfTheRoleArrivesMeanwhile() {
+		this.container.start();
+		assertThat(this.control.handsBack()).isTrue();
+		lead();
+		assertThat(this.container.isRunning()).isFalse();
+		finishStop();
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void stopThatIsNeverReportedDoesNotBlockLaterTermsForEver() {
+		lead();
+		lose();
+		lead();
+		pass(ContainerControl.STOP_LIMIT.minusMillis(1));
+		assertThat(this.container.isRunning()).isFalse();
+		pass(Duration.ofMillis(1));
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void containerWithoutAutoStartupStaysStopped() {
+		this.control = control(false);
+		lead();
+		assertThat(this.container.starts).hasValue(0);
+		assertThat(this.election.entered).isEmpty();
+	}
+
+	@Test
+	void containerThatTheApplicationStoppedStaysStoppedInLaterTerms() {
+		lead();
+		this.container.stop();
+		closeGate();
+		lead();
+		assertThat(this.container.starts).hasValue(1);
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	@Test
+	void containerThatTheApplicationStoppedDuringItsStartStaysStopped() {
+		this.container.afterStart = this.container::stop;
+		lead();
+		this.control.follow();
+		assertThat(this.container.starts).hasValue(1);
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	@Test
+	void containerThatTheApplicationStartedOnAFollowerWaitsForTheRole() {
+		this.control = control(false);
+		this.container.start();
+		this.control.follow();
+		finishStop();
+		assertThat(this.container.isRunning()).isFalse();
+		lead();
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void containerThatTheApplicationStartedOnTheLeaderGetsAPermit() {
+		this.control = control(false);
+		lead();
+		this.container.start();
+		this.control.enter().close();
+		this.control.follow();
+		assertThat(this.container.isRunning()).isTrue();
+		assertThat(this.election.entered).hasSize(1).isEqualTo(this.election.permits);
+	}
+
+	@Test
+	void wishOfTheApplicationIsKeptOnAFollower() {
+		this.control.want(false);
+		lead();
+		assertThat(this.container.starts).hasValue(0);
+		this.control.want(true);
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void containerStopsAndStartsWithItsRegistry() {
+		lead();
+		this.registryRuns = false;
+		this.container.stop();
+		this.control.follow();
+		assertThat(this.container.isRunning()).isFalse();
+		assertThat(this.election.permits).isEmpty();
+		this.registryRuns = true;
+		this.control.follow();
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void containerThatStoppedWithTheContextRunsAgainAfterARestart() {
+		lead();
+		this.container.stop();
+		closeGate();
+		this.control.restarted();
+		lead();
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void failedStartIsReportedAndTriedAgainAfterADelay() {
+		this.container.startFailure = new IllegalStateException("No broker");
+		try (Warnings warnings = new Warnings(ContainerControl.class)) {
+			lead();
+			assertThat(warnings.messages()).singleElement()
+				.asString()
+				.contains("Could not start the inbox", "'orders'");
+		}
+		assertThat(this.election.permits).isEmpty();
+		this.container.startFailure = null;
+		pass(ContainerControl.RETRY_DELAY.minusMillis(1));
+		assertThat(this.container.starts).hasValue(1);
+		pass(Duration.ofMillis(1));
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void closingStopsTheContainerForGood() {
+		lead();
+		this.control.close();
+		finishStop();
+		assertThat(this.container.isRunning()).isFalse();
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	private void lead() {
+		this.election.led.add("orders");
+		this.control.follow();
+	}
+
+	private void closeGate() {
+		this.election.led.clear();
+		this.control.follow();
+	}
+
+	private void lose() {
+		this.election.led.clear();
+		List.copyOf(this.election.permits).forEach(FakeLease::lose);
+	}
+
+	private void finishStop() {
+		this.container.finishLastMessage();
+		this.control.follow();
+	}
+
+	private void pass(Duration time) {
+		this.nanos += time.toNanos();
+		this.control.follow();
+	}
+
+	private ContainerControl control(boolean autoStartup) {
+		Ticker ticker = new Ticker() {
+
+			@Override
+			public long nanos() {
+				return ContainerControlTests.this.nanos;
+			}
+
+			@Override
+			public long wallMicros() {
+				return 0;
+			}
+
+		};
+		return new ContainerControl(
+				new Container("the inbox", "orders", this.container, autoStartup, () -> this.registryRuns, () -> false),
+				() -> this.election.leadership("orders"), ticker, () -> this.wakeUps++);
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.quorumlock.spring.listener;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.springframework.context.SmartLifecycle;
+
+/** A container whose stop lasts until the test ends it. */
+class FakeContainer implements SmartLifecycle {
+
+	final AtomicInteger starts = new AtomicInteger();
+
+	volatile RuntimeException startFailure;
+
+	volatile Runnable afterStart = () -> {
+	};
+
+	private volatile boolean running;
+
+	private volatile Runnable callback;
+
+	@Override
+	public void start() {
+		this.starts.incrementAndGet();
+		if (this.startFailure != null) {
+			throw this.startFailure;
+		}
+		this.running = true;
+		this.afterStart.run();
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+	}
+
+	@Override
+	public void stop(Runnable stopped) {
+		this.callback = stopped;
+		this.running = false;
+	}
+
+	void finishLastMessage() {
+		this.callback.run();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

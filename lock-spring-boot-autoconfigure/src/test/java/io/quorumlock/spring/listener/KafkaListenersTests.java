@@ -1,0 +1,273 @@
+package io.quorumlock.spring.listener;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.KafkaBroker;
+import io.quorumlock.testkit.junit.Installed;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.RetryableTopic;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.listener.AfterRollbackProcessor;
+import org.springframework.kafka.listener.CommonErrorHandler;
+import org.springframework.kafka.listener.ConsumerRecordRecoverer;
+import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.util.backoff.FixedBackOff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link KafkaListeners} and {@link KafkaErrorHandling}. */
+@Installed(KafkaBroker.PROGRAM)
+class KafkaListenersTests extends AbstractBrokerTests {
+
+	private static final FixedBackOff NO_RETRY = new FixedBackOff(0, 0);
+
+	private final ConsumerRecordRecoverer giveUp = (failed, cause) -> this.inbox.givenUp.add((String) failed.value());
+
+	@Override
+	ApplicationContextRunner withBroker(ApplicationContextRunner runner) {
+		return runner.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
+			.withPropertyValues(KafkaBroker.shared().properties())
+			.withPropertyValues("spring.kafka.consumer.group-id=" + this.queue,
+					"spring.kafka.consumer.auto-offset-reset=earliest", "spring.kafka.consumer.fetch-max-wait=20ms");
+	}
+
+	@Override
+	Class<?> listener() {
+		return Orders.class;
+	}
+
+	@Override
+	ApplicationContextRunner withoutAutoStartup(ApplicationContextRunner runner) {
+		return runner.withPropertyValues("auto=false");
+	}
+
+	@Override
+	void send(ApplicationContext context, String... messages) {
+		try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+				Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers()), new StringSerializer(),
+				new StringSerializer())) {
+			List.of(messages).forEach((message) -> producer.send(new ProducerRecord<>(this.queue, message)));
+		}
+	}
+
+	@Override
+	KafkaListenerEndpointRegistry registry(ApplicationContext context) {
+		return context.getBean(KafkaListenerEndpointRegistry.class);
+	}
+
+	@Override
+	Collection<? extends SmartLifecycle> containers(ApplicationContext context) {
+		return registry(context).getListenerContainers();
+	}
+
+	@Override
+	boolean takesMessages(SmartLifecycle container) {
+		return KafkaListeners.takesMessages(container);
+	}
+
+	@Test
+	void listenerOnAClassFollowsTheLeader() {
+		messageSurvivesTheLossOfTheRole(givingUp(application(OnClass.class), true));
+	}
+
+	@Test
+	void handlersOfOneListenerCannotHaveDifferentRoles() {
+		application(TwoRoles.class).run((context) -> assertThat(context).getFailure()
+			.isInstanceOf(InvalidAnnotationException.class)
+			.hasMessageContaining("cannot follow all of the roles [orders, refunds]"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void errorHandlerOfTheContainerCannotGiveTheRecordUp(boolean seeks) {
+		messageSurvivesTheLossOfTheRole(givingUp(application(Orders.class), seeks));
+	}
+
+	@Test
+	void errorHandlerOfTheContainerStillSeesOtherFailures() {
+		ordinaryFailureIsGivenUp(givingUp(application(Orders.class), true));
+	}
+
+	@Test
+	void errorHandlerOfTheListenerCannotGiveTheRecordUp() {
+		messageSurvivesTheLossOfTheRole(withErrorHandlerOfListener());
+	}
+
+	@Test
+	void errorHandlerOfTheListenerStillSeesOtherFailures() {
+		ordinaryFailureIsGivenUp(withErrorHandlerOfListener());
+	}
+
+	@Test
+	void batchSurvivesTheLossOfTheRole() {
+		messageSurvivesTheLossOfTheRole(givingUp(application(Batches.class), true));
+	}
+
+	@Test
+	void recordOfAnAsynchronousListenerSurvivesTheLossOfTheRole() {
+		messageSurvivesTheLossOfTheRole(givingUp(application(Asynchronous.class), true));
+	}
+
+	@Test
+	void processorAfterARollbackCannotGiveTheRecordUp() {
+		messageSurvivesTheLossOfTheRole(application(Orders.class)
+			.withPropertyValues("spring.kafka.producer.transaction-id-prefix=" + this.queue)
+			.withBean(AfterRollbackProcessor.class,
+					() -> new DefaultAfterRollbackProcessor<Object, Object>(this.giveUp, NO_RETRY)));
+	}
+
+	@Test
+	void retryTopicsFollowTheLeaderToo() {
+		application(Retried.class).withBean(TaskScheduler.class, ThreadPoolTaskScheduler::new).run((context) -> {
+			// The remaining one is Spring's own listener for the dead letters
+			assertThat(containers(context)).hasSize(3).filteredOn(SmartLifecycle::isRunning).hasSize(1);
+			lead();
+			Await.until("all containers run", () -> containers(context).stream().allMatch(SmartLifecycle::isRunning));
+		});
+	}
+
+	@Test
+	void automaticCommitsCauseAWarning() {
+		assertThat(warningsOf(
+				application(Orders.class).withPropertyValues("spring.kafka.consumer.enable-auto-commit=true")))
+			.singleElement()
+			.asString()
+			.contains("Orders.on(String) can lose records", "enable-auto-commit=false");
+	}
+
+	@Test
+	void missingGroupStillStopsTheApplication() {
+		application(Orders.class).withPropertyValues("spring.kafka.consumer.group-id=")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("No group.id found"));
+	}
+
+	private ApplicationContextRunner givingUp(ApplicationContextRunner application, boolean seeks) {
+		DefaultErrorHandler handler = new DefaultErrorHandler(this.giveUp, NO_RETRY);
+		handler.setSeekAfterError(seeks);
+		return application.withBean(CommonErrorHandler.class, () -> handler);
+	}
+
+	private ApplicationContextRunner withErrorHandlerOfListener() {
+		return application(Orders.class).withPropertyValues("handler=swallow")
+			.withBean("swallow", KafkaListenerErrorHandler.class, () -> (message, exception) -> {
+				this.inbox.givenUp.add((String) message.getPayload());
+				return null;
+			});
+	}
+
+	abstract static class Listener {
+
+		final Inbox inbox;
+
+		Listener(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+	}
+
+	static class Orders extends Listener {
+
+		Orders(Inbox inbox) {
+			super(inbox);
+		}
+
+		@LeaderOnly("orders")
+		@KafkaListener(topics = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
+		void on(String message) {
+			this.inbox.handle(message);
+		}
+
+	}
+
+	static class Batches extends Listener {
+
+		Batches(Inbox inbox) {
+			super(inbox);
+		}
+
+		@LeaderOnly("orders")
+		@KafkaListener(topics = "${queue}", batch = "true")
+		void on(List<String> messages) {
+			messages.forEach(this.inbox::handle);
+		}
+
+	}
+
+	static class Asynchronous extends Listener {
+
+		Asynchronous(Inbox inbox) {
+			super(inbox);
+		}
+
+		@LeaderOnly("orders")
+		@KafkaListener(topics = "${queue}", properties = "max.poll.records=1")
+		CompletableFuture<Void> on(String message) {
+			return CompletableFuture.runAsync(() -> this.inbox.handle(message));
+		}
+
+	}
+
+	@KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}")
+	static class OnClass extends Listener {
+
+		OnClass(Inbox inbox) {
+			super(inbox);
+		}
+
+		@LeaderOnly("orders")
+		@KafkaHandler
+		void on(String message) {
+			this.inbox.handle(message);
+		}
+
+	}
+
+	@KafkaListener(topics = "${queue}")
+	static class TwoRoles {
+
+		@LeaderOnly("orders")
+		@KafkaHandler
+		void on(String message) {
+		}
+
+		@LeaderOnly("refunds")
+		@KafkaHandler
+		void on(Integer message) {
+		}
+
+	}
+
+	static class Retried {
+
+		@LeaderOnly("orders")
+		@RetryableTopic(attempts = "2")
+		@KafkaListener(topics = "${queue}")
+		void on(String message) {
+		}
+
+	}
+
+}
