@@ -23,6 +23,11 @@ import org.springframework.core.annotation.AliasFor;
  * one permit, so the inner call runs even if the role is about to be handed over.
  * <li>Within a transaction that the caller has begun, the permit is kept until that
  * transaction is complete, see {@code lock.transaction}.
+ * <li>On a Kafka, RabbitMQ or JMS listener, the container runs only while this instance
+ * leads the role, and a message that arrives too late returns to the broker. For other
+ * listeners, see {@code io.quorumlock.listener.LeaderContainers}.
+ * <li>Just after the campaign has begun, a call waits for its outcome, for at most five
+ * seconds.
  * <li>On a class, the annotation applies to all its public methods, including inherited
  * ones; an annotation on a method takes precedence.
  * </ul>
@@ -55,7 +60,9 @@ public @interface LeaderOnly {
 	String role() default "";
 
 	/**
-	 * What to do on an instance that does not lead.
+	 * What to do on an instance that does not lead. Skipping a message listener would
+	 * lose the message, so a listener throws unless {@code SKIP} is written out. The
+	 * listeners of Kafka, RabbitMQ and JMS never skip.
 	 * @return skip or throw
 	 */
 	OnFollower onFollower() default OnFollower.SKIP;

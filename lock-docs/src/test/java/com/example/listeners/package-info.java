@@ -1,0 +1,2 @@
+/** The examples of the page on message listeners. */
+package com.example.listeners;
