@@ -64,7 +64,8 @@ public enum ListenerKind {
 			"org.springframework.modulith.events.ApplicationModuleListener",
 			"org.springframework.modulith.ApplicationModuleListener");
 
-	private static final String TRANSACTIONAL_LISTENER = "org.springframework.transaction.event.TransactionalEventListener";
+	private static final String TRANSACTIONAL_LISTENER = "org.springframework.transaction.event."
+			+ "TransactionalEventListener";
 
 	private static final String MODULITH_REGISTRY = "org.springframework.modulith.events.core.EventPublicationRegistry";
 
