@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
+import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +55,29 @@ public interface LockManager {
 	 * result is discarded
 	 * @throws InterruptedException if interrupted while waiting; nothing is held then
 	 */
+	// Kotlin cannot infer E, so it has to prefer the overload below
+	@LowPriorityInOverloadResolution
+	@SuppressWarnings("overloads")
 	<T extends @Nullable Object, E extends Exception> T execute(LeaseRequest request, LockedAction<T, E> action)
 			throws E, InterruptedException;
+
+	/**
+	 * The variant of {@link #execute(LeaseRequest, LockedAction)} that Kotlin chooses, so
+	 * that <code>execute(request) { … }</code> needs no type arguments. The Java compiler
+	 * chooses the other variant for every lambda, because it is more specific. This
+	 * method blocks: in a coroutine, call {@code executeAndAwait} instead.
+	 * @param request what to lock
+	 * @param action what to run with the lock held
+	 * @param <T> what the action returns
+	 * @return what the action returned
+	 * @throws Exception what the other variant throws
+	 * @since 0.4.0
+	 */
+	@SuppressWarnings("overloads")
+	default <T extends @Nullable Object> T execute(LeaseRequest request, LeaseAction<T> action) throws Exception {
+		LockedAction<T, Exception> checked = action::run;
+		return execute(request, checked);
+	}
 
 	/**
 	 * The asynchronous variant of {@link #tryAcquire}. Cancelling the stage's future, or

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> what it throws
  */
 @FunctionalInterface
-public interface LockedAction<T extends @Nullable Object, E extends Exception> {
+public interface LockedAction<T extends @Nullable Object, E extends Exception> extends LeaseAction<T> {
 
 	/**
 	 * Runs with the lock held.
@@ -17,6 +17,7 @@ public interface LockedAction<T extends @Nullable Object, E extends Exception> {
 	 * @return the result
 	 * @throws E if the action fails
 	 */
+	@Override
 	T run(Lease lease) throws E;
 
 }
