@@ -17,6 +17,9 @@ public interface Lease extends AutoCloseable {
 	 * observe mode, this is a lease that is not held: {@link #isHeld()} is {@code false},
 	 * {@link #ensureHeld()} never throws, and the token is 1, which a resource refuses
 	 * after a holder has written to it.
+	 * <p>
+	 * In a locked suspending function of Kotlin, the lease follows the coroutine and its
+	 * children to every thread on which they run.
 	 * @return the lease
 	 */
 	static Lease current() {

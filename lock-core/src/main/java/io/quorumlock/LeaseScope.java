@@ -1,6 +1,7 @@
 package io.quorumlock;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +33,11 @@ public final class LeaseScope implements AutoCloseable {
 
 	private final int depth;
 
-	private LeaseScope(SharedLease shared, @Nullable LeaseScope outer) {
+	/** Whether a coroutine has brought the lease to this thread. */
+	private final boolean carried;
+
+	private LeaseScope(SharedLease shared, @Nullable LeaseScope outer, boolean carried) {
+		this.carried = carried;
 		this.shared = shared;
 		this.outer = outer;
 		this.depth = (outer != null) ? outer.depth + 1 : 1;
@@ -48,9 +53,45 @@ public final class LeaseScope implements AutoCloseable {
 		if (!locksAreTaken) {
 			locksAreTaken = true;
 		}
-		LeaseScope scope = new LeaseScope(shared, CURRENT.get());
+		LeaseScope scope = new LeaseScope(shared, CURRENT.get(), false);
 		CURRENT.set(scope);
 		return scope;
+	}
+
+	/**
+	 * Replaces all leases of this thread with those of a coroutine that is about to run
+	 * on it.
+	 * @param outermostFirst the leases of the coroutine
+	 * @return restores the former leases; must run on this thread
+	 */
+	public static Runnable carry(List<SharedLease> outermostFirst) {
+		if (!locksAreTaken) {
+			locksAreTaken = true;
+		}
+		LeaseScope former = CURRENT.get();
+		LeaseScope scope = null;
+		for (SharedLease shared : outermostFirst) {
+			scope = new LeaseScope(shared, scope, true);
+		}
+		CURRENT.set(scope);
+		return () -> CURRENT.set(former);
+	}
+
+	/**
+	 * The leases of this thread, for work that continues on other threads.
+	 * @param carried whether to include those that a coroutine has {@linkplain #carry
+	 * brought}
+	 * @return the leases, the outermost first
+	 */
+	public static List<SharedLease> shared(boolean carried) {
+		List<SharedLease> leases = new ArrayList<>();
+		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {
+			if (carried || !scope.carried) {
+				leases.add(scope.shared);
+			}
+		}
+		Collections.reverse(leases);
+		return leases;
 	}
 
 	/**
@@ -125,7 +166,7 @@ public final class LeaseScope implements AutoCloseable {
 		if (WARNED.add(place)) {
 			logger.warn(
 					"{} calls Lease.current(), but runs without a lock on thread '{}'. Call the annotated method "
-							+ "through its bean, and Lease.current() on the thread of that method",
+							+ "through its bean, and Lease.current() on the thread or in the coroutine of that method",
 					place, Thread.currentThread().getName());
 		}
 	}

@@ -65,6 +65,11 @@ public final class SharedLease {
 		return this.count.getAndUpdate((holds) -> (holds > 0) ? holds + 1 : 0) > 0;
 	}
 
+	/** Whether any invocation still uses the lease. */
+	public boolean isInUse() {
+		return this.count.get() > 0;
+	}
+
 	/**
 	 * One invocation no longer uses the lease. The last one releases it.
 	 * @return completes when that invocation may go on: usually at once, as the release

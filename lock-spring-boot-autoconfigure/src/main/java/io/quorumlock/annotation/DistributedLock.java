@@ -25,8 +25,11 @@ import org.springframework.core.annotation.AliasFor;
  * released when the publisher completes, fails or is cancelled. Work that a cancelled
  * subscription does not end, such as a blocking call, continues without the lock: return
  * a stage for it.
- * <li>If the method calls another one with the same lock on the same thread, both share
- * one lease.
+ * <li>A suspending function of Kotlin holds the lock until it has ended, even if it is
+ * cancelled. {@link io.quorumlock.Lease#current()} finds the lease in the whole function
+ * and in its child coroutines.
+ * <li>If the method calls another one with the same lock on the same thread or in the
+ * same coroutine, both share one lease.
  * <li>If the method is also {@code @Scheduled}, it runs on one instance each time it is
  * due, and all other instances skip it without waiting. This needs neither
  * {@link #onContention()} nor {@link #minHold()}. See {@link #onMissed()} for runs that

@@ -9,7 +9,8 @@ public enum OnContention {
 	THROW,
 	/**
 	 * Returns without running: {@code null}, an empty {@link java.util.Optional} or
-	 * publisher, or a stage completed with {@code null}.
+	 * publisher, or a stage completed with {@code null}. A Kotlin function that would
+	 * return {@code null} for a non-null type throws {@link IllegalStateException}.
 	 */
 	SKIP
 

@@ -11,14 +11,14 @@ public enum OnLeaseLost {
 	CONTINUE,
 	/**
 	 * The thread that called the method is interrupted, once, and not after the method
-	 * has returned. Not for methods that return a publisher.
+	 * has returned. Not for methods that return a publisher, or suspending functions.
 	 */
 	INTERRUPT,
 	/**
 	 * The future that the method returned is cancelled, or the subscription to its
-	 * publisher. If the method returns neither, a {@link LeaderOnly} method is
-	 * interrupted instead, and a {@link DistributedLock} method is refused when the
-	 * application starts.
+	 * publisher, or the coroutine of a suspending function. If there is none of these, a
+	 * {@link LeaderOnly} method is interrupted instead, and a {@link DistributedLock}
+	 * method is refused when the application starts.
 	 */
 	CANCEL
 

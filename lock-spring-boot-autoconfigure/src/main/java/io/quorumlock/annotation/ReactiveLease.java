@@ -56,6 +56,16 @@ public final class ReactiveLease {
 	}
 
 	/**
+	 * The leases under which a publisher runs. For code that takes locks around
+	 * invocations.
+	 * @param context the context of the subscriber
+	 * @return the leases, the outermost first
+	 */
+	public static List<SharedLease> all(ContextView context) {
+		return of(context).outermostFirst;
+	}
+
+	/**
 	 * A context with one more lease. For code that takes locks around invocations.
 	 * @param context the context of the subscriber
 	 * @param shared the lease

@@ -12,9 +12,19 @@ public final class RunScope implements AutoCloseable {
 
 	private final @Nullable ScheduledRun outer = CURRENT.get();
 
-	/** Binds the run until this is closed. */
-	public RunScope(ScheduledRun run) {
+	/** Binds the run until this is closed. {@code null} hides an outer run. */
+	public RunScope(@Nullable ScheduledRun run) {
 		CURRENT.set(run);
+	}
+
+	/** Returns the run that a scope has bound to this thread, if there is one. */
+	public static @Nullable ScheduledRun bound() {
+		return CURRENT.get();
+	}
+
+	/** Hides the run of the innermost scope for the rest of that scope. */
+	public static void hide() {
+		CURRENT.remove();
 	}
 
 	static ScheduledRun current() {

@@ -17,8 +17,8 @@ import io.quorumlock.time.Ticker;
 public record ScheduledRun(Instant dueAt, Optional<Instant> missedSince) {
 
 	/**
-	 * The run of the calling thread. Ask at the beginning of the method: the answer is
-	 * not known on other threads, or after a Kotlin function was suspended.
+	 * The run of the calling thread. It is not known on other threads, except in a locked
+	 * suspending function of Kotlin, where it follows the coroutine and its children.
 	 * @return the run; one that is due now if the method was called by hand or in a unit
 	 * test
 	 */

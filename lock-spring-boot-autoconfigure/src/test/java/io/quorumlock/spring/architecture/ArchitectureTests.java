@@ -158,6 +158,18 @@ class ArchitectureTests {
 			.resideInAnyPackage("org.springframework.data.redis.."));
 	}
 
+	// The others are loaded in applications without Kotlin
+	@Test
+	void onlyTheClassesForCoroutinesNeedKotlin() {
+		check(noClasses().that()
+			.haveNameNotMatching(".*\\.(LeaseElement|ReactorLeases|SuspendingExecution|CoroutineWork)(\\$.*)?")
+			.and()
+			.haveNameNotMatching(".*\\.KotlinResult\\$Reflection")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("kotlin..", "kotlinx.."));
+	}
+
 	@Test
 	void clocksAndRandomnessComeFromTheCore() {
 		check(noClasses().should()

@@ -7,16 +7,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How to run a method under its lease, and what it returns without one.
+ *
+ * @param method the annotated method, or {@code null} if calls are never skipped
  */
 public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLost onLeaseLost,
-		@Nullable Fallback fallback) {
+		@Nullable Fallback fallback, @Nullable Method method) {
 
-	public static CallStyle of(Method method, OnLeaseLost onLeaseLost, @Nullable Fallback fallback) {
-		return new CallStyle(ReturnStyle.of(method), method.getReturnType(), onLeaseLost, fallback);
+	public CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLost onLeaseLost,
+			@Nullable Fallback fallback) {
+		this(returnStyle, returnType, onLeaseLost, fallback, null);
 	}
 
-	/** The result of a call that is skipped: {@code null} or an empty one. */
+	public static CallStyle of(Method method, OnLeaseLost onLeaseLost, @Nullable Fallback fallback) {
+		return new CallStyle(ReturnStyle.of(method), method.getReturnType(), onLeaseLost, fallback, method);
+	}
+
+	/**
+	 * The result of a call that is skipped: {@code null} or an empty one.
+	 * @throws IllegalStateException if a Kotlin function cannot return {@code null}
+	 */
 	public @Nullable Object skipped() {
+		if (this.method != null) {
+			SkippedResult.requireNullable(this.method);
+		}
 		return SkippedResult.of(this.returnType);
 	}
 

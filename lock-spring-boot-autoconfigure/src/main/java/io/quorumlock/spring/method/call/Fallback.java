@@ -15,16 +15,23 @@ import reactor.core.publisher.Mono;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The fallback methods of one name, for calls that cannot have their lease. */
 public final class Fallback {
 
+	private static final String REMEDY = "Make the return type nullable, or let the fallback return a value";
+
 	/** The methods differ in the exception they take; the most specific comes first. */
 	private final List<Variant> variants;
 
-	private Fallback(List<Variant> variants) {
+	private final Method annotated;
+
+	private Fallback(List<Variant> variants, Method annotated) {
+		this.annotated = annotated;
 		this.variants = variants;
 	}
 
@@ -46,7 +53,11 @@ public final class Fallback {
 							+ method.getReturnType().getSimpleName()));
 			return null;
 		}
-		return new Fallback(found);
+		if (KotlinResult.needsValue(method)
+				&& found.stream().map(Variant::method).anyMatch(KotlinResult::mayLackValue)) {
+			KotlinResult.warn(type, method, "fallbackMethod = \"" + name + "\"", REMEDY);
+		}
+		return new Fallback(found, method);
 	}
 
 	/** Kotlin adds to the name of a function that is internal or has a value class. */
@@ -79,7 +90,22 @@ public final class Fallback {
 
 	@Nullable Object call(MethodCall call, RuntimeException refusal) throws Throwable {
 		Variant variant = this.variants.stream().filter((each) -> each.takes(refusal)).findFirst().orElseThrow();
-		return variant.call(call, refusal);
+		Object result = variant.call(call, refusal);
+		if (KotlinResult.needsValue(this.annotated)) {
+			if (result == null) {
+				throw noResult(refusal);
+			}
+			if (KotlinDetector.isSuspendingFunction(this.annotated) && result instanceof Mono<?> later) {
+				return later.switchIfEmpty(Mono.error(() -> noResult(refusal)));
+			}
+		}
+		return result;
+	}
+
+	private IllegalStateException noResult(RuntimeException refusal) {
+		IllegalStateException missing = KotlinResult.missing(this.annotated, "its fallback returned null", REMEDY);
+		missing.initCause(refusal);
+		return missing;
 	}
 
 	/**
@@ -130,7 +156,13 @@ public final class Fallback {
 			// Unwraps exceptions, and turns a suspending function into a publisher
 			Object result = AopUtils.invokeJoinpointUsingReflection(call.target(), this.method,
 					arguments.subList(0, this.method.getParameterCount()).toArray());
-			return (arguments.size() > this.method.getParameterCount()) ? Mono.justOrEmpty(result) : result;
+			if (arguments.size() == this.method.getParameterCount()) {
+				return result;
+			}
+			// A plain fallback stands in for a suspending function
+			ReactiveAdapter flow = KotlinResult.isFlow(this.method)
+					? ReactiveAdapterRegistry.getSharedInstance().getAdapter(this.method.getReturnType()) : null;
+			return (flow != null) ? flow.toPublisher(result) : Mono.justOrEmpty(result);
 		}
 
 	}

@@ -1,15 +1,13 @@
 package io.quorumlock.spring.method.call;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.OnLeaseLost;
-import io.quorumlock.annotation.ReactiveLease;
-import io.quorumlock.job.RunScope;
 import io.quorumlock.spring.observation.CallObservation;
 import io.quorumlock.spring.observation.CallObservations;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +17,7 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
@@ -54,121 +53,85 @@ final class PublisherCall {
 	Object run() {
 		Flux<Object> leased = Flux.deferContextual(this::subscribed);
 		if (this.adapter == null) {
-			return leased.singleOrEmpty();
+			return KotlinResult.isFlow(this.call.method()) ? leased : leased.singleOrEmpty();
 		}
 		return this.adapter.fromPublisher(this.adapter.isMultiValue() ? leased : leased.singleOrEmpty());
 	}
 
 	private Publisher<Object> subscribed(ContextView context) {
-		SharedLease outer = ReactiveLease.find(context, this.source.origin(), this.source.lock());
-		if (outer == null) {
-			outer = LeaseScope.find(this.source.origin(), this.source.lock());
-		}
-		if (outer != null && outer.join()) {
-			return leased(new LeaseUse(outer, null, CallObservation.NONE));
-		}
+		boolean isCoroutine = KotlinDetector.isSuspendingFunction(this.call.method())
+				|| KotlinResult.isFlow(this.call.method());
+		PublisherWork work = isCoroutine ? CoroutineWork.of(this.template, this.adapter, context)
+				: new PublisherWork(this.template, this.adapter, context);
+		SharedLease outer = work.join(this.source);
+		return work.deliver((outer != null) ? leased(work, new LeaseUse(outer, null, CallObservation.NONE))
+				: acquire(work, context));
+	}
+
+	private Flux<Object> acquire(PublisherWork work, ContextView context) {
 		Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		CallObservation observation = this.observations.start(this.source::observation, parent);
 		return Mono.fromFuture(() -> this.source.acquireAsync().toCompletableFuture())
 			.doOnError(observation::refused)
 			.doOnCancel(() -> observation.refused(new CancellationException()))
-			.<Publisher<Object>>map((lease) -> acquired(lease, observation))
-			.onErrorResume(this.source.refusalType(), (refusal) -> Mono.just(withoutLease(refusal)))
-			.switchIfEmpty(Mono.fromSupplier(() -> skipped(observation)))
+			.<Publisher<Object>>map((lease) -> acquired(work, lease, observation))
+			.onErrorResume(this.source.refusalType(), (refusal) -> Mono.just(withoutLease(work, refusal)))
+			.switchIfEmpty(Mono.fromSupplier(() -> skipped(work, observation)))
 			.doOnDiscard(Lease.class, Lease::release)
 			.flatMapMany((publisher) -> publisher);
 	}
 
-	private Publisher<Object> acquired(Lease lease, CallObservation observation) {
+	private Publisher<Object> acquired(PublisherWork work, Lease lease, CallObservation observation) {
 		observation.acquired(lease);
-		return leased(new LeaseUse(this.source.share(lease), null, observation));
+		return leased(work, new LeaseUse(this.source.share(lease), null, observation));
 	}
 
-	private Publisher<Object> skipped(CallObservation observation) {
+	private Publisher<Object> skipped(PublisherWork work, CallObservation observation) {
 		observation.refused(null);
-		return publisher(this.style.skipped());
+		return work.publisher(this.style.skipped());
 	}
 
-	private Publisher<Object> leased(LeaseUse use) {
-		return Flux.usingWhen(Mono.just(use), this::proceed, PublisherCall::release, PublisherCall::releaseAfter,
-				PublisherCall::releaseCancelled);
+	private Flux<Object> leased(PublisherWork work, LeaseUse use) {
+		return Flux.usingWhen(Mono.just(use), (same) -> proceed(work, use), (same) -> release(work, use),
+				(same, failure) -> {
+					use.failed(failure);
+					return release(work, use);
+				}, (same) -> {
+					use.cancelled();
+					return release(work, use);
+				});
 	}
 
-	private static Mono<Void> release(LeaseUse use) {
-		return Mono.fromCompletionStage(use.endAsync());
+	private static Mono<Void> release(PublisherWork work, LeaseUse use) {
+		CompletableFuture<?> ended = work.ended();
+		return Mono.fromCompletionStage(ended.isDone() ? use.endAsync() : ended.thenCompose((done) -> use.endAsync()));
 	}
 
-	private static Mono<Void> releaseAfter(LeaseUse use, Throwable failure) {
-		use.failed(failure);
-		return release(use);
-	}
-
-	private static Mono<Void> releaseCancelled(LeaseUse use) {
-		use.cancelled();
-		return release(use);
-	}
-
-	private Publisher<Object> proceed(LeaseUse use) {
+	private Publisher<Object> proceed(PublisherWork work, LeaseUse use) {
 		Lease lease = use.lease();
 		lease.ensureHeld();
-		Flux<Object> work = Flux.from(withRun(call(LeaseScope.open(use.shared()), use.observation()), lease));
+		Flux<Object> signals = Flux.from(work.start(use));
 		if (this.style.onLeaseLost() == OnLeaseLost.CANCEL) {
-			work = work.takeUntilOther(lost(use.shared()));
+			signals = signals.takeUntilOther(lost(use.shared()));
 		}
-		return work.doOnComplete(lease::ensureHeld)
-			.contextWrite((context) -> ReactiveLease.with(context, use.shared())
-				.putAllMap(use.observation().reactorContext()));
-	}
-
-	/** A suspending function only begins when it is subscribed to. */
-	private static Publisher<Object> withRun(Publisher<Object> work, Lease lease) {
-		if (!(lease instanceof RunScope.Carrier carrier)) {
-			return work;
-		}
-		return (subscriber) -> {
-			RunScope scope = new RunScope(carrier.run());
-			try (scope) {
-				work.subscribe(subscriber);
-			}
-		};
+		return signals.doOnComplete(lease::ensureHeld)
+			.contextWrite((context) -> work.with(context, use.shared()).putAllMap(use.observation().reactorContext()));
 	}
 
 	private static Mono<Object> lost(SharedLease shared) {
 		return Mono.create((sink) -> sink.onDispose(shared.onLost(sink::success)::end));
 	}
 
-	private Publisher<Object> call(LeaseScope scope, CallObservation observation) {
-		try (scope) {
-			CallObservation.Scope observed = observation.openScope();
-			try (observed) {
-				return publisher(this.template.invocableClone().proceed());
-			}
-		}
-		catch (Throwable ex) {
-			return Mono.error(ex);
-		}
-	}
-
-	private Publisher<Object> withoutLease(RuntimeException refusal) {
+	private Publisher<Object> withoutLease(PublisherWork work, RuntimeException refusal) {
 		if (this.source.runsWithoutLease(refusal)) {
-			return leased(LeaseUse.withoutLease());
+			return leased(work, LeaseUse.withoutLease());
 		}
 		try {
-			return publisher(this.source.withoutLease(this.call, refusal));
+			return work.refused(this.source, this.call, refusal);
 		}
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
-	}
-
-	private Publisher<Object> publisher(@Nullable Object result) {
-		if (result == null) {
-			return Mono.empty();
-		}
-		if (this.adapter != null) {
-			return this.adapter.toPublisher(result);
-		}
-		return (result instanceof Publisher<?> publisher) ? Flux.from(publisher) : Mono.just(result);
 	}
 
 }

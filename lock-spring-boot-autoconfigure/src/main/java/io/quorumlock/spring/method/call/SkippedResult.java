@@ -39,6 +39,22 @@ public final class SkippedResult {
 		return (adapter != null && adapter.supportsEmpty()) ? adapter.getDescriptor().getEmptyValue() : null;
 	}
 
+	/**
+	 * Refuses to skip a Kotlin function whose caller would get null for a non-null type.
+	 * @throws IllegalStateException if the method is such a function
+	 */
+	static void requireNullable(Method method) {
+		if (lacksResult(method)) {
+			throw KotlinResult.missing(method, "the call was skipped",
+					"Make the return type nullable, or use THROW instead of SKIP, with a fallbackMethod if you "
+							+ "want a default result. For @LeaderOnly, onFollower = SKIP is the default");
+		}
+	}
+
+	private static boolean lacksResult(Method method) {
+		return KotlinResult.needsValue(method) && of(method.getReturnType()) == null && !KotlinResult.isFlow(method);
+	}
+
 	/** Reports a method that has to return something even when it is skipped. */
 	public static void check(String attribute, Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
 		Class<?> returnType = method.getReturnType();
@@ -46,6 +62,10 @@ public final class SkippedResult {
 			mistakes.accept(InvalidAnnotation.of(type, method,
 					attribute + " = SKIP has no result to return, as the return type is the primitive " + returnType,
 					"Return the wrapper type or an Optional, or use " + attribute + " = THROW"));
+		}
+		else if (lacksResult(method)) {
+			KotlinResult.warn(type, method, attribute + " = SKIP", "Make the return type nullable, or use " + attribute
+					+ " = THROW, with a fallbackMethod if you want a default result");
 		}
 	}
 

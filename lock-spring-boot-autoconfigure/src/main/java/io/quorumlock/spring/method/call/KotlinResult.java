@@ -1,0 +1,128 @@
+package io.quorumlock.spring.method.call;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.ListenerKind;
+import kotlin.reflect.KFunction;
+import kotlin.reflect.KType;
+import kotlin.reflect.KTypeParameter;
+import kotlin.reflect.full.KTypes;
+import kotlin.reflect.jvm.ReflectJvmMapping;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.event.EventListener;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/**
+ * What the declared return type of a Kotlin function allows. This class can be used
+ * without Kotlin.
+ */
+final class KotlinResult {
+
+	private static final Logger logger = LoggerFactory.getLogger(KotlinResult.class);
+
+	private static final Map<Method, Boolean> NEEDS_VALUE = new ConcurrentReferenceHashMap<>();
+
+	/** An annotation is read several times, but each of its warnings is logged once. */
+	private static final ClassValue<Set<String>> WARNED = new ClassValue<>() {
+
+		@Override
+		protected Set<String> computeValue(Class<?> type) {
+			return ConcurrentHashMap.newKeySet();
+		}
+
+	};
+
+	private KotlinResult() {
+	}
+
+	/** Returns whether the function returns a {@code Flow}, suspending or not. */
+	static boolean isFlow(Method method) {
+		return declaredType(method).getName().equals("kotlinx.coroutines.flow.Flow");
+	}
+
+	private static Class<?> declaredType(Method method) {
+		return KotlinDetector.isSuspendingFunction(method) ? new MethodParameter(method, -1).getParameterType()
+				: method.getReturnType();
+	}
+
+	/** Returns whether a Kotlin caller would fail if the function returned null. */
+	static boolean needsValue(Method method) {
+		return isReadable(method) && NEEDS_VALUE.computeIfAbsent(method,
+				(unknown) -> !isUnit(method) && Reflection.isNonNull(method) && !isCalledBySpring(method));
+	}
+
+	/** Returns whether a Kotlin function is declared to return null or nothing. */
+	static boolean mayLackValue(Method method) {
+		return isReadable(method) && (isUnit(method) || Reflection.isMarkedNullable(method));
+	}
+
+	private static boolean isReadable(Method method) {
+		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(method.getDeclaringClass());
+	}
+
+	private static boolean isUnit(Method method) {
+		return List.of("void", "kotlin.Unit").contains(declaredType(method).getName());
+	}
+
+	/**
+	 * The scheduler and listener containers accept null, and skipping is routine for
+	 * them. Such a function often has a return type only because its body is an
+	 * expression.
+	 */
+	private static boolean isCalledBySpring(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+				|| AnnotatedElementUtils.hasAnnotation(method, Schedules.class)
+				|| AnnotatedElementUtils.hasAnnotation(method, EventListener.class)
+				|| ListenerKind.of(method.getDeclaringClass(), method) != ListenerKind.NONE;
+	}
+
+	/** Warns once for each function that a setting can leave without a result. */
+	static void warn(Class<?> type, Method method, String setting, String remedy) {
+		String function = InvalidAnnotation.describe(type, method);
+		if (WARNED.get(type).add(function)) {
+			logger.warn("{} has a non-null return type in Kotlin, but {} can leave it without a result. Such a call "
+					+ "throws an IllegalStateException. {}", function, setting, remedy);
+		}
+	}
+
+	/** Returns the exception that a caller gets instead of null. */
+	static IllegalStateException missing(Method method, String reason, String remedy) {
+		return new IllegalStateException(InvalidAnnotation.describe(method.getDeclaringClass(), method)
+				+ " has a non-null return type in Kotlin, but there is no result, because " + reason + ". " + remedy);
+	}
+
+	/** Loaded only if {@code kotlin-reflect} is present. */
+	private static final class Reflection {
+
+		static boolean isNonNull(Method method) {
+			KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+			return function != null && !acceptsNull(function.getReturnType());
+		}
+
+		static boolean isMarkedNullable(Method method) {
+			KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+			return function != null && function.getReturnType().isMarkedNullable();
+		}
+
+		/** A platform type accepts null too, and so may a type parameter. */
+		private static boolean acceptsNull(KType type) {
+			return KTypes.isSubtypeOf(KTypes.withNullability(type, true), type)
+					|| (type.getClassifier() instanceof KTypeParameter parameter
+							&& parameter.getUpperBounds().stream().allMatch(Reflection::acceptsNull));
+		}
+
+	}
+
+}

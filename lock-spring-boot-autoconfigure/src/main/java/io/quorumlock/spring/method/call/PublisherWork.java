@@ -1,0 +1,108 @@
+package io.quorumlock.spring.method.call;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.LeaseScope;
+import io.quorumlock.SharedLease;
+import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.job.RunScope;
+import io.quorumlock.spring.coroutine.CarriedLeases;
+import io.quorumlock.spring.observation.CallObservation;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
+
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.ReactiveAdapter;
+
+/**
+ * What a {@link PublisherCall} runs for one subscriber: it calls the method, and hands
+ * the lease to the work.
+ */
+class PublisherWork {
+
+	private final ProxyMethodInvocation template;
+
+	private final @Nullable ReactiveAdapter adapter;
+
+	private final ContextView context;
+
+	PublisherWork(ProxyMethodInvocation template, @Nullable ReactiveAdapter adapter, ContextView context) {
+		this.template = template;
+		this.adapter = adapter;
+		this.context = context;
+	}
+
+	/** Joins a lease that the subscriber already holds, or returns {@code null}. */
+	@Nullable SharedLease join(LeaseSource source) {
+		SharedLease outer = ReactiveLease.find(this.context, source.origin(), source.lock());
+		if (outer != null && outer.join()) {
+			return outer;
+		}
+		return CarriedLeases.ofBlockingCalls().join(source.origin(), source.lock());
+	}
+
+	/** Calls the method under the lease, and returns its work. */
+	final Publisher<Object> start(LeaseUse use) {
+		LeaseScope scope = LeaseScope.open(use.shared());
+		try (scope) {
+			CallObservation.Scope observed = use.observation().openScope();
+			try (observed) {
+				return invoke(this.template, use.shared());
+			}
+		}
+		catch (Throwable ex) {
+			return Mono.error(ex);
+		}
+	}
+
+	Publisher<Object> invoke(ProxyMethodInvocation template, SharedLease shared) throws Throwable {
+		Publisher<Object> work = publisher(template.invocableClone().proceed());
+		if (!(shared.lease() instanceof RunScope.Carrier carrier)) {
+			return work;
+		}
+		// Operators such as Mono.fromCallable only begin when they are subscribed to
+		return (subscriber) -> {
+			RunScope scope = new RunScope(carrier.run());
+			try (scope) {
+				work.subscribe(subscriber);
+			}
+		};
+	}
+
+	/** Returns the Reactor context of the work. */
+	Context with(Context subscriber, SharedLease shared) {
+		return ReactiveLease.with(subscriber, shared);
+	}
+
+	/** Completes when the work has ended, after its last signal or its cancellation. */
+	CompletableFuture<?> ended() {
+		return CompletableFuture.completedFuture(null);
+	}
+
+	/**
+	 * Returns the result of a call that does not run, which may be that of a fallback.
+	 */
+	Publisher<Object> refused(LeaseSource source, MethodCall call, RuntimeException refusal) throws Throwable {
+		return publisher(source.withoutLease(call, refusal));
+	}
+
+	/** Returns the signals as the subscriber is to receive them. */
+	Flux<Object> deliver(Flux<Object> signals) {
+		return signals;
+	}
+
+	final Publisher<Object> publisher(@Nullable Object result) {
+		if (result == null) {
+			return Mono.empty();
+		}
+		if (this.adapter != null) {
+			return this.adapter.toPublisher(result);
+		}
+		return (result instanceof Publisher<?> publisher) ? Flux.from(publisher) : Mono.just(result);
+	}
+
+}
