@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the Java in the pages is compiled: each block is a region of a source.
+ * Tests that the code in the pages is compiled: each block is a region of a source.
  */
 class BlockTests {
 
@@ -44,9 +44,13 @@ class BlockTests {
 		return blocks().filter((block) -> block.language().equals("java"));
 	}
 
+	static Stream<Block> code() {
+		return blocks().filter((block) -> Set.of("java", "kotlin").contains(block.language()));
+	}
+
 	@ParameterizedTest
-	@MethodSource("java")
-	void javaIsCompiled(Block block) {
+	@MethodSource("code")
+	void codeIsCompiled(Block block) {
 		if (block.text().startsWith("package ")) {
 			assertThat(Regions.sources()).as(block.toString())
 				.anyMatch((file) -> Page.read(file).text().strip().equals(block.text()));
@@ -59,7 +63,7 @@ class BlockTests {
 
 	@Test
 	void everyRegionIsShown() {
-		Set<String> shown = java().map(Block::text).collect(Collectors.toSet());
+		Set<String> shown = code().map(Block::text).collect(Collectors.toSet());
 		assertThat(REGIONS).filteredOn((region) -> !shown.contains(region.text()))
 			.extracting(Region::source, Region::name)
 			.isEmpty();
@@ -115,7 +119,7 @@ class BlockTests {
 	void everyBlockSaysWhatItIs() {
 		Set<String> languages = blocks().map(Block::language).collect(Collectors.toCollection(TreeSet::new));
 		languages.removeAll(OTHERS);
-		assertThat(languages).containsExactly("java", "yaml");
+		assertThat(languages).containsExactly("java", "kotlin", "yaml");
 		// One that the pattern does not find would not be tested
 		for (Page page : Page.all()) {
 			long asciidoc = page.text().lines().filter((line) -> line.startsWith("[source")).count();
