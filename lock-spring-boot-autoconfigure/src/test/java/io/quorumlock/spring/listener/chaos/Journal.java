@@ -24,13 +24,17 @@ final class Journal {
 
 	static final String HOLDING = "holding";
 
+	static final String INTERRUPTED = "interrupted";
+
 	static final String HANDLED = "handled";
 
 	private final NavigableMap<Long, String> leaders = new TreeMap<>();
 
 	private final Set<Long> lostTerms = new HashSet<>();
 
-	private final List<Held> held = new ArrayList<>();
+	private final List<Call> held = new ArrayList<>();
+
+	private final List<Call> interrupted = new ArrayList<>();
 
 	private final List<Handling> handlings = new ArrayList<>();
 
@@ -42,8 +46,8 @@ final class Journal {
 		switch (words[0]) {
 			case GRANTED -> this.leaders.put(Long.parseLong(words[1]), instance);
 			case LOST -> this.lostTerms.add(Long.parseLong(words[1]));
-			case HOLDING ->
-				this.held.add(new Held(Long.parseLong(words[1]), Broker.valueOf(words[2]), Integer.parseInt(words[3])));
+			case HOLDING -> this.held.add(call(words));
+			case INTERRUPTED -> this.interrupted.add(call(words));
 			case HANDLED -> add(new Handling(Broker.valueOf(words[2]), Integer.parseInt(words[3]), instance,
 					Long.parseLong(words[1]), Long.parseLong(words[4]), Long.parseLong(words[5])));
 			default -> {
@@ -51,6 +55,10 @@ final class Journal {
 			}
 		}
 		return true;
+	}
+
+	private static Call call(String[] words) {
+		return new Call(Long.parseLong(words[1]), Broker.valueOf(words[2]), Integer.parseInt(words[3]));
 	}
 
 	private void add(Handling handling) {
@@ -75,8 +83,12 @@ final class Journal {
 		return new HashSet<>(this.lostTerms);
 	}
 
+	synchronized List<Call> interrupted() {
+		return List.copyOf(this.interrupted);
+	}
+
 	synchronized boolean wasHeld(long term, Broker broker, int number) {
-		return this.held.contains(new Held(term, broker, number));
+		return this.held.contains(new Call(term, broker, number));
 	}
 
 	synchronized boolean wasHandled(Broker broker, int number) {
@@ -124,7 +136,8 @@ final class Journal {
 		return pairs;
 	}
 
-	private record Held(long term, Broker broker, int number) {
+	/** A call of a listener that has not done its work yet. */
+	record Call(long term, Broker broker, int number) {
 	}
 
 }

@@ -19,6 +19,7 @@ import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -100,18 +101,26 @@ class ListenerChaosTests {
 		}
 		print(lostByChance);
 		assertThat(this.producer.sent()).isEqualTo(1000);
-		assertThat(without(lostByChance, this.journal.simultaneous(lastPlanned)).limit(10))
+		SoftAssertions softly = new SoftAssertions();
+		softly.assertThat(this.journal.interrupted())
+			.filteredOn((call) -> call.number() <= lastPlanned && !lostByChance.contains(call.term()))
+			.as("calls that were interrupted without a crash")
+			.isEmpty();
+		softly.assertThat(without(lostByChance, this.journal.simultaneous(lastPlanned)).limit(10))
 			.as("messages that two instances handled at the same time without a crash")
 			.isEmpty();
 		for (Broker broker : Broker.values()) {
-			assertThat(without(lostByChance, this.journal.repeated(broker))
-				.filter((handlings) -> handlings.get(0).number() <= lastPlanned))
+			softly
+				.assertThat(without(lostByChance, this.journal.repeated(broker))
+					.filter((handlings) -> handlings.get(0).number() <= lastPlanned))
 				.as("messages that were handled twice without a crash")
 				.isEmpty();
-			assertThat(this.journal.handlings(broker)).filteredOn(paused::isOutlivedBy)
+			softly.assertThat(this.journal.handlings(broker))
+				.filteredOn(paused::isOutlivedBy)
 				.as("messages that the paused leader began after its term")
 				.isEmpty();
 		}
+		softly.assertAll();
 	}
 
 	private void startWithBacklog() throws Exception {

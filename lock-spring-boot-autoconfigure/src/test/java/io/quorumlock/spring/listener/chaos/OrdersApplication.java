@@ -139,11 +139,17 @@ class OrdersApplication {
 			int number = Integer.parseInt(message);
 			long term = Lease.current().fencingToken().value();
 			Hold present = hold;
-			if (present.number() == number) {
-				report(Journal.HOLDING, term, broker, number);
-				present.released().await();
+			try {
+				if (present.number() == number) {
+					report(Journal.HOLDING, term, broker, number);
+					present.released().await();
+				}
+				Thread.sleep(WORK.toMillis());
 			}
-			Thread.sleep(WORK.toMillis());
+			catch (InterruptedException ex) {
+				report(Journal.INTERRUPTED, term, broker, number);
+				throw ex;
+			}
 			report(Journal.HANDLED, term, broker, number, begunAt, System.nanoTime());
 		}
 
