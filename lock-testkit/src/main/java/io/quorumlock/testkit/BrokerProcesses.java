@@ -2,6 +2,7 @@ package io.quorumlock.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ final class BrokerProcesses {
 	}
 
 	static boolean listens(int port) {
-		try (Socket socket = new Socket(HOST, port)) {
+		try (Socket socket = new Socket(InetAddress.getAllByName(HOST)[0], port)) {
 			return socket.isConnected();
 		}
 		catch (IOException ex) {
