@@ -28,7 +28,7 @@ final class Journal {
 
 	static final String HANDLED = "handled";
 
-	private final NavigableMap<Long, String> leaders = new TreeMap<>();
+	private final NavigableMap<Long, Grant> leaders = new TreeMap<>();
 
 	private final Set<Long> lostTerms = new HashSet<>();
 
@@ -44,7 +44,7 @@ final class Journal {
 	synchronized boolean add(String instance, String line) {
 		String[] words = line.split(" ", -1);
 		switch (words[0]) {
-			case GRANTED -> this.leaders.put(Long.parseLong(words[1]), instance);
+			case GRANTED -> this.leaders.put(Long.parseLong(words[1]), new Grant(instance, Long.parseLong(words[2])));
 			case LOST -> this.lostTerms.add(Long.parseLong(words[1]));
 			case HOLDING -> this.held.add(call(words));
 			case INTERRUPTED -> this.interrupted.add(call(words));
@@ -76,7 +76,7 @@ final class Journal {
 	}
 
 	synchronized String leaderOf(long term) {
-		return this.leaders.get(term);
+		return this.leaders.containsKey(term) ? this.leaders.get(term).instance() : "nobody";
 	}
 
 	synchronized Set<Long> lostTerms() {
@@ -134,6 +134,20 @@ final class Journal {
 			}
 		}
 		return pairs;
+	}
+
+	/**
+	 * Returns the handlings that ended after the next term had begun. They show a
+	 * premature hand-over even if the next leader is slow to start its containers.
+	 */
+	synchronized List<Handling> overtaken() {
+		return this.handlings.stream().filter((handling) -> {
+			Map.Entry<Long, Grant> next = this.leaders.higherEntry(handling.term());
+			return next != null && handling.endedAt() - next.getValue().at() > 0;
+		}).toList();
+	}
+
+	private record Grant(String instance, long at) {
 	}
 
 	/** A call of a listener that has not done its work yet. */

@@ -106,6 +106,10 @@ class ListenerChaosTests {
 			.filteredOn((call) -> call.number() <= lastPlanned && !lostByChance.contains(call.term()))
 			.as("calls that were interrupted without a crash")
 			.isEmpty();
+		softly.assertThat(this.journal.overtaken())
+			.filteredOn((handling) -> handling.number() <= lastPlanned && !lostByChance.contains(handling.term()))
+			.as("messages that were still being handled when the next term began without a crash")
+			.isEmpty();
 		softly.assertThat(without(lostByChance, this.journal.simultaneous(lastPlanned)).limit(10))
 			.as("messages that two instances handled at the same time without a crash")
 			.isEmpty();

@@ -103,7 +103,7 @@ class OrdersApplication {
 
 	@EventListener
 	void granted(LeadershipGranted event) {
-		report(Journal.GRANTED, event.term());
+		report(Journal.GRANTED, event.term(), System.nanoTime());
 	}
 
 	@EventListener
