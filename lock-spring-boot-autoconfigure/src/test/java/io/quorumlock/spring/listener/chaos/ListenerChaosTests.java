@@ -1,6 +1,5 @@
 package io.quorumlock.spring.listener.chaos;
 
-import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
