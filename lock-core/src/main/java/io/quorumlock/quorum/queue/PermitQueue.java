@@ -14,6 +14,7 @@ import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 import io.quorumlock.quorum.acquire.QuorumRequest;
+import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Timers;
@@ -329,8 +330,10 @@ final class PermitQueue {
 			this.state = (waitNanos > 0) ? State.WAITING : State.TRYING;
 			long request = ++this.requests;
 			Runnable cancellation = PermitQueue.this.queues.acquisitions()
-				.acquire(new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
-						this.fence, 1, true, false, PermitQueue.this.key.oneOf()), this::granted, this::failed);
+				.acquire(
+						new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
+								this.fence, 1, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
+						this::granted, this::failed);
 			// It may have failed at once, and been followed by the next
 			if (request == this.requests) {
 				this.withdrawal = cancellation;
