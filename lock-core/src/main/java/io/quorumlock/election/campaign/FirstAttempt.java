@@ -2,6 +2,8 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.quorumlock.election.term.RoleContext;
 import org.jspecify.annotations.Nullable;
@@ -18,36 +20,31 @@ final class FirstAttempt {
 
 	private final RoleContext context;
 
-	private volatile boolean pending;
-
-	private long begunAt;
-
-	/** The future of the callers that wait. It exists only if there is such a caller. */
-	private @Nullable CompletableFuture<Void> outcome;
+	/**
+	 * The attempt that is under way, if any. No monitor guards it, because a virtual
+	 * clock has a lock of its own, and takes it before it calls {@link #end()}.
+	 */
+	private final AtomicReference<@Nullable Pending> pending = new AtomicReference<>();
 
 	FirstAttempt(RoleContext context) {
 		this.context = context;
 	}
 
-	synchronized void begin() {
-		this.begunAt = this.context.engine().ticker().nanos();
-		this.pending = true;
+	void begin() {
+		this.pending.compareAndSet(null, new Pending(now() + LIMIT.toNanos()));
 	}
 
 	void end() {
-		if (this.pending) {
-			CompletableFuture<Void> awaited = takeOutcome();
-			if (awaited != null) {
-				this.context.complete(() -> awaited.complete(null));
-			}
+		Pending attempt = this.pending.get();
+		if (attempt != null) {
+			end(attempt);
 		}
 	}
 
-	private synchronized @Nullable CompletableFuture<Void> takeOutcome() {
-		CompletableFuture<Void> awaited = this.outcome;
-		this.outcome = null;
-		this.pending = false;
-		return awaited;
+	private void end(Pending attempt) {
+		if (this.pending.compareAndSet(attempt, null) && attempt.awaited.get()) {
+			this.context.complete(() -> attempt.outcome.complete(null));
+		}
 	}
 
 	/**
@@ -55,17 +52,38 @@ final class FirstAttempt {
 	 * nothing to wait for.
 	 */
 	@Nullable CompletableFuture<Void> outcome() {
-		return this.pending ? awaitedOutcome() : null;
+		Pending attempt = this.pending.get();
+		if (attempt == null) {
+			return null;
+		}
+		if (attempt.awaited.compareAndSet(false, true)) {
+			long left = attempt.deadline - now();
+			if (left <= 0
+					|| !this.context.later(() -> this.context.engine().timers().schedule(left, () -> end(attempt)))) {
+				end(attempt);
+			}
+		}
+		// Either this sees the end, or the end has seen that somebody waits
+		return (this.pending.get() == attempt) ? attempt.outcome : null;
 	}
 
-	private synchronized @Nullable CompletableFuture<Void> awaitedOutcome() {
-		if (this.pending && this.outcome == null) {
-			long left = LIMIT.toNanos() - (this.context.engine().ticker().nanos() - this.begunAt);
-			this.pending = left > 0
-					&& this.context.later(() -> this.context.engine().timers().schedule(left, this::end));
-			this.outcome = this.pending ? new CompletableFuture<>() : null;
+	private long now() {
+		return this.context.engine().ticker().nanos();
+	}
+
+	/** One attempt. It costs a timer and a callback only if somebody waits for it. */
+	private static final class Pending {
+
+		final long deadline;
+
+		final AtomicBoolean awaited = new AtomicBoolean();
+
+		final CompletableFuture<Void> outcome = new CompletableFuture<>();
+
+		Pending(long deadline) {
+			this.deadline = deadline;
 		}
-		return this.outcome;
+
 	}
 
 }
