@@ -39,6 +39,10 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		if (refusal.onFollower() == OnFollower.SKIP) {
 			SkippedResult.check("onFollower", type, method, mistakes);
 		}
+		if (ListenerKind.createsStreamFunction(type, method)) {
+			here.accept("the annotation applies to the creation of the bean, not to the messages that it receives",
+					"Implement the function in a class, and put @LeaderOnly on its accept or apply method");
+		}
 		if (annotation.runOnGrant() && parameters(method) > 0) {
 			here.accept("runOnGrant = true has no arguments to call the method with",
 					"Remove the parameters, or call it from a listener of LeadershipGranted");

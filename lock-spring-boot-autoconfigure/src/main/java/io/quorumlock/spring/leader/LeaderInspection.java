@@ -74,11 +74,6 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 					"it is called while the application starts, when no instance leads yet, so it would never run",
 					ProxyReach.RUN_ON_GRANT));
 		}
-		if (ListenerKind.createsStreamFunction(type, method)) {
-			mistakes.accept(InvalidAnnotation.of(type, method,
-					"the annotation applies to the creation of the bean, not to the messages that it receives",
-					"Implement the function in a class, and put @LeaderOnly on its accept or apply method"));
-		}
 		checkListener(definition, InvalidAnnotation.describe(type, method));
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",

@@ -35,6 +35,11 @@ interface Broker {
 
 	/** Returns whether the container would call its listener with another message. */
 	default boolean takesMessages(SmartLifecycle container) {
+		return isRunning(container);
+	}
+
+	/** Returns whether the container runs, and nobody has begun to stop it. */
+	default boolean isRunning(SmartLifecycle container) {
 		return container.isRunning();
 	}
 

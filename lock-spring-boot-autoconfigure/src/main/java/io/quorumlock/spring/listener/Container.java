@@ -1,20 +1,41 @@
 package io.quorumlock.spring.listener;
 
-import java.util.function.BooleanSupplier;
+import java.time.Duration;
 
 import org.springframework.context.Lifecycle;
 
-/**
- * A container that is to follow the leader.
- *
- * @param name how the log refers to the container
- * @param autoStartup whether the application wants it to run without being asked
- * @param registryRuns whether its registry is running. A container that was stopped
- * together with its registry starts again with it
- * @param takesMessages whether the container would call its listener again. A listener
- * that hands a message back waits for this to end, so it must not depend on that listener
- */
-record Container(String name, String role, Lifecycle lifecycle, boolean autoStartup, BooleanSupplier registryRuns,
-		BooleanSupplier takesMessages) {
+/** A container that is to follow the leader. */
+interface Container {
+
+	/** Returns how the log refers to the container. */
+	String name();
+
+	String role();
+
+	Lifecycle lifecycle();
+
+	/** Returns whether the application wants the container to run without being asked. */
+	boolean autoStartup();
+
+	/** Returns whether the container runs, and nobody has begun to stop it. */
+	boolean isRunning();
+
+	/**
+	 * Returns whether the container's registry is running. A container that was stopped
+	 * together with its registry starts again with it.
+	 */
+	boolean registryRuns();
+
+	/**
+	 * Returns whether the container would call its listener again. A listener that hands
+	 * a message back waits for this to end, so it must not depend on that listener.
+	 */
+	boolean takesMessages();
+
+	/**
+	 * Returns for how long no message must have arrived before the container's report of
+	 * its stop is believed.
+	 */
+	Duration quietTime();
 
 }

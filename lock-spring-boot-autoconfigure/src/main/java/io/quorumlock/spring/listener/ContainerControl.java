@@ -1,7 +1,6 @@
 package io.quorumlock.spring.listener;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -11,9 +10,6 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import org.springframework.context.Lifecycle;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts and stops one container so that it runs while this instance leads its role.
@@ -40,9 +36,6 @@ final class ContainerControl {
 
 	static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-	/** How long a container without a valid permit may take to report its stop. */
-	static final Duration STOP_LIMIT = Duration.ofSeconds(30);
-
 	private static final Duration POLL = Duration.ofMillis(2);
 
 	private static final Logger logger = LoggerFactory.getLogger(ContainerControl.class);
@@ -66,9 +59,7 @@ final class ContainerControl {
 
 	private boolean wasRunning;
 
-	private @Nullable CompletableFuture<Void> stopping;
-
-	private long stopBegunAt;
+	private @Nullable ContainerStop stopping;
 
 	private @Nullable Long startFailedAt;
 
@@ -90,8 +81,12 @@ final class ContainerControl {
 	}
 
 	void follow() {
-		if (this.stopping != null && !endStop(this.stopping)) {
-			return;
+		if (this.stopping != null) {
+			if (!this.stopping.isOver()) {
+				return;
+			}
+			this.stopping = null;
+			this.permit.release();
 		}
 		boolean running = noticeApplication();
 		if (running) {
@@ -104,7 +99,7 @@ final class ContainerControl {
 		if (!this.permit.isHeld()) {
 			this.permit.release();
 		}
-		if (this.container.registryRuns().getAsBoolean() && isStartDue() && mayRun()) {
+		if (this.container.registryRuns() && isStartDue() && mayRun()) {
 			start();
 		}
 		else {
@@ -127,7 +122,7 @@ final class ContainerControl {
 	 */
 	void restarted() {
 		this.stopping = null;
-		this.wasRunning = lifecycle().isRunning();
+		this.wasRunning = this.container.isRunning();
 		this.wanted = this.container.autoStartup() || this.wasRunning;
 		follow();
 	}
@@ -138,9 +133,16 @@ final class ContainerControl {
 	}
 
 	private boolean noticeApplication() {
-		boolean running = lifecycle().isRunning();
-		if (running != this.wasRunning && (running || this.container.registryRuns().getAsBoolean())) {
+		boolean running = this.container.isRunning();
+		if (running != this.wasRunning && (running || this.container.registryRuns())) {
 			this.wanted = running;
+			if (!running && this.leadership.get().isLeader()) {
+				logger.atWarn()
+					.addKeyValue("role", role())
+					.log("The application has stopped {}, or it has stopped itself after an error. This instance "
+							+ "keeps role '{}', so no instance consumes its messages. Start the container again, or "
+							+ "pause the role on this instance", this.container.name(), role());
+			}
 		}
 		this.wasRunning = running;
 		return running;
@@ -160,7 +162,7 @@ final class ContainerControl {
 			.addKeyValue("role", role())
 			.log("Starting {}, because this instance leads role '{}'", this.container.name(), role());
 		try {
-			lifecycle().start();
+			this.container.lifecycle().start();
 			this.startFailedAt = null;
 			this.wasRunning = true;
 		}
@@ -171,8 +173,8 @@ final class ContainerControl {
 				.log("Could not start {}. No other instance consumes its messages while this one leads role '{}'. "
 						+ "Trying again in {} seconds", this.container.name(), role(), RETRY_DELAY.toSeconds());
 			this.startFailedAt = this.ticker.nanos();
-			this.wasRunning = lifecycle().isRunning();
-			this.permit.release();
+			// It may be half started, or about to stop itself, which is nobody's wish
+			requestStop();
 		}
 	}
 
@@ -180,28 +182,13 @@ final class ContainerControl {
 		logger.atInfo()
 			.addKeyValue("role", role())
 			.log("Stopping {}, because {}", this.container.name(), reasonToStop());
-		CompletableFuture<Void> stopped = new CompletableFuture<>();
-		this.stopping = stopped;
-		this.stopBegunAt = this.ticker.nanos();
-		Runnable callback = () -> {
-			stopped.complete(null);
-			this.wakeUp.run();
-		};
-		try {
-			if (lifecycle() instanceof SmartLifecycle smart) {
-				smart.stop(callback);
-			}
-			else {
-				lifecycle().stop();
-				callback.run();
-			}
-		}
-		catch (RuntimeException ex) {
-			logger.atWarn().addKeyValue("role", role()).setCause(ex).log("Could not stop {}", this.container.name());
-			// The next regular call tries again if the container is still running
-			stopped.complete(null);
-		}
+		requestStop();
+	}
+
+	private void requestStop() {
 		this.wasRunning = false;
+		this.stopping = new ContainerStop(this.container, this.permit, this.ticker, this.wakeUp);
+		this.stopping.request();
 	}
 
 	private String reasonToStop() {
@@ -210,16 +197,6 @@ final class ContainerControl {
 		}
 		return this.permit.isHeld() ? "this instance is giving up role '" + role() + "'"
 				: "this instance does not lead role '" + role() + "'";
-	}
-
-	private boolean endStop(CompletableFuture<Void> stopped) {
-		if (!stopped.isDone()
-				&& (this.permit.isHeld() || this.ticker.nanos() - this.stopBegunAt < STOP_LIMIT.toNanos())) {
-			return false;
-		}
-		this.stopping = null;
-		this.permit.release();
-		return true;
 	}
 
 	/**
@@ -252,15 +229,11 @@ final class ContainerControl {
 		this.wakeUp.run();
 		// A JMS connection must not be stopped by the thread of its listener
 		long begunAt = this.ticker.nanos();
-		while (this.handingBack && this.container.takesMessages().getAsBoolean() && !this.closed
-				&& this.ticker.nanos() - begunAt < STOP_LIMIT.toNanos()) {
+		while (this.handingBack && this.container.takesMessages() && !this.closed
+				&& this.ticker.nanos() - begunAt < ContainerStop.LIMIT.toNanos()) {
 			LockSupport.parkNanos(POLL.toNanos());
 		}
 		return true;
-	}
-
-	private Lifecycle lifecycle() {
-		return this.container.lifecycle();
 	}
 
 	private String role() {

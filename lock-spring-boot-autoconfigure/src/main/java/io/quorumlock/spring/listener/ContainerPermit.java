@@ -3,6 +3,7 @@ package io.quorumlock.spring.listener;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
@@ -26,6 +27,10 @@ final class ContainerPermit {
 	private @Nullable SharedLease shared;
 
 	private boolean kept;
+
+	private long messages;
+
+	private final AtomicInteger unfinished = new AtomicInteger();
 
 	ContainerPermit(Supplier<Leadership> leadership, Runnable onLost) {
 		this.leadership = leadership;
@@ -70,10 +75,27 @@ final class ContainerPermit {
 	 */
 	synchronized @Nullable Lease share() {
 		SharedLease permit = this.shared;
-		return (permit != null && permit.lease().isHeld() && permit.join()) ? new Share(permit) : null;
+		if (permit == null || !permit.lease().isHeld() || !permit.join()) {
+			return null;
+		}
+		this.messages++;
+		this.unfinished.incrementAndGet();
+		return new Share(permit);
 	}
 
-	private static final class Share extends ForwardingLease {
+	/** Returns how many messages have shared a permit so far. */
+	synchronized long messages() {
+		return this.messages;
+	}
+
+	/**
+	 * Returns whether a message shares the permit now.
+	 */
+	boolean hasMessage() {
+		return this.unfinished.get() > 0;
+	}
+
+	private final class Share extends ForwardingLease {
 
 		private final SharedLease permit;
 
@@ -86,8 +108,11 @@ final class ContainerPermit {
 
 		@Override
 		public CompletionStage<Void> release() {
-			return this.released.compareAndSet(false, true) ? this.permit.leave()
-					: CompletableFuture.completedFuture(null);
+			if (!this.released.compareAndSet(false, true)) {
+				return CompletableFuture.completedFuture(null);
+			}
+			ContainerPermit.this.unfinished.decrementAndGet();
+			return this.permit.leave();
 		}
 
 		@Override

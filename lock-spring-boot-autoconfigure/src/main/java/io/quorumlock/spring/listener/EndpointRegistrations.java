@@ -135,11 +135,9 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 
 		@Nullable Object created(@Nullable Object result) {
 			if (result instanceof SmartLifecycle container) {
-				ControlThread created = EndpointRegistrations.this.containers
-					.create(new Container("the container of " + this.listener.name(), this.listener.role(), container,
-							container.isAutoStartup(),
-							this.broker.isRegistryStateful() ? this.registry::isRunning : () -> true,
-							() -> this.broker.takesMessages(container)));
+				RoleContainers all = EndpointRegistrations.this.containers;
+				ControlThread created = all.create(new BrokerContainer(this.listener, container,
+						container.isAutoStartup(), this.broker, this.registry, all::applicationRuns));
 				this.broker.prepare(container, created.control());
 				this.thread = created;
 			}

@@ -81,6 +81,13 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 			}
 		}
 
+		/** The container says that it runs until its blocking stop has returned. */
+		@Override
+		public boolean isRunning(SmartLifecycle container) {
+			return container.isRunning()
+					&& (!(container instanceof AbstractMessageListenerContainer rabbit) || rabbit.isActive());
+		}
+
 		@Override
 		public void setAutoStartup(SmartLifecycle container, boolean autoStartup) {
 			if (container instanceof AbstractMessageListenerContainer rabbit) {

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
@@ -83,10 +84,14 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	public void add(String role, Lifecycle container) {
 		LockName.requireLegal("role", role);
 		Assert.notNull(container, "'container' must not be null");
-		add(create(new Container("the container " + container.getClass().getName(), role, container, true, () -> true,
-				() -> false)), Set.of());
+		add(create(new AddedContainer(role, container, this::applicationRuns)), Set.of());
 		this.addedRoles.add(role);
 		this.campaign.accept(role);
+	}
+
+	/** Returns {@code false} once the application has begun to shut down. */
+	boolean applicationRuns() {
+		return !(this.context instanceof ConfigurableApplicationContext application && application.isClosed());
 	}
 
 	/** Creates the control of a container, which does nothing until it is added. */

@@ -53,12 +53,16 @@ public enum ListenerKind {
 			"org.springframework.amqp.client.annotation.AmqpListener",
 			"com.azure.spring.messaging.servicebus.implementation.core.annotation.ServiceBusListener");
 
-	/** Interfaces whose {@code onMessage} methods are called by a container. */
+	/** Interfaces whose {@link #CALLBACKS} are called by a container. */
 	private static final Set<String> INTERFACES = Set.of("jakarta.jms.MessageListener",
 			"org.springframework.jms.listener.SessionAwareMessageListener",
 			"org.springframework.kafka.listener.GenericMessageListener",
 			"org.springframework.amqp.core.MessageListener", "io.awspring.cloud.sqs.listener.MessageListener",
+			"io.awspring.cloud.sqs.listener.AsyncMessageListener", "org.apache.pulsar.client.api.MessageListener",
+			"org.apache.pulsar.client.api.ReaderListener", PULSAR + "reactive.listener.ReactivePulsarMessageHandler",
 			"org.apache.rocketmq.spring.core.RocketMQListener");
+
+	private static final Set<String> CALLBACKS = Set.of("onMessage", "onMessageBatch", "received");
 
 	private static final Set<String> MODULITH_ANNOTATIONS = Set.of(
 			"org.springframework.modulith.events.ApplicationModuleListener",
@@ -105,7 +109,7 @@ public enum ListenerKind {
 	}
 
 	private static boolean implementsListener(Class<?> type, Method method) {
-		return method.getName().startsWith("onMessage") && extendsListener(type);
+		return CALLBACKS.contains(method.getName()) && extendsListener(type);
 	}
 
 	private static boolean extendsListener(Class<?> type) {

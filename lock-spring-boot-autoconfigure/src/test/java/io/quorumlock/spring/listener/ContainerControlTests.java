@@ -11,6 +11,8 @@ import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /** Tests for {@link ContainerControl}, in which the test is the control thread. */
 class ContainerControlTests {
@@ -22,6 +24,8 @@ class ContainerControlTests {
 	private long nanos;
 
 	private boolean registryRuns = true;
+
+	private Duration quietTime = Duration.ZERO;
 
 	private int wakeUps;
 
@@ -104,7 +108,7 @@ class ContainerControlTests {
 		lead();
 		lose();
 		lead();
-		pass(ContainerControl.STOP_LIMIT.minusMillis(1));
+		pass(ContainerStop.LIMIT.minusMillis(1));
 		assertThat(this.container.isRunning()).isFalse();
 		pass(Duration.ofMillis(1));
 		assertThat(this.container.isRunning()).isTrue();
@@ -200,12 +204,74 @@ class ContainerControlTests {
 				.asString()
 				.contains("Could not start the inbox", "'orders'");
 		}
+		finishStop();
 		assertThat(this.election.permits).isEmpty();
 		this.container.startFailure = null;
 		pass(ContainerControl.RETRY_DELAY.minusMillis(1));
 		assertThat(this.container.starts).hasValue(1);
 		pass(Duration.ofMillis(1));
 		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void containerThatStopsItselfAfterAFailedStartIsTriedAgain() {
+		this.container.afterStart = () -> {
+			throw new IllegalStateException("No queue");
+		};
+		lead();
+		this.container.afterStart = () -> {
+		};
+		this.container.stop();
+		this.container.finishLastMessage();
+		pass(ContainerControl.RETRY_DELAY);
+		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void leaderWarnsOnceThatNobodyConsumes() {
+		lead();
+		try (Warnings warnings = new Warnings(ContainerControl.class)) {
+			this.container.stop();
+			this.control.follow();
+			this.control.follow();
+			assertThat(warnings.messages()).singleElement().asString().contains("the inbox", "no instance consumes");
+		}
+	}
+
+	@Test
+	void containerThatKeepsRunningAfterItsReportKeepsTheRoleAndIsAskedOnceASecond() {
+		lead();
+		this.container.ignoresStop = true;
+		closeGate();
+		finishStop();
+		finishStop();
+		assertThat(this.container.stops).hasValue(1);
+		assertThat(this.election.permits).hasSize(1);
+		this.container.ignoresStop = false;
+		pass(ContainerStop.REPEAT_DELAY);
+		finishStop();
+		assertThat(this.container.stops).hasValue(2);
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	@Test
+	void messagesThatArriveAfterTheReportOfAnUnknownContainerKeepTheRole() {
+		this.quietTime = AddedContainer.QUIET_TIME;
+		lead();
+		closeGate();
+		finishStop();
+		for (int message = 0; message < 3; message++) {
+			this.control.share().close();
+			pass(this.quietTime);
+		}
+		try (Lease slow = this.control.share()) {
+			pass(this.quietTime);
+			pass(this.quietTime);
+			assertThat(slow.isHeld()).isTrue();
+		}
+		assertThat(this.election.permits).hasSize(1);
+		pass(this.quietTime);
+		assertThat(this.election.permits).isEmpty();
 	}
 
 	@Test
@@ -242,6 +308,18 @@ class ContainerControlTests {
 		this.control.follow();
 	}
 
+	private Container inbox(boolean autoStartup) {
+		Container inbox = mock(Container.class);
+		given(inbox.name()).willReturn("the inbox");
+		given(inbox.role()).willReturn("orders");
+		given(inbox.lifecycle()).willReturn(this.container);
+		given(inbox.autoStartup()).willReturn(autoStartup);
+		given(inbox.isRunning()).will((call) -> this.container.isRunning());
+		given(inbox.registryRuns()).will((call) -> this.registryRuns);
+		given(inbox.quietTime()).will((call) -> this.quietTime);
+		return inbox;
+	}
+
 	private ContainerControl control(boolean autoStartup) {
 		Ticker ticker = new Ticker() {
 
@@ -256,9 +334,8 @@ class ContainerControlTests {
 			}
 
 		};
-		return new ContainerControl(
-				new Container("the inbox", "orders", this.container, autoStartup, () -> this.registryRuns, () -> false),
-				() -> this.election.leadership("orders"), ticker, () -> this.wakeUps++);
+		return new ContainerControl(inbox(autoStartup), () -> this.election.leadership("orders"), ticker,
+				() -> this.wakeUps++);
 	}
 
 }

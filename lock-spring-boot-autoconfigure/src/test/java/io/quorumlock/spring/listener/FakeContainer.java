@@ -9,6 +9,10 @@ class FakeContainer implements SmartLifecycle {
 
 	final AtomicInteger starts = new AtomicInteger();
 
+	final AtomicInteger stops = new AtomicInteger();
+
+	volatile boolean ignoresStop;
+
 	volatile RuntimeException startFailure;
 
 	volatile Runnable afterStart = () -> {
@@ -35,8 +39,9 @@ class FakeContainer implements SmartLifecycle {
 
 	@Override
 	public void stop(Runnable stopped) {
+		this.stops.incrementAndGet();
 		this.callback = stopped;
-		this.running = false;
+		this.running &= this.ignoresStop;
 	}
 
 	void finishLastMessage() {

@@ -4,14 +4,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.KafkaBroker;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.junit.Installed;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +33,6 @@ import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.AfterRollbackProcessor;
 import org.springframework.kafka.listener.CommonErrorHandler;
-import org.springframework.kafka.listener.ConsumerRecordRecoverer;
 import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
@@ -43,8 +47,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class KafkaListenersTests extends AbstractBrokerTests {
 
 	private static final FixedBackOff NO_RETRY = new FixedBackOff(0, 0);
-
-	private final ConsumerRecordRecoverer giveUp = (failed, cause) -> this.inbox.givenUp.add((String) failed.value());
 
 	@Override
 	ApplicationContextRunner withBroker(ApplicationContextRunner runner) {
@@ -69,7 +71,10 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		try (KafkaProducer<String, String> producer = new KafkaProducer<>(
 				Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers()), new StringSerializer(),
 				new StringSerializer())) {
-			List.of(messages).forEach((message) -> producer.send(new ProducerRecord<>(this.queue, message)));
+			List<Future<RecordMetadata>> sent = Stream.of(messages)
+				.map((message) -> producer.send(new ProducerRecord<>(this.queue, message)))
+				.toList();
+			assertThat(sent).allSatisfy((each) -> assertThat(each).succeedsWithin(Patience.LIMIT));
 		}
 	}
 
@@ -136,7 +141,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		messageSurvivesTheLossOfTheRole(application(Orders.class)
 			.withPropertyValues("spring.kafka.producer.transaction-id-prefix=" + this.queue)
 			.withBean(AfterRollbackProcessor.class,
-					() -> new DefaultAfterRollbackProcessor<Object, Object>(this.giveUp, NO_RETRY)));
+					() -> new DefaultAfterRollbackProcessor<Object, Object>(this::giveUp, NO_RETRY)));
 	}
 
 	@Test
@@ -164,8 +169,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("No group.id found"));
 	}
 
+	private void giveUp(ConsumerRecord<?, ?> failed, Exception cause) {
+		this.inbox.givenUp.add((String) failed.value());
+	}
+
 	private ApplicationContextRunner givingUp(ApplicationContextRunner application, boolean seeks) {
-		DefaultErrorHandler handler = new DefaultErrorHandler(this.giveUp, NO_RETRY);
+		DefaultErrorHandler handler = new DefaultErrorHandler(this::giveUp, NO_RETRY);
 		handler.setSeekAfterError(seeks);
 		return application.withBean(CommonErrorHandler.class, () -> handler);
 	}

@@ -3,8 +3,13 @@ package io.quorumlock.spring.listener;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RabbitBroker;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Test;
@@ -14,6 +19,7 @@ import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.rabbit.retry.MessageRecoverer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -68,6 +74,37 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	@Test
 	void listenerOnAClassFollowsTheLeader() {
 		backlogWaitsForTheLeader(application(OnClass.class));
+	}
+
+	@Test
+	void containerThatTheApplicationIsStillStoppingAtAHandOverStaysStopped() {
+		CompletableFuture<Void> begun = new CompletableFuture<>();
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		this.inbox.during = (message) -> {
+			begun.complete(null);
+			done.join();
+		};
+		lead();
+		application(Orders.class).run((context) -> {
+			AbstractMessageListenerContainer container = (AbstractMessageListenerContainer) containers(context)
+				.iterator()
+				.next();
+			container.setShutdownTimeout(Patience.MILLIS);
+			send(context, "1");
+			Await.until("the message arrives", begun::isDone);
+			try (Warnings warnings = new Warnings(ContainerControl.class)) {
+				CompletableFuture<Void> stopped = CompletableFuture.runAsync(container::stop);
+				Await.until("the stop is noticed while it blocks", () -> !warnings.messages().isEmpty());
+				this.election.led.clear();
+				done.complete(null);
+				stopped.join();
+			}
+			FakeContainer other = new FakeContainer();
+			context.getBean(LeaderContainers.class).add("orders", other);
+			lead();
+			Await.until("another container of the role runs", other::isRunning);
+			assertThat(container.isRunning()).isFalse();
+		});
 	}
 
 	@Test

@@ -1,0 +1,42 @@
+package io.quorumlock.spring.listener;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+import org.springframework.context.SmartLifecycle;
+
+/** The container of a Kafka, RabbitMQ or JMS listener. */
+record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolean autoStartup, Broker broker,
+		SmartLifecycle registry, BooleanSupplier applicationRuns) implements Container {
+
+	@Override
+	public String name() {
+		return "the container of " + this.listener.name();
+	}
+
+	@Override
+	public String role() {
+		return this.listener.role();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.broker.isRunning(this.lifecycle);
+	}
+
+	@Override
+	public boolean registryRuns() {
+		return this.applicationRuns.getAsBoolean() && (!this.broker.isRegistryStateful() || this.registry.isRunning());
+	}
+
+	@Override
+	public boolean takesMessages() {
+		return this.broker.takesMessages(this.lifecycle);
+	}
+
+	@Override
+	public Duration quietTime() {
+		return Duration.ZERO;
+	}
+
+}
