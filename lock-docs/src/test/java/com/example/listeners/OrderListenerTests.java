@@ -43,7 +43,7 @@ class OrderListenerTests {
 		@SuppressWarnings("deprecation")
 		@Bean
 		ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() {
-			ConcurrentKafkaListenerContainerFactory<String, String> factory = new ConcurrentKafkaListenerContainerFactory<>();
+			var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
 			factory.setConsumerFactory(
 					new MockConsumerFactory<String, String>(() -> new MockConsumer<>(OffsetResetStrategy.EARLIEST)));
 			factory.getContainerProperties().setIdleBetweenPolls(20);
