@@ -18,6 +18,7 @@ lock:
   wait-time: 3s
   max-hold: 10m
   store-timeout: 10s
+  former-array-keys: false
   node-timeout: 1s
   min-node-timeout: 200ms
   max-clock-skew: 30m
