@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * A container that the application has added. Nothing is known about the way it stops,
@@ -22,6 +23,17 @@ record AddedContainer(String role, Lifecycle lifecycle, BooleanSupplier applicat
 	@Override
 	public boolean autoStartup() {
 		return true;
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		if (this.lifecycle instanceof SmartLifecycle smart) {
+			smart.stop(callback);
+		}
+		else {
+			this.lifecycle.stop();
+			callback.run();
+		}
 	}
 
 	@Override

@@ -43,6 +43,11 @@ interface Broker {
 		return container.isRunning();
 	}
 
+	/** Stops the container in a way that lets it start again. */
+	default void stop(SmartLifecycle container, Runnable callback) {
+		container.stop(callback);
+	}
+
 	void setAutoStartup(SmartLifecycle container, boolean autoStartup);
 
 	/**

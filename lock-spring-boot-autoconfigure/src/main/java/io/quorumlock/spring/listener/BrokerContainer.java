@@ -20,6 +20,11 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 	}
 
 	@Override
+	public void stop(Runnable callback) {
+		this.broker.stop(this.lifecycle, callback);
+	}
+
+	@Override
 	public boolean isRunning() {
 		return this.broker.isRunning(this.lifecycle);
 	}

@@ -17,6 +17,9 @@ interface Container {
 	/** Returns whether the application wants the container to run without being asked. */
 	boolean autoStartup();
 
+	/** Stops the container, and runs the callback when its last message is done. */
+	void stop(Runnable callback);
+
 	/** Returns whether the container runs, and nobody has begun to stop it. */
 	boolean isRunning();
 

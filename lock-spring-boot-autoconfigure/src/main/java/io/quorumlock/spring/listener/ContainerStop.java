@@ -6,8 +6,6 @@ import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.context.SmartLifecycle;
-
 /**
  * One stop of a container, from the request until no message can arrive any more. The
  * container's report is not enough for that: it also comes at once if somebody else is
@@ -55,13 +53,7 @@ final class ContainerStop {
 			this.wakeUp.run();
 		};
 		try {
-			if (this.container.lifecycle() instanceof SmartLifecycle smart) {
-				smart.stop(report);
-			}
-			else {
-				this.container.lifecycle().stop();
-				report.run();
-			}
+			this.container.stop(report);
 		}
 		catch (RuntimeException ex) {
 			logger.atWarn()

@@ -15,6 +15,7 @@ import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.amqp.rabbit.config.RabbitListenerConfigUtils;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.MethodRabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.MultiMethodRabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistrar;
@@ -63,8 +64,12 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 				}
 				rabbit.setAdviceChain(chain.toArray(Advice[]::new));
 				// Prefetched messages return to the queue instead of delaying the
-				// hand-over
-				rabbit.setForceStop(true);
+				// hand-over.
+				// An idle direct container would notice a forced stop only at its
+				// timeout.
+				if (!(rabbit instanceof DirectMessageListenerContainer)) {
+					rabbit.setForceStop(true);
+				}
 			}
 		}
 
@@ -86,6 +91,21 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 		public boolean isRunning(SmartLifecycle container) {
 			return container.isRunning()
 					&& (!(container instanceof AbstractMessageListenerContainer rabbit) || rabbit.isActive());
+		}
+
+		/**
+		 * After a stop with a callback, the direct container of Spring AMQP 3.2 cannot
+		 * start again. It also never calls back if it has not reached its broker.
+		 */
+		@Override
+		public void stop(SmartLifecycle container, Runnable callback) {
+			if (container instanceof DirectMessageListenerContainer) {
+				container.stop();
+				callback.run();
+			}
+			else {
+				container.stop(callback);
+			}
 		}
 
 		@Override

@@ -11,7 +11,9 @@ import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /** Tests for {@link ContainerControl}, in which the test is the control thread. */
@@ -317,6 +319,10 @@ class ContainerControlTests {
 		given(inbox.isRunning()).will((call) -> this.container.isRunning());
 		given(inbox.registryRuns()).will((call) -> this.registryRuns);
 		given(inbox.quietTime()).will((call) -> this.quietTime);
+		willAnswer((call) -> {
+			this.container.stop(call.getArgument(0));
+			return null;
+		}).given(inbox).stop(any());
 		return inbox;
 	}
 
