@@ -1,6 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.lang.reflect.Method;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,11 @@ interface Broker {
 	 */
 	@Nullable Listener listenerOf(Object endpoint);
 
-	/** Called before the container of a leader's listener is created. */
-	default void prepareEndpoint(Object endpoint, LeaderListener listener, HandBack handBack) {
+	/**
+	 * Called before the container of a leader's listener is created.
+	 * @param handsBack calls {@link ContainerControl#handsBack()} for that container
+	 */
+	default void prepareEndpoint(Object endpoint, LeaderListener listener, BooleanSupplier handsBack) {
 	}
 
 	/**
@@ -64,15 +68,6 @@ interface Broker {
 	 * @param method the method, or {@code null} for a listener on the class
 	 */
 	record Listener(Object bean, @Nullable Method method) {
-
-	}
-
-	/** Decides whether a message must go back to the broker. */
-	@FunctionalInterface
-	interface HandBack {
-
-		/** See {@link ContainerControl#handsBack()}. */
-		boolean isNeeded();
 
 	}
 

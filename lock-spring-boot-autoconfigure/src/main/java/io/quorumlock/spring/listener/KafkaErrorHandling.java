@@ -1,6 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -77,14 +78,14 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	 * Returns the error handler for a listener.
 	 * @param own the handler that the listener names in its annotation, if any
 	 */
-	static KafkaListenerErrorHandler ofListener(@Nullable KafkaListenerErrorHandler own, Broker.HandBack handBack) {
-		return new OfListener(own, handBack);
+	static KafkaListenerErrorHandler ofListener(@Nullable KafkaListenerErrorHandler own, BooleanSupplier handsBack) {
+		return new OfListener(own, handsBack);
 	}
 
 	// A handler returns null for "no reply", but the interface does not declare that
 	@SuppressWarnings("NullAway")
 	private record OfListener(@Nullable KafkaListenerErrorHandler own,
-			Broker.HandBack handBack) implements KafkaListenerErrorHandler {
+			BooleanSupplier handsBack) implements KafkaListenerErrorHandler {
 
 		@Override
 		public Object handleError(Message<?> message, ListenerExecutionFailedException exception) {
@@ -94,7 +95,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 		@Override
 		public @Nullable Object handleError(Message<?> message, ListenerExecutionFailedException exception,
 				@Nullable Consumer<?, ?> consumer, @Nullable Acknowledgment acknowledgment) {
-			boolean roleIsGone = this.handBack.isNeeded();
+			boolean roleIsGone = this.handsBack.getAsBoolean();
 			if (roleIsGone && acknowledgment != null && acknowledgment.isOutOfOrderCommit()) {
 				// The record of an asynchronous listener is acknowledged if this throws
 				return null;

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.quorumlock.spring.method.call.ReturnStyle;
@@ -69,13 +70,13 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		}
 
 		@Override
-		public void prepareEndpoint(Object endpoint, LeaderListener listener, HandBack handBack) {
+		public void prepareEndpoint(Object endpoint, LeaderListener listener, BooleanSupplier handsBack) {
 			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
 				.read(MethodKafkaListenerEndpoint.class, "errorHandler", endpoint);
 			if (own != null
 					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
 				((MethodKafkaListenerEndpoint<?, ?>) endpoint)
-					.setErrorHandler(KafkaErrorHandling.ofListener(own, handBack));
+					.setErrorHandler(KafkaErrorHandling.ofListener(own, handsBack));
 			}
 		}
 

@@ -60,8 +60,6 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	private final Set<Method> methods = ConcurrentHashMap.newKeySet();
 
-	private final Set<String> addedRoles = ConcurrentHashMap.newKeySet();
-
 	private final Supplier<LeaderElection> election;
 
 	private final Consumer<String> campaign;
@@ -85,7 +83,6 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		LockName.requireLegal("role", role);
 		Assert.notNull(container, "'container' must not be null");
 		add(create(new AddedContainer(role, container, this::applicationRuns)), Set.of());
-		this.addedRoles.add(role);
 		this.campaign.accept(role);
 	}
 
@@ -112,7 +109,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	/** Returns whether the application has added a container of its own for a role. */
 	public boolean hasAdded(String role) {
-		return this.addedRoles.contains(role);
+		return threadsOf(role).anyMatch((thread) -> thread.control().container() instanceof AddedContainer);
 	}
 
 	@Override
@@ -135,7 +132,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	@Override
 	public boolean delivers(Method method) {
-		return !this.methods.isEmpty() && this.methods.contains(method);
+		return this.methods.contains(method);
 	}
 
 	@Override
@@ -193,7 +190,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		return this.threads.stream().filter((thread) -> thread.control().container().role().equals(role));
 	}
 
-	private Stream<ControlThread> threadsOf(Object container) {
+	private Stream<ControlThread> threadsOf(Lifecycle container) {
 		return this.threads.stream().filter((thread) -> thread.control().container().lifecycle() == container);
 	}
 
