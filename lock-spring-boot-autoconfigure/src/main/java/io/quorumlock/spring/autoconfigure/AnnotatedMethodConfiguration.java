@@ -44,6 +44,8 @@ import io.quorumlock.spring.schedule.JobStore;
 import io.quorumlock.spring.schedule.ScheduledJobReader;
 import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Ticker;
 import org.aopalliance.intercept.MethodInterceptor;
 
@@ -150,6 +152,12 @@ class AnnotatedMethodConfiguration {
 			Environment environment) {
 		return new RunOnGrantListener(election::getObject, inspection::getObject, runs::getObject, beanFactory,
 				BootLine.hasVirtualThreads(environment));
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	TimeSource lockTimeSource(Environment environment) {
+		return new SystemTimeSource(BootLine.hasVirtualThreads(environment));
 	}
 
 	@Bean

@@ -7,13 +7,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance knows of a scheduled method.
+ * What an instance knows about a job.
  *
- * @param role the role whose leader runs it, {@code null} if any instance does
- * @param next when the method is due next, {@code null} if that is unknown
- * @param paused {@code null} if it is not
- * @param runs the last ones, the latest first
+ * @param name the explicit name of the job, or else its class and method
+ * @param id the name under which the store keeps the job's pause and runs
+ * @param role the role whose leader runs the job, or {@code null} if any instance does
+ * @param schedule the schedule as people read it, such as {@code cron 0 0 1 * * *}
+ * @param zone the time zone of the cron expression, or {@code null} if there is none
+ * @param state what the job is doing now
+ * @param overdue for how long the job has been late, or {@code null} if it is not overdue
+ * @param next when the job is due next, or {@code null} if that is unknown
+ * @param paused the pause, or {@code null} if there is none
+ * @param items the progress of the latest round, or {@code null} if the job has no items
+ * @param runs the last runs, the latest first
  */
-public record JobStatus(String name, @Nullable String role, @Nullable Run last, @Nullable Instant next,
-		@Nullable Duration sinceSuccess, @Nullable JobPause paused, List<PastRun> runs) {
+public record JobStatus(String name, String id, @Nullable String role, String schedule, @Nullable String zone,
+		State state, @Nullable Duration overdue, @Nullable Run last, @Nullable Instant next,
+		@Nullable Duration sinceSuccess, @Nullable JobPause paused, @Nullable ItemProgress items, List<PastRun> runs) {
+
+	/** What a job is doing. If several states apply, the first one counts. */
+	public enum State {
+
+		/** An operator has paused the job. */
+		PAUSED,
+
+		/** The job should have begun, or its run lasts much longer than usual. */
+		OVERDUE,
+
+		/** An instance is running the job. */
+		RUNNING,
+
+		/** The latest run has failed. */
+		FAILED,
+
+		/** The job waits for its next scheduled time. */
+		WAITING
+
+	}
+
 }

@@ -79,7 +79,10 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 		CUT_SHORT,
 
 		/** ShedLock does not tell whether a method fails. */
-		ENDED
+		ENDED,
+
+		/** No instance ran the job at this time, and it does not catch up. */
+		SKIPPED
 
 	}
 

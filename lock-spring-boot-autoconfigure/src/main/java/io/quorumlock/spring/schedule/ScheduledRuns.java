@@ -209,6 +209,17 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 		}
 	}
 
+	/** Tells a listener about all jobs, including those that are already known. */
+	public void addListener(JobListener listener) {
+		this.jobs.keySet().forEach(listener::added);
+	}
+
+	/** Returns what this instance knows about a job, without asking the store. */
+	public JobStatus status(String name) {
+		JobState job = find(name);
+		return job.status(now(), nanos(), job.history());
+	}
+
 	/** Returns {@code null} if the method runs on every instance. */
 	@Nullable JobState state(ScheduledJob job) {
 		return this.jobs.get(job.name());

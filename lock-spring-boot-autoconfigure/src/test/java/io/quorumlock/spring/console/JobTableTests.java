@@ -21,8 +21,10 @@ class JobTableTests {
 		.toInstant();
 
 	private final List<JobStatus> jobs = List.of(
-			new JobStatus("shop.Mail.send", null, null, null, null, new JobPause(NOW, null, "a"), List.of()),
-			new JobStatus("shop.Stock.count", null, null, null, null, null,
+			new JobStatus("shop.Mail.send", "mail", null, "", null, JobStatus.State.PAUSED, null, null, null, null,
+					new JobPause(NOW, null, "a"), null, List.of()),
+			new JobStatus("shop.Stock.count", "stock", null, "", null, JobStatus.State.RUNNING, null, null, null, null,
+					null, null,
 					List.of(run(1, PastRun.Outcome.RUNNING, null), run(2, PastRun.Outcome.FAILED, "<b>"),
 							run(3, PastRun.Outcome.CUT_SHORT, null), run(4, PastRun.Outcome.SUCCEEDED, null))));
 

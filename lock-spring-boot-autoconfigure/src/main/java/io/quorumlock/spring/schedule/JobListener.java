@@ -1,0 +1,20 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+
+/** Is told about the jobs of this instance. Its methods must not block. */
+public interface JobListener {
+
+	/**
+	 * Called once for each job. A job that is registered in code is only known after its
+	 * first call.
+	 */
+	void added(String job);
+
+	/**
+	 * Called when a run has ended on this instance. Of the instances that share a round
+	 * of items, the one that ends the round reports it.
+	 */
+	void ended(String job, PastRun.Outcome outcome, Duration duration);
+
+}

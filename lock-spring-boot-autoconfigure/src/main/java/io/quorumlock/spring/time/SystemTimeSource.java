@@ -1,0 +1,93 @@
+package io.quorumlock.spring.time;
+
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Timers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+
+/**
+ * The {@link TimeSource} of a real application. It needs no closing, because its timer
+ * thread ends by itself when no timer is set. Timers therefore keep working until the
+ * last lease has been released.
+ */
+public final class SystemTimeSource implements TimeSource {
+
+	private static final Logger logger = LoggerFactory.getLogger(SystemTimeSource.class);
+
+	private static final Duration IDLE_TIME = Duration.ofSeconds(1);
+
+	private final Ticker ticker = Ticker.system();
+
+	private final Entropy entropy = Entropy.system();
+
+	private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1,
+			(task) -> daemon("lock-timer", task));
+
+	private final AtomicInteger started = new AtomicInteger();
+
+	private final boolean virtualThreads;
+
+	public SystemTimeSource(boolean virtualThreads) {
+		this.virtualThreads = virtualThreads;
+		this.timers.setRemoveOnCancelPolicy(true);
+		this.timers.setKeepAliveTime(IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+		this.timers.allowCoreThreadTimeOut(true);
+	}
+
+	@Override
+	public long nanos() {
+		return this.ticker.nanos();
+	}
+
+	@Override
+	public long wallMicros() {
+		return this.ticker.wallMicros();
+	}
+
+	@Override
+	public Entropy entropy() {
+		return this.entropy;
+	}
+
+	@Override
+	public Timers.Timer schedule(Duration delay, Runnable task) {
+		Future<?> timer = this.timers.schedule(() -> run(task), TimeUnit.NANOSECONDS.convert(delay),
+				TimeUnit.NANOSECONDS);
+		return () -> timer.cancel(false);
+	}
+
+	/** Nobody reads the future in which the executor would keep an exception. */
+	private static void run(Runnable task) {
+		try {
+			task.run();
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("A timer of the lock library failed", ex);
+		}
+	}
+
+	@Override
+	public void start(String prefix, Runnable task) {
+		String name = prefix + this.started.incrementAndGet();
+		Thread thread = this.virtualThreads
+				? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task) : daemon(name, task);
+		thread.setName(name);
+		thread.start();
+	}
+
+	private static Thread daemon(String name, Runnable task) {
+		Thread thread = new Thread(null, task, name, 0, false);
+		thread.setDaemon(true);
+		return thread;
+	}
+
+}

@@ -1,0 +1,28 @@
+package io.quorumlock.spring.time;
+
+import java.time.Duration;
+
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Timers;
+
+/**
+ * The clocks, the randomness, the timers and the threads of the Spring layer. An
+ * application has one bean of this type, which a test replaces to run the real classes in
+ * controlled time. Thread-safe.
+ */
+public interface TimeSource extends Ticker {
+
+	/** Returns the source of random numbers. */
+	Entropy entropy();
+
+	/**
+	 * Runs a task after a delay, and never within this call. All tasks share one thread,
+	 * so they must not block.
+	 */
+	Timers.Timer schedule(Duration delay, Runnable task);
+
+	/** Runs a task that may block on a new thread, whose name begins with the prefix. */
+	void start(String prefix, Runnable task);
+
+}
