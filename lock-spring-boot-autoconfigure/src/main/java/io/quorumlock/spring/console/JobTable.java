@@ -11,9 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.spring.schedule.ItemProgress;
+import io.quorumlock.spring.schedule.JobFailures;
 import io.quorumlock.spring.schedule.JobPause;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.PastRun;
@@ -21,8 +25,8 @@ import io.quorumlock.spring.schedule.PastRun.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled methods as a part of the page: what fails or is paused comes first.
- * Without a path it has no buttons.
+ * The scheduled methods as a part of the page: jobs that are overdue, failing or paused
+ * come first. Without a path it has no buttons.
  */
 record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 
@@ -32,41 +36,62 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 
 	private static final int STEP = 8;
 
+	/** The package of a job that is named after its class and method. */
+	private static final Pattern PACKAGE = Pattern.compile("^.+\\.(?=\\p{Lu}[^.]*\\.[^.]+$)");
+
 	Stream<String> instances() {
-		return this.jobs.stream().flatMap((job) -> job.runs().stream()).map(PastRun::instance);
+		Stream<String> ofRuns = this.jobs.stream().flatMap((job) -> job.runs().stream()).map(PastRun::instance);
+		Stream<String> ofItems = this.jobs.stream()
+			.flatMap((job) -> Optional.ofNullable(job.items()).map(ItemProgress::oldestRunning).stream())
+			.map(ItemProgress.Running::instance);
+		return Stream.concat(ofRuns, ofItems);
 	}
 
 	String tile() {
+		if (this.jobs.isEmpty()) {
+			return "";
+		}
+		long overdue = this.jobs.stream().filter((job) -> job.overdue() != null).count();
 		long failing = this.jobs.stream().filter((job) -> !failures(job).isEmpty()).count();
 		long paused = this.jobs.stream().filter((job) -> job.paused() != null).count();
-		return this.jobs.isEmpty() ? ""
-				: Html.tile((failing > 0) ? "bad" : (paused > 0) ? "warn" : "good", "Jobs",
-						((failing > 0) ? failing : "none") + " of " + this.jobs.size() + " failing",
-						(paused > 0) ? paused + " paused" : "");
+		String mood = (overdue + failing > 0) ? "bad" : (paused > 0) ? "warn" : "good";
+		String headline = (overdue > 0) ? overdue + " of " + this.jobs.size() + " overdue"
+				: ((failing > 0) ? failing : "none") + " of " + this.jobs.size() + " failing";
+		List<String> details = new ArrayList<>();
+		if (overdue > 0 && failing > 0) {
+			details.add(failing + " failing");
+		}
+		if (paused > 0) {
+			details.add(paused + " paused");
+		}
+		return Html.tile(mood, "Jobs", headline, String.join(", ", details));
 	}
 
 	String html(UnaryOperator<String> badge) {
+		if (this.jobs.isEmpty()) {
+			return "";
+		}
 		Stream<String> rows = this.jobs.stream()
-			.sorted(Comparator.comparing((JobStatus job) -> failures(job).isEmpty())
+			.sorted(Comparator.comparing((JobStatus job) -> job.overdue() == null)
+				.thenComparing((job) -> failures(job).isEmpty())
 				.thenComparing((job) -> job.paused() == null))
-			.map((job) -> Html.row("data-job=\"" + Html.escape(job.name()) + '"', Html.escape(shortName(job)),
-					state(job, badge), bars(job.runs()),
-					(job.next() != null && job.paused() == null) ? "next " + time(job.next()) : "", buttons(job)));
-		return this.jobs.isEmpty() ? ""
-				: Html.section("jobs", "Jobs", Html.table(List.of("Job", "State", "Last runs", "Due", ""), rows, ""));
+			.map((job) -> Html.row("data-job=\"" + Html.escape(job.name()) + '"', title(job),
+					state(job, badge) + items(job, badge), bars(job.runs()), due(job), buttons(job)));
+		return Html.section("jobs", "Jobs", Html.table(List.of("Job", "State", "Last runs", "Due", ""), rows, "")
+				+ "<p><small>Times are in " + Html.escape(ZoneId.systemDefault().getId()) + ".</small></p>");
+	}
+
+	private static String title(JobStatus job) {
+		String schedule = job.schedule() + ((job.zone() != null) ? " (" + job.zone() + ")" : "");
+		return Html.escape(shortName(job)) + "<small>" + Html.escape(schedule) + "</small>";
 	}
 
 	private static String shortName(JobStatus job) {
-		return job.name().substring(job.name().lastIndexOf('.', job.name().lastIndexOf('.') - 1) + 1);
+		return PACKAGE.matcher(job.name()).replaceFirst("");
 	}
 
-	/** Those since the last run that went well, the latest first. */
 	private static List<PastRun> failures(JobStatus job) {
-		return job.runs()
-			.stream()
-			.filter((run) -> run.outcome() != Outcome.RUNNING)
-			.takeWhile((run) -> run.outcome() == Outcome.FAILED || run.outcome() == Outcome.CUT_SHORT)
-			.toList();
+		return JobFailures.of(job.runs());
 	}
 
 	private String state(JobStatus job, UnaryOperator<String> badge) {
@@ -76,6 +101,9 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 			lines.add(word("warn", "paused") + "since " + time(pause.since())
 					+ ((pause.until() != null) ? " until " + time(pause.until()) : ""));
 		}
+		if (job.overdue() != null) {
+			lines.add(word("bad", "overdue") + "by " + Times.text(job.overdue()));
+		}
 		List<PastRun> failures = failures(job);
 		if (!failures.isEmpty()) {
 			PastRun first = failures.get(failures.size() - 1);
@@ -83,17 +111,40 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 					+ ((job.runs().indexOf(first) == BARS - 1) ? " or earlier" : "") + "<br><small>"
 					+ Html.escape(outcome(failures.get(0))) + "</small>");
 		}
-		job.runs().stream().findFirst().ifPresent((last) -> {
+		job.runs().stream().filter((run) -> run.outcome() != Outcome.SKIPPED).findFirst().ifPresent((last) -> {
+			String where = Times.text(duration(last)) + " on " + badge.apply(last.instance());
 			if (last.outcome() == Outcome.RUNNING) {
-				lines.add(word("good", "running") + "for " + Times.text(duration(last)) + " on "
-						+ badge.apply(last.instance()));
+				lines.add(word((job.overdue() != null) ? "warn" : "good", "running") + "for " + where);
 			}
-			else if (lines.isEmpty()) {
-				lines.add("ran " + time(last.startedAt()) + " in " + Times.text(duration(last)) + " on "
-						+ badge.apply(last.instance()));
+			else if (failures.isEmpty()) {
+				lines.add("ran " + time(last.startedAt()) + " in " + where);
 			}
 		});
-		return lines.isEmpty() ? "no run is known" : String.join("<br>", lines);
+		// A skipped time is recorded by the run that follows it
+		job.runs()
+			.stream()
+			.limit(2)
+			.filter((run) -> run.outcome() == Outcome.SKIPPED)
+			.findFirst()
+			.ifPresent((run) -> lines.add(word("warn", "skipped") + "what was due from " + time(run.dueAt())));
+		return lines.isEmpty() ? "no run is known" : "<div>" + String.join("</div><div>", lines) + "</div>";
+	}
+
+	private String items(JobStatus job, UnaryOperator<String> badge) {
+		return (job.items() != null) ? new ItemSummary(job.items(), this.now).html(badge) : "";
+	}
+
+	/** Also gives the time in the job's own zone, if the clocks there differ. */
+	private String due(JobStatus job) {
+		Instant next = job.next();
+		if (next == null || job.paused() != null) {
+			return "";
+		}
+		String text = ((job.overdue() != null && next.isBefore(this.now)) ? "was due " : "next ") + time(next);
+		ZonedDateTime local = next.atZone((job.zone() != null) ? ZoneId.of(job.zone()) : ZoneId.systemDefault());
+		return local.getOffset().equals(next.atZone(ZoneId.systemDefault()).getOffset()) ? text
+				: text + "<br><small>" + DateTimeFormatter.ofPattern("HH:mm").format(local) + " in "
+						+ Html.escape(local.getZone().getId()) + "</small>";
 	}
 
 	private static String word(String mood, String word) {
@@ -101,8 +152,8 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 	}
 
 	/**
-	 * The latest on the right, each as high as it took long. One that went wrong has the
-	 * full height.
+	 * Draws a bar for each run, the latest on the right. The height shows the duration,
+	 * but a run that went wrong or was skipped has the full height.
 	 */
 	private String bars(List<PastRun> runs) {
 		long longest = runs.stream().mapToLong((run) -> duration(run).toMillis()).reduce(1, Math::max);
@@ -111,15 +162,20 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 					.formatted(runs.size(), BARS * STEP, HEIGHT));
 		for (int i = 0; i < runs.size(); i++) {
 			PastRun run = runs.get(i);
-			boolean wentWrong = run.outcome() == Outcome.FAILED || run.outcome() == Outcome.CUT_SHORT;
+			boolean wentWrong = run.outcome() == Outcome.FAILED || run.outcome() == Outcome.CUT_SHORT
+					|| run.outcome() == Outcome.SKIPPED;
 			long height = wentWrong ? HEIGHT : 4 + 14 * Math.max(0, duration(run).toMillis()) / longest;
-			String title = "Due " + time(run.dueAt()) + ", started " + time(run.startedAt()) + " on " + run.instance()
-					+ ((run.duration() != null) ? ", took " + Times.text(run.duration()) : "") + ": " + outcome(run);
 			svg.append("<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"6\" height=\"%s\"><title>%s</title></rect>"
 				.formatted(run.outcome().name().toLowerCase(Locale.ROOT), (BARS - 1 - i) * STEP, HEIGHT - height,
-						height, Html.escape(title)));
+						height, Html.escape(describe(run))));
 		}
 		return svg.append("</svg>").toString();
+	}
+
+	private String describe(PastRun run) {
+		String course = (run.outcome() == Outcome.SKIPPED) ? "" : ", started " + time(run.startedAt()) + " on "
+				+ run.instance() + ((run.duration() != null) ? ", took " + Times.text(run.duration()) : "");
+		return "Due " + time(run.dueAt()) + course + ": " + outcome(run);
 	}
 
 	private static String outcome(PastRun run) {

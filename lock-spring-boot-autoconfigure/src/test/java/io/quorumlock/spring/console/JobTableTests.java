@@ -4,49 +4,151 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.IntStream;
 
+import io.quorumlock.spring.schedule.ItemProgress;
+import io.quorumlock.spring.schedule.JobFailures;
 import io.quorumlock.spring.schedule.JobPause;
 import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.JobStatus.State;
 import io.quorumlock.spring.schedule.PastRun;
+import io.quorumlock.spring.schedule.PastRun.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Scheduled methods as a person sees them at night. */
+/** Tests for {@link JobTable}, {@link ItemSummary} and {@link JobFailures}. */
 class JobTableTests {
 
 	private static final Instant NOW = LocalDateTime.parse("2030-01-31T06:00")
 		.atZone(ZoneId.systemDefault())
 		.toInstant();
 
-	private final List<JobStatus> jobs = List.of(
-			new JobStatus("shop.Mail.send", "mail", null, "", null, JobStatus.State.PAUSED, null, null, null, null,
-					new JobPause(NOW, null, "a"), null, List.of()),
-			new JobStatus("shop.Stock.count", "stock", null, "", null, JobStatus.State.RUNNING, null, null, null, null,
-					null, null,
-					List.of(run(1, PastRun.Outcome.RUNNING, null), run(2, PastRun.Outcome.FAILED, "<b>"),
-							run(3, PastRun.Outcome.CUT_SHORT, null), run(4, PastRun.Outcome.SUCCEEDED, null))));
+	private static final JobStatus PAUSED = new JobStatus("shop.Mail.send", "mail", null, "every 5m", null,
+			State.PAUSED, null, null, null, null, new JobPause(NOW, null, "a"), null, List.of());
+
+	private static final JobStatus FAILING = job("shop.Stock.count", null, run(1, Outcome.RUNNING, null),
+			run(2, Outcome.FAILED, "<b>"), run(3, Outcome.CUT_SHORT, null), run(4, Outcome.SUCCEEDED, null));
+
+	private static final JobStatus OVERDUE = new JobStatus("invoices", "invoices", null, "every 1h", null,
+			State.OVERDUE, Duration.ofMinutes(2), null, minutesAgo(2), null, null, null,
+			List.of(run(62, Outcome.SUCCEEDED, null)));
 
 	@Test
-	void whatFailsComesFirstWithSinceWhenAndWhy() {
-		JobTable table = new JobTable(this.jobs, NOW, null);
-		assertThat(table.tile()).contains("1 of 2 failing", "1 paused");
-		assertThat(table.html(String::valueOf))
+	void failingJobComesFirstWithSinceWhenAndWhy() {
+		assertThat(table(PAUSED, FAILING).tile()).contains("1 of 2 failing", "1 paused");
+		assertThat(html(PAUSED, FAILING))
 			.containsSubsequence("Stock.count", "failing</span> since 05:57:00", "&lt;b&gt;",
 					"running</span> for 60 s on a", "Mail.send", "paused")
 			.doesNotContain("<b>", "<button");
 	}
 
 	@Test
+	void overdueJobDoesNotLookHealthy() {
+		assertThat(table(OVERDUE).tile()).contains("class=\"bad\"", "1 of 1 overdue");
+		assertThat(table(PAUSED, FAILING, OVERDUE).tile()).contains("1 of 3 overdue", "1 failing, 1 paused");
+		assertThat(html(PAUSED, FAILING, OVERDUE)).containsSubsequence("invoices", "overdue</span> by 2 min",
+				"ran 04:58:00", "was due 05:58:00", "Stock.count", "Mail.send");
+	}
+
+	@Test
+	void scheduleIsShownWithTheTimeInItsOwnZone() {
+		ZoneOffset here = ZoneId.systemDefault().getRules().getOffset(NOW);
+		String zone = ZoneOffset.ofTotalSeconds(here.getTotalSeconds() + 3600).getId();
+		JobStatus job = new JobStatus("report", "report", null, "cron 0 0 8 * * *", zone, State.WAITING, null, null,
+				minutesAgo(-60), null, null, null, List.of());
+		assertThat(html(job)).containsSubsequence("cron 0 0 8 * * * (" + zone + ")", "next 07:00:00",
+				"08:00 in " + zone, "Times are in " + ZoneId.systemDefault());
+	}
+
+	@Test
+	void itemsAreCountedAndThoseThatFailedOrHangAreNamed() {
+		ItemProgress items = new ItemProgress(NOW, 40, 20, 4, 5,
+				List.of(new ItemProgress.Failure("sync/a", "Timeout"), new ItemProgress.Failure("sync/b", "Refused"),
+						new ItemProgress.Failure("sync/c", "Timeout")),
+				new ItemProgress.Running("sync/d", "b", minutesAgo(3)));
+		JobStatus job = job("sync", items, run(4, Outcome.RUNNING, null));
+		assertThat(html(job).replaceAll("<[^>]*>", "")).contains("20 of 40 items done, 4 running, 5 failed",
+				"Oldest running: sync/d for 3 min on b", "Failed: sync/a, sync/c with Timeout",
+				"Failed: sync/b with Refused", "2 more failed");
+		assertThat(html(job)).contains("class=\"failed\" x=\"50.00%\" width=\"12.50%\"");
+		assertThat(table(job).instances()).containsExactly("a", "b");
+	}
+
+	@Test
+	void textOfTheApplicationStaysText() {
+		ItemProgress items = new ItemProgress(NOW, 2, 0, 1, 1, List.of(new ItemProgress.Failure("<i>", "<i>")),
+				new ItemProgress.Running("<i>", "b", NOW));
+		JobStatus job = new JobStatus("<i>", "id", null, "<i>", null, State.FAILED, null, null, null, null, null, items,
+				List.of(run(1, Outcome.FAILED, "<i>")));
+		assertThat(new JobTable(List.of(job), NOW, "lockjobs").html(String::valueOf)).doesNotContain("<i>");
+	}
+
+	@Test
+	void skippedTimeIsMentionedUntilAnotherRunHasFollowed() {
+		PastRun skipped = run(9, Outcome.SKIPPED, null);
+		PastRun next = run(2, Outcome.SUCCEEDED, null);
+		assertThat(html(job("news", null, next, skipped))).contains("ran 05:58:00",
+				"skipped</span> what was due from 05:51:00", "<title>Due 05:51:00: skipped</title>");
+		assertThat(html(job("news", null, run(1, Outcome.SUCCEEDED, null), next, skipped)))
+			.doesNotContain("skipped</span>");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			SUCCEEDED FAILED,                 0
+			FAILED CUT_SHORT SUCCEEDED FAILED, 2
+			RUNNING FAILED SUCCEEDED,         1
+			FAILED SKIPPED FAILED,            2
+			SKIPPED SUCCEEDED,                0
+			ENDED CUT_SHORT,                  0
+			CUT_SHORT SUCCEEDED,              1
+			RUNNING CUT_SHORT SUCCEEDED,      0
+			RUNNING CUT_SHORT CUT_SHORT,      2
+			""")
+	void failuresAreCountedSinceTheLastGoodRun(String latestFirst, int failures) {
+		String[] outcomes = latestFirst.split(" ");
+		assertThat(JobFailures.of(IntStream.range(0, outcomes.length)
+			.mapToObj((i) -> run(i, Outcome.valueOf(outcomes[i]), null))
+			.toList())).hasSize(failures);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "com.example.Catalog.refresh, Catalog.refresh", "Catalog.refresh, Catalog.refresh",
+			"billing.eu.invoices, billing.eu.invoices", "invoices, invoices" })
+	void onlyAPackageIsLeftOutOfTheName(String name, String shown) {
+		assertThat(html(job(name, null))).contains("<th scope=\"row\">" + shown + "<");
+	}
+
+	@Test
 	void buttonsAreThereIfTheEndpointAllowsThem() {
-		assertThat(new JobTable(this.jobs, NOW, "lockjobs").html(String::valueOf)).containsSubsequence(
+		assertThat(new JobTable(List.of(PAUSED, FAILING), NOW, "lockjobs").html(String::valueOf)).containsSubsequence(
 				"lockjobs/shop.Stock.count", "action=\"pause\"", "lockjobs/shop.Mail.send", "action=\"resume\"");
 	}
 
-	private static PastRun run(int minutesAgo, PastRun.Outcome outcome, String error) {
-		Instant time = NOW.minus(Duration.ofMinutes(minutesAgo));
-		return new PastRun(time, time, "a", null, outcome, error);
+	private static String html(JobStatus... jobs) {
+		return table(jobs).html(String::valueOf);
+	}
+
+	private static JobTable table(JobStatus... jobs) {
+		return new JobTable(List.of(jobs), NOW, null);
+	}
+
+	private static JobStatus job(String name, ItemProgress items, PastRun... runs) {
+		return new JobStatus(name, name, null, "every 1m", null, State.WAITING, null, null, null, null, null, items,
+				List.of(runs));
+	}
+
+	private static PastRun run(int minutesAgo, Outcome outcome, String error) {
+		return new PastRun(minutesAgo(minutesAgo), minutesAgo(minutesAgo), "a", null, outcome, error);
+	}
+
+	private static Instant minutesAgo(int minutes) {
+		return NOW.minus(Duration.ofMinutes(minutes));
 	}
 
 }
