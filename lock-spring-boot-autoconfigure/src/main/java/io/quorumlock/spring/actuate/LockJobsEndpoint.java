@@ -20,7 +20,6 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * instances and, where access is unrestricted, runs them.
  */
 @Endpoint(id = "lockjobs", defaultAccess = Access.READ_ONLY)
-
 public class LockJobsEndpoint {
 
 	private final ScheduledRuns runs;
@@ -32,15 +31,15 @@ public class LockJobsEndpoint {
 		this.runs = runs;
 	}
 
-	/** Returns all methods with their last run. */
+	/** Returns all jobs with their state and their last runs. */
 	@ReadOperation
 	public JobsDescriptor jobs() {
 		return new JobsDescriptor(this.runs.readStatus().join());
 	}
 
 	/**
-	 * Returns a method with its last run.
-	 * @return the method, {@code null} if there is none of that name
+	 * Returns a job with its state and its last runs.
+	 * @return the job, or {@code null} if there is none of that name
 	 */
 	@ReadOperation
 	public @Nullable JobStatus job(@Selector String name) {

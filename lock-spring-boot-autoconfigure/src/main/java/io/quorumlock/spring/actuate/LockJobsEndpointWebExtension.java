@@ -37,8 +37,11 @@ public class LockJobsEndpointWebExtension {
 
 	private final Jobs jobs;
 
-	public LockJobsEndpointWebExtension(Jobs jobs) {
+	private final Ticker ticker;
+
+	public LockJobsEndpointWebExtension(Jobs jobs, Ticker ticker) {
 		this.jobs = jobs;
+		this.ticker = ticker;
 	}
 
 	/** Runs, pauses or resumes a method. A run has no answer, and is not waited for. */
@@ -78,11 +81,11 @@ public class LockJobsEndpointWebExtension {
 			.collect(Collectors.joining(". "));
 	}
 
-	private static Instant time(String text) {
+	private Instant time(String text) {
 		try {
 			Assert.isTrue(!LockTimes.lacksUnit(text), "It has no unit");
 			return text.contains(":") ? ZonedDateTime.parse(text).toInstant()
-					: Ticker.system().now().plus(DurationStyle.detectAndParse(text)).truncatedTo(ChronoUnit.MILLIS);
+					: this.ticker.now().plus(DurationStyle.detectAndParse(text)).truncatedTo(ChronoUnit.MILLIS);
 		}
 		catch (DateTimeException | IllegalArgumentException | ArithmeticException ex) {
 			throw new IllegalArgumentException(

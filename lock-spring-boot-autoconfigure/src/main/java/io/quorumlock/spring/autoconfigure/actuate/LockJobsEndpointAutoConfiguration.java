@@ -5,6 +5,7 @@ import io.quorumlock.spring.actuate.LockJobsEndpoint;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -35,8 +36,8 @@ public final class LockJobsEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs) {
-		return new LockJobsEndpointWebExtension(jobs);
+	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs, TimeSource time) {
+		return new LockJobsEndpointWebExtension(jobs, time);
 	}
 
 	@Bean
