@@ -207,3 +207,43 @@ tests:
             exp_annotations:
               summary: 'Catalog.refresh of shop has been paused for more than a day'
               runbook: Resume it in the console, or with the endpoint "lockjobs", unless the pause is meant to last.
+  # Two instances cause one alert, which ends with the next run. A short delay causes none
+  - interval: 30s
+    input_series:
+      - series: 'lock_job_overdue_seconds{job="shop", instance="a", exported_job="invoices"}'
+        values: '0x3 30+30x5 0x5'
+      - series: 'lock_job_overdue_seconds{job="shop", instance="b", exported_job="invoices"}'
+        values: '0x3 29+30x5 0x5'
+      - series: 'lock_job_overdue_seconds{job="shop", instance="a", exported_job="Catalog.refresh"}'
+        values: '0x5 12 42 0x8'
+    alert_rule_test:
+      - eval_time: 2m30s
+        alertname: LockJobOverdue
+      - eval_time: 3m30s
+        alertname: LockJobOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, exported_job: invoices}
+            exp_annotations:
+              summary: 'invoices of shop is overdue by 2m 0s'
+              runbook: The console or the endpoint "lockjobs" shows whether the job is running. If it is, take a thread dump on that instance. If it is not, check that an instance schedules it and has a free scheduler thread, that its lock is free or its role has a leader, and that the store answers.
+      - eval_time: 5m
+        alertname: LockJobOverdue
+  # One failure of a daily job is reported until a run succeeds. A frequent job that recovers is not reported
+  - interval: 1m
+    input_series:
+      - series: 'lock_job_failures{job="shop", instance="a", exported_job="invoices"}'
+        values: '0 1x120 0x5'
+      - series: 'lock_job_failures{job="shop", instance="a", exported_job="Catalog.refresh"}'
+        values: '0 1 2 0x114 1 2 3 4 0x5'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: LockJobFailing
+      - eval_time: 2h
+        alertname: LockJobFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, exported_job: invoices}
+            exp_annotations:
+              summary: 'invoices of shop is failing (failed runs in a row: 1)'
+              runbook: The console or the endpoint "lockjobs" shows the error and the items that failed, and the log has the stack trace. Remove the cause, then run the job, which repeats the scheduled time that failed.
+      - eval_time: 2h3m
+        alertname: LockJobFailing

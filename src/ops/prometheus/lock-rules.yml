@@ -100,3 +100,21 @@ groups:
         annotations:
           summary: '{{ $labels.exported_job }} of {{ $labels.job }} has been paused for more than a day'
           runbook: Resume it in the console, or with the endpoint "lockjobs", unless the pause is meant to last.
+      # The library knows each job's schedule, so this rule needs no threshold for each job
+      - alert: LockJobOverdue
+        expr: max by (job, exported_job) (lock_job_overdue_seconds) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.exported_job }} of {{ $labels.job }} is overdue by {{ $value | humanizeDuration }}'
+          runbook: The console or the endpoint "lockjobs" shows whether the job is running. If it is, take a thread dump on that instance. If it is not, check that an instance schedules it and has a free scheduler thread, that its lock is free or its role has a leader, and that the store answers.
+      # The alert lasts until a run succeeds, however seldom the job is due
+      - alert: LockJobFailing
+        expr: max by (job, exported_job) (lock_job_failures) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.exported_job }} of {{ $labels.job }} is failing (failed runs in a row: {{ $value }})'
+          runbook: The console or the endpoint "lockjobs" shows the error and the items that failed, and the log has the stack trace. Remove the cause, then run the job, which repeats the scheduled time that failed.

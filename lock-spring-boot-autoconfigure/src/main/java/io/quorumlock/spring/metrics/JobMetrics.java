@@ -1,57 +1,102 @@
 package io.quorumlock.spring.metrics;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
+import io.quorumlock.spring.schedule.JobFailures;
+import io.quorumlock.spring.schedule.JobListener;
 import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.PastRun.Outcome;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.time.Ticker;
 
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
- * Measures how long ago each scheduled method last succeeded on any instance, and for how
- * long it has been paused.
+ * The meters of scheduled jobs. The gauges describe a job on all instances, and a scrape
+ * never asks the store for them. The timer counts the runs of this instance.
  */
-public final class JobMetrics {
+public final class JobMetrics implements JobListener, SmartInitializingSingleton {
+
+	/**
+	 * The outcomes whose timers exist from the start, because a monitoring system cannot
+	 * see the first increase of a series that does not begin at zero.
+	 */
+	private static final List<Outcome> USUAL_OUTCOMES = List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.CUT_SHORT,
+			Outcome.SKIPPED);
 
 	private final MeterRegistry registry;
 
 	private final ScheduledRuns runs;
 
-	public JobMetrics(MeterRegistry registry, ScheduledRuns runs) {
+	private final Ticker ticker;
+
+	public JobMetrics(MeterRegistry registry, ScheduledRuns runs, Ticker ticker) {
 		this.registry = registry;
 		this.runs = runs;
+		this.ticker = ticker;
 	}
 
-	/** Creates the meters, once all methods have been found. */
-	@EventListener(ApplicationReadyEvent.class)
-	public void onReady() {
-		this.runs.status().forEach((job) -> register(job.name()));
+	/** Begins to listen before Spring starts the scheduler, so that no run is missed. */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.runs.addListener(this);
 	}
 
-	private void register(String name) {
-		TimeGauge
-			.builder(LockMeters.JOB_PAUSED.getName(), this.runs, TimeUnit.MILLISECONDS,
-					(source) -> source.pausedFor(name).toMillis())
-			.tag(Tag.JOB.asString(), name)
+	@Override
+	public void added(String job) {
+		timeGauge(LockMeters.JOB_SUCCESS_AGE, job,
+				(status) -> (status.sinceSuccess() != null) ? status.sinceSuccess().toMillis() : Double.NaN);
+		timeGauge(LockMeters.JOB_OVERDUE, job,
+				(status) -> (status.overdue() != null) ? positiveMillis(status.overdue()) : 0);
+		timeGauge(LockMeters.JOB_PAUSED, job, (status) -> (status.paused() != null)
+				? positiveMillis(Duration.between(status.paused().since(), this.ticker.now())) : 0);
+		Gauge
+			.builder(LockMeters.JOB_FAILURES.getName(), this.runs,
+					read(job, (status) -> JobFailures.of(status.runs()).size()))
+			.tag(Tag.JOB.asString(), job)
 			.register(this.registry);
-		TimeGauge
-			.builder(LockMeters.JOB_SUCCESS_AGE.getName(), this.runs, TimeUnit.MILLISECONDS,
-					(source) -> source.status()
-						.stream()
-						.filter((job) -> job.name().equals(name))
-						.mapToDouble(JobMetrics::age)
-						.findFirst()
-						.orElse(Double.NaN))
-			.tag(Tag.JOB.asString(), name)
+		USUAL_OUTCOMES.forEach((outcome) -> timer(job, outcome));
+	}
+
+	@Override
+	public void ended(String job, Outcome outcome, Duration duration) {
+		timer(job, outcome).record(duration.isNegative() ? Duration.ZERO : duration);
+	}
+
+	private Timer timer(String job, Outcome outcome) {
+		return this.registry.timer(LockMeters.JOB_RUNS.getName(), Tag.JOB.asString(), job, Tag.OUTCOME.asString(),
+				LockMeters.value(outcome));
+	}
+
+	private void timeGauge(LockMeters meter, String job, ToDoubleFunction<JobStatus> millis) {
+		TimeGauge.builder(meter.getName(), this.runs, TimeUnit.MILLISECONDS, read(job, millis))
+			.tag(Tag.JOB.asString(), job)
 			.register(this.registry);
 	}
 
-	private static double age(JobStatus job) {
-		return (job.sinceSuccess() != null) ? job.sinceSuccess().toMillis() : Double.NaN;
+	private static ToDoubleFunction<ScheduledRuns> read(String job, ToDoubleFunction<JobStatus> value) {
+		return (runs) -> {
+			try {
+				return value.applyAsDouble(runs.status(job));
+			}
+			catch (IllegalArgumentException ex) {
+				// A method stops being a job when a second bean of its class appears
+				return Double.NaN;
+			}
+		};
+	}
+
+	/** Zero means "not at all", even if another instance's clock is ahead of this one. */
+	private static double positiveMillis(Duration duration) {
+		return (double) Math.max(1, duration.toMillis());
 	}
 
 }

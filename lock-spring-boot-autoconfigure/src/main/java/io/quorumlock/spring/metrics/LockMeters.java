@@ -81,6 +81,15 @@ public enum LockMeters implements MeterDocumentation {
 	JOB_PAUSED("lock.job.paused", "For how long a scheduled method has been paused, 0 if it is not", Type.GAUGE,
 			Tag.JOB),
 
+	JOB_OVERDUE("lock.job.overdue", "For how long a scheduled method has been late, 0 if it is not overdue", Type.GAUGE,
+			Tag.JOB),
+
+	JOB_FAILURES("lock.job.failures", "How many runs of a scheduled method have failed in a row, on any instance",
+			Type.GAUGE, Tag.JOB),
+
+	JOB_RUNS("lock.job.runs", "The runs of a scheduled method that ended on this instance, by outcome", Type.TIMER,
+			Tag.JOB, Tag.OUTCOME),
+
 	LEADER_STATUS("lock.leader.status", "1 if this instance leads a role, else 0", Type.GAUGE, Tag.ROLE),
 
 	LEADER_TERM("lock.leader.term", "The latest known term of a role", Type.GAUGE, Tag.ROLE),
@@ -194,7 +203,7 @@ public enum LockMeters implements MeterDocumentation {
 		/** The name of a role. */
 		ROLE,
 
-		/** The class and the name of a scheduled method. */
+		/** The explicit name of a scheduled method, or else its class and method. */
 		JOB,
 
 		/** {@code granted} or {@code revoked}. */

@@ -78,8 +78,8 @@ public final class SystemTimeSource implements TimeSource {
 	@Override
 	public void start(String prefix, Runnable task) {
 		String name = prefix + this.started.incrementAndGet();
-		Thread thread = this.virtualThreads
-				? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task) : daemon(name, task);
+		Thread thread = this.virtualThreads ? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task)
+				: daemon(name, task);
 		thread.setName(name);
 		thread.start();
 	}

@@ -39,7 +39,7 @@ class OperationsFilesTests {
 
 	/** Gauges of a time, to whose names Prometheus adds the unit. */
 	private static final Set<LockMeters> TIMES = Set.of(LockMeters.NODE_LATENCY, LockMeters.LEADER_TRUST,
-			LockMeters.JOB_PAUSED);
+			LockMeters.JOB_PAUSED, LockMeters.JOB_OVERDUE, LockMeters.JOB_SUCCESS_AGE);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ops/prometheus/lock-rules.yml", "ops/prometheus/lock-rules-test.yml",
@@ -109,7 +109,7 @@ class OperationsFilesTests {
 			.results()
 			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
 			.toList();
-		assertThat(lines).hasSize(13);
+		assertThat(lines).hasSize(15);
 		assertThat(Files.readString(PAGE)).contains(lines);
 	}
 

@@ -16,6 +16,7 @@ import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMetrics;
 import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -70,8 +71,8 @@ public final class LockMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(ScheduledRuns.class)
-	JobMetrics lockJobMetrics(MeterRegistry registry, ScheduledRuns runs) {
-		return new JobMetrics(registry, runs);
+	JobMetrics lockJobMetrics(MeterRegistry registry, ScheduledRuns runs, TimeSource time) {
+		return new JobMetrics(registry, runs, time);
 	}
 
 }
