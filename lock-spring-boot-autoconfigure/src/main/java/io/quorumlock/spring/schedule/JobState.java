@@ -186,15 +186,15 @@ final class JobState {
 	JobStatus status(Instant now, long nanos, RunHistory runs) {
 		Run.Last known = last(nanos);
 		if (known == null) {
-			return new JobStatus(this.job.name(), this.job.name(), this.role, "", null, JobStatus.State.WAITING, null,
-					null, this.job.isCron() ? now.plus(this.job.pauseAfter(now)) : null, null, this.pause, null,
-					runs.runs());
+			return new JobStatus(this.job.name(), this.job.name(), this.role, "", null, JobStatus.State.WAITING, null, null,
+					this.job.isCron() ? now.plus(this.job.pauseAfter(now)) : null, null, this.pause, null, runs.runs());
 		}
 		Run run = known.run();
 		Duration sinceSuccess = (run.succeededAt() != null)
 				? Duration.between(run.succeededAt(), run.endedAt()).plus(known.age()) : null;
 		return new JobStatus(this.job.name(), this.job.name(), this.role, "", null, JobStatus.State.WAITING, null, run,
-				this.job.next(known, now), sinceSuccess, this.pause, null, runs.runs());
+				this.job.next(known, now), sinceSuccess, this.pause, null,
+				runs.runs());
 	}
 
 }
