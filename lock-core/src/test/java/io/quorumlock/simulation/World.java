@@ -94,6 +94,18 @@ public final class World {
 	 * @param until the instant, which is the present afterwards
 	 */
 	public void runUntil(long until) {
+		boolean more = true;
+		while (more) {
+			more = runNext(until);
+		}
+	}
+
+	/**
+	 * Runs the next event, unless it comes after an instant.
+	 * @param until the instant, which is the present afterwards if there was no event
+	 * @return whether there was an event
+	 */
+	public boolean runNext(long until) {
 		for (Event event = this.events.next(this.now, until); event != null; event = this.events.next(this.now,
 				until)) {
 			Runnable action = event.action;
@@ -101,9 +113,11 @@ public final class World {
 				this.now = event.at;
 				this.beforeEach.run();
 				action.run();
+				return true;
 			}
 		}
 		this.now = Math.max(this.now, until);
+		return false;
 	}
 
 	/**
