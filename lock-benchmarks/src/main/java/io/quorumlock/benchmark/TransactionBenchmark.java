@@ -12,6 +12,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.time.Ticker;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -58,7 +59,7 @@ public class TransactionBenchmark {
 	public TransactionBenchmark() {
 		this.pool.setJdbcUrl(this.server.url());
 		TransactionFence fence = new TransactionFence(new Fence("lock_"), this.pool,
-				this.locks.engine().settings()::fullNames, (task) -> () -> {
+				this.locks.engine().settings()::fullNames, Ticker.system(), (task) -> () -> {
 				});
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.pool);
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));

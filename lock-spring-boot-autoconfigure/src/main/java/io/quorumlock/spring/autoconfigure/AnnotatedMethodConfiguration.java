@@ -109,9 +109,9 @@ class AnnotatedMethodConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	CallObservations lockCallObservations(ObjectProvider<ObservationRegistry> registry,
-			ObjectProvider<LockObservationConvention> convention) {
+			ObjectProvider<LockObservationConvention> convention, TimeSource time) {
 		return new CallObservations(registry.getIfUnique(() -> ObservationRegistry.NOOP), convention.getIfUnique(),
-				Ticker.system());
+				time);
 	}
 
 	@Bean
@@ -149,9 +149,8 @@ class AnnotatedMethodConfiguration {
 	@Bean
 	RunOnGrantListener lockGrantedRuns(ObjectProvider<LeaderElection> election,
 			ObjectProvider<LeaderInspection> inspection, ObjectProvider<ScheduledRuns> runs, BeanFactory beanFactory,
-			Environment environment) {
-		return new RunOnGrantListener(election::getObject, inspection::getObject, runs::getObject, beanFactory,
-				BootLine.hasVirtualThreads(environment));
+			TimeSource time) {
+		return new RunOnGrantListener(election::getObject, inspection::getObject, runs::getObject, beanFactory, time);
 	}
 
 	@Bean

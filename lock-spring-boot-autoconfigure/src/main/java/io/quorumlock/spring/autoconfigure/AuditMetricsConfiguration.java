@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quorumlock.spring.metrics.AuditMetrics;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -25,10 +25,10 @@ class AuditMetricsConfiguration {
 	// Not a repository of the application, which may be slow to search
 	@Bean
 	AuditMetrics lockAuditMetrics(
-			@Qualifier("lockAuditEventRepository") ObjectProvider<AuditEventRepository> repository) {
+			@Qualifier("lockAuditEventRepository") ObjectProvider<AuditEventRepository> repository, TimeSource time) {
 		SimpleAsyncTaskExecutor reader = new SimpleAsyncTaskExecutor("lock-audit-");
 		reader.setDaemon(true);
-		return new AuditMetrics(repository::getIfAvailable, reader, Ticker.system());
+		return new AuditMetrics(repository::getIfAvailable, reader, time);
 	}
 
 }

@@ -5,6 +5,8 @@ import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.fencing.FencedRedis;
 import io.quorumlock.spring.fencing.FencingTokenExchangeFilter;
 import io.quorumlock.spring.fencing.FencingTokenInterceptor;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -61,8 +63,8 @@ public final class FencingAutoConfiguration {
 		@Bean
 		@ConditionalOnBean(StringRedisTemplate.class)
 		@ConditionalOnMissingBean
-		FencedRedis fencedRedis(StringRedisTemplate redis) {
-			return new FencedRedis(redis);
+		FencedRedis fencedRedis(StringRedisTemplate redis, ObjectProvider<TimeSource> time) {
+			return new FencedRedis(redis, SystemTimeSource.unlessDefined(time));
 		}
 
 	}

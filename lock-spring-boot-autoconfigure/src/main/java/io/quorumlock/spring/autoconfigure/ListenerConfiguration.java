@@ -11,6 +11,7 @@ import io.quorumlock.spring.listener.RabbitListeners;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.listener.UnmanagedListenerCheck;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,11 +30,11 @@ class ListenerConfiguration {
 	@Bean
 	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
 			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
-			ApplicationContext context) {
+			ApplicationContext context, TimeSource time) {
 		return new RoleContainers(election::getObject, (role) -> {
 			inspection.getObject().addRole(role);
 			campaigns.getObject().update();
-		}, context);
+		}, context, time);
 	}
 
 	@Bean

@@ -5,7 +5,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties.Audit;
 import io.quorumlock.spring.event.LockAuditor;
 import io.quorumlock.spring.event.LockEventPublisher;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -21,13 +21,13 @@ class LockEventConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	LockEventPublisher lockEventPublisher(ApplicationEventPublisher publisher, ObjectProvider<LockAuditor> auditor,
-			LockProperties properties) {
+			LockProperties properties, TimeSource time) {
 		LockAuditor found = auditor.getIfAvailable();
 		if (found == null && properties.audit().type() != Audit.Type.NONE) {
 			throw new InvalidLockPropertyException("lock.audit.type", properties.audit().type(),
 					"audit events need Spring Boot Actuator", "Add 'spring-boot-starter-actuator'");
 		}
-		return new LockEventPublisher(publisher, found, Ticker.system());
+		return new LockEventPublisher(publisher, found, time);
 	}
 
 }

@@ -8,8 +8,7 @@ import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.boot.BootLine;
-import io.quorumlock.time.Entropy;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -39,7 +38,8 @@ class LockManagerConfiguration {
 	@Bean
 	@Fallback
 	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, LockCallbacks callbacks, LockPolicy policy,
-			LockProperties properties, ObjectProvider<LockListener> listeners, ConfigurableListableBeanFactory beans) {
+			LockProperties properties, ObjectProvider<LockListener> listeners, ConfigurableListableBeanFactory beans,
+			TimeSource time) {
 		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
 			if (!beans.isCurrentlyInCreation(name) && beans.getBean(name) instanceof QuorumLockManager own) {
 				return own;
@@ -49,8 +49,8 @@ class LockManagerConfiguration {
 		// So that the nodes are closed last
 		Stream.of(beans.getBeanNamesForType(LeaseNodes.class, false, false))
 			.forEach((name) -> beans.registerDependentBean(name, ReplacedLockManager.NAME));
-		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), Ticker.system(),
-				nodes.timers(), Entropy.system(), callbacks.executor(), policy);
+		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), time, nodes.timers(),
+				time.entropy(), callbacks.executor(), policy);
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);
 		return properties.confirmRelease() ? manager.confirmReleases() : manager;
 	}

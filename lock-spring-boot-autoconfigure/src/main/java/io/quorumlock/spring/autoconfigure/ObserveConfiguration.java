@@ -5,7 +5,7 @@ import java.util.Locale;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,8 +28,8 @@ class ObserveConfiguration {
 	// It says at the start that locks are off
 	@Bean
 	@Lazy(false)
-	BlockReports lockBlockReports(ApplicationEventPublisher publisher) {
-		return new BlockReports(publisher::publishEvent, Ticker.system());
+	BlockReports lockBlockReports(ApplicationEventPublisher publisher, TimeSource time) {
+		return new BlockReports(publisher::publishEvent, time);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -15,9 +15,8 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.EngineLoop;
-import io.quorumlock.time.Entropy;
-import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,19 +48,19 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 						+ "To test with locks and leaders, use @AutoConfigureTestLocks");
 			beans.getBeanDefinition(NAME).setFallback(false);
 			RootBeanDefinition engine = new RootBeanDefinition(QuorumLockManager.class,
-					() -> withoutStore(beans.getBean(LockSettings.class)));
+					() -> withoutStore(beans.getBean(LockSettings.class), beans.getBean(TimeSource.class)));
 			engine.setFallback(true);
 			registry.registerBeanDefinition(WITHOUT_STORE, engine);
 		}
 	}
 
-	private static QuorumLockManager withoutStore(LockSettings settings) {
+	private static QuorumLockManager withoutStore(LockSettings settings, TimeSource time) {
 		EngineLoop thread = new EngineLoop();
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);
-		return new QuorumLockManager(List.of(new NoNode("none", thread)), any, Ticker.system(), thread,
-				Entropy.system(), ForkJoinPool.commonPool())
+		return new QuorumLockManager(List.of(new NoNode("none", thread)), any, time, thread, time.entropy(),
+				ForkJoinPool.commonPool())
 			.onClose(thread::close);
 	}
 

@@ -47,17 +47,22 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 
 	private final Duration maxAge;
 
-	private String chain = Entropy.system().id();
+	private final Entropy entropy;
+
+	private String chain;
 
 	private String lastHash = AuditChain.ORIGIN;
 
 	private long count;
 
-	public RedisAuditEventRepository(StringRedisTemplate redis, String key, int maxEvents, Duration maxAge) {
+	public RedisAuditEventRepository(StringRedisTemplate redis, String key, int maxEvents, Duration maxAge,
+			Entropy entropy) {
 		this.streams = redis.opsForStream();
 		this.key = key;
 		this.maxEvents = maxEvents;
 		this.maxAge = maxAge;
+		this.entropy = entropy;
+		this.chain = entropy.id();
 	}
 
 	@Override
@@ -70,7 +75,7 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 		}
 		catch (RuntimeException ex) {
 			// It may have been written all the same, so nothing can be chained to it
-			this.chain = Entropy.system().id();
+			this.chain = this.entropy.id();
 			this.lastHash = AuditChain.ORIGIN;
 			throw ex;
 		}

@@ -52,12 +52,24 @@ public final class FencedRedis {
 
 	private final StringRedisTemplate redis;
 
+	private final Ticker ticker;
+
 	/**
 	 * Values in a Redis.
 	 * @param redis the Redis
 	 */
 	public FencedRedis(StringRedisTemplate redis) {
+		this(redis, Ticker.system());
+	}
+
+	/**
+	 * Creates an instance that tells the age of fences by the given clock.
+	 * @param redis the Redis
+	 * @param ticker the clock
+	 */
+	public FencedRedis(StringRedisTemplate redis, Ticker ticker) {
 		this.redis = redis;
+		this.ticker = ticker;
 	}
 
 	/**
@@ -125,7 +137,7 @@ public final class FencedRedis {
 	private void sweep(String created) {
 		try {
 			ZSetOperations<String, String> index = this.redis.opsForZSet();
-			double now = (double) Ticker.system().now().toEpochMilli();
+			double now = (double) this.ticker.now().toEpochMilli();
 			index.add(INDEX, created, now);
 			for (String old : Objects.requireNonNull(index.rangeByScore(INDEX, 0, now - RETENTION.toMillis(), 0, 3))) {
 				String[] parts = old.split(" ", 2);

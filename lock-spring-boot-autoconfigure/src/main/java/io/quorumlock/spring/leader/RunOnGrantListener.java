@@ -10,6 +10,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.time.TimeSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
  * Calls methods at the beginning of each term, each on its own thread: the thread that
@@ -38,38 +38,41 @@ public final class RunOnGrantListener
 
 	private final BeanFactory beans;
 
-	private final SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
+	private final TimeSource time;
+
+	private volatile boolean destroyed;
 
 	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,
-			Supplier<ScheduledRuns> scheduled, BeanFactory beans, boolean virtualThreads) {
+			Supplier<ScheduledRuns> scheduled, BeanFactory beans, TimeSource time) {
 		this.election = election;
 		this.inspection = inspection;
 		this.scheduled = scheduled;
 		this.beans = beans;
-		this.threads.setThreadNamePrefix("lock-granted-");
-		this.threads.setDaemon(true);
-		this.threads.setVirtualThreads(virtualThreads);
+		this.time = time;
 	}
 
 	@Override
 	public void onApplicationEvent(PayloadApplicationEvent<LeadershipGranted> event) {
-		this.threads.execute(() -> begin(event.getPayload()));
+		start(() -> begin(event.getPayload()));
 	}
 
-	/**
-	 * The end of a warm-up has no event, so this polls. The scheduler logs exceptions.
-	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
+	private void start(Runnable task) {
+		if (!this.destroyed) {
+			this.time.start("lock-granted-", task);
+		}
+	}
+
+	/** The end of a warm-up has no event, so this polls. */
 	private void begin(LeadershipGranted granted) {
 		Leadership leadership = this.election.get().leadership(granted.role());
 		// Read before the term, or the end of the warm-up could be missed
 		LeadershipState state = leadership.status().state();
 		if (leadership.term().filter((term) -> term.value() == granted.term()).isPresent()) {
-			this.inspection.get().runsOnGrant(granted.role()).forEach((run) -> this.threads.execute(() -> call(run)));
+			this.inspection.get().runsOnGrant(granted.role()).forEach((run) -> start(() -> call(run)));
 			this.scheduled.get().granted(granted.role());
 		}
 		else if (state == LeadershipState.WARMING) {
-			this.threads.schedule(() -> begin(granted), this.threads.getClock().instant().plus(WARM_UP_POLL));
+			this.time.schedule(WARM_UP_POLL, () -> start(() -> begin(granted)));
 		}
 	}
 
@@ -93,7 +96,7 @@ public final class RunOnGrantListener
 
 	@Override
 	public void destroy() {
-		this.threads.close();
+		this.destroyed = true;
 	}
 
 }

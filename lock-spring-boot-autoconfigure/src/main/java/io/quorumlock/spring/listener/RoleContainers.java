@@ -66,16 +66,20 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	private final ApplicationContext context;
 
+	private final Ticker ticker;
+
 	private boolean refreshed;
 
 	/**
 	 * Creates an instance without containers.
 	 * @param campaign makes the application campaign for a role once it is ready
 	 */
-	public RoleContainers(Supplier<LeaderElection> election, Consumer<String> campaign, ApplicationContext context) {
+	public RoleContainers(Supplier<LeaderElection> election, Consumer<String> campaign, ApplicationContext context,
+			Ticker ticker) {
 		this.election = SingletonSupplier.of(election);
 		this.campaign = campaign;
 		this.context = context;
+		this.ticker = ticker;
 	}
 
 	@Override
@@ -93,7 +97,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	/** Creates the control of a container, which does nothing until it is added. */
 	ControlThread create(Container container) {
-		return new ControlThread(container, () -> this.election.get().leadership(container.role()), Ticker.system());
+		return new ControlThread(container, () -> this.election.get().leadership(container.role()), this.ticker);
 	}
 
 	synchronized void add(ControlThread thread, Collection<Method> listeners) {

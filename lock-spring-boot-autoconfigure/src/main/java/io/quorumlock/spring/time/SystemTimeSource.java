@@ -12,6 +12,7 @@ import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /**
@@ -41,6 +42,14 @@ public final class SystemTimeSource implements TimeSource {
 		this.timers.setRemoveOnCancelPolicy(true);
 		this.timers.setKeepAliveTime(IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
 		this.timers.allowCoreThreadTimeOut(true);
+	}
+
+	/**
+	 * Returns the application's bean, or a new source for an auto-configuration that has
+	 * been imported without the one that defines the bean.
+	 */
+	public static TimeSource unlessDefined(ObjectProvider<TimeSource> bean) {
+		return bean.getIfAvailable(() -> new SystemTimeSource(false));
 	}
 
 	@Override

@@ -57,6 +57,8 @@ public final class TransactionFence {
 
 	private final Delay later;
 
+	private final Ticker ticker;
+
 	private final FencedTransactions fenced = new FencedTransactions();
 
 	/** When old rows were last removed. */
@@ -69,11 +71,12 @@ public final class TransactionFence {
 	 * @param later runs tasks after a few seconds
 	 */
 	public TransactionFence(Fence fence, @Nullable DataSource only, Function<LockName, List<String>> names,
-			Delay later) {
+			Ticker ticker, Delay later) {
 		this.fence = fence;
 		this.only = only;
 		this.names = names;
 		this.later = later;
+		this.ticker = ticker;
 	}
 
 	/**
@@ -87,8 +90,8 @@ public final class TransactionFence {
 			connection.setAutoCommit(true);
 			try {
 				this.fence.createTable(connection);
-				this.tidied.put(dataSource, Ticker.system().nanos());
-				this.fence.forget(connection, Ticker.system().now().minus(RETENTION));
+				this.tidied.put(dataSource, this.ticker.nanos());
+				this.fence.forget(connection, this.ticker.now().minus(RETENTION));
 			}
 			finally {
 				connection.setAutoCommit(autoCommit);
@@ -106,7 +109,7 @@ public final class TransactionFence {
 			this.fence.createTable(connection);
 			connection.setAutoCommit(false);
 		}
-		long now = Ticker.system().nanos();
+		long now = this.ticker.nanos();
 		Long last = this.tidied.get(dataSource);
 		if (last == null || now - last > TIDY_NANOS) {
 			this.tidied.put(dataSource, now);

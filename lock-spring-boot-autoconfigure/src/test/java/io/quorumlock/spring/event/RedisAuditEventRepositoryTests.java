@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.time.Entropy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ class RedisAuditEventRepositoryTests {
 	}
 
 	private RedisAuditEventRepository repository() {
-		return new RedisAuditEventRepository(this.redis, KEY, 1000, Duration.ofDays(1));
+		return new RedisAuditEventRepository(this.redis, KEY, 1000, Duration.ofDays(1), Entropy.system());
 	}
 
 	private static AuditEvent event(String principal) {

@@ -16,6 +16,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.testkit.junit.RealTime;
+import io.quorumlock.time.Ticker;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.dao.DataAccessException;
@@ -55,7 +56,7 @@ final class Depositor {
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(dataSource);
 		if (fenced) {
 			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, settings::fullNames,
-					(task) -> () -> {
+					Ticker.system(), (task) -> () -> {
 					});
 			manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		}

@@ -9,6 +9,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;
+import io.quorumlock.time.Ticker;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
@@ -50,7 +51,7 @@ class JpaFenceTests {
 		this.factory.afterPropertiesSet();
 		this.entities = SharedEntityManagerCreator.createSharedEntityManager(this.factory.getObject());
 		TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of("shop/" + lock),
-				(task) -> () -> {
+				Ticker.system(), (task) -> () -> {
 				});
 		JpaTransactionManager manager = new JpaTransactionManager(this.factory.getObject());
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));

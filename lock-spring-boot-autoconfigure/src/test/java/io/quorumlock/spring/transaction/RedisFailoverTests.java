@@ -27,6 +27,7 @@ import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
+import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +143,7 @@ class RedisFailoverTests {
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(database);
 		if (fenced) {
 			TransactionFence fence = new TransactionFence(new Fence("lock_"), null,
-					locks.engine().settings()::fullNames, (task) -> () -> {
+					locks.engine().settings()::fullNames, Ticker.system(), (task) -> () -> {
 					});
 			fence.prepare(database);
 			manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));

@@ -32,6 +32,7 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -145,7 +146,7 @@ class TransactionFenceTests {
 		this.jdbc.execute("create table account (balance int)");
 		this.jdbc.execute("insert into account values (0)");
 		this.fence = new TransactionFence(new Fence("lock_"), null,
-				(lock) -> lock.keys().isEmpty() ? List.of(lock.name()) : lock.keys(), this::later);
+				(lock) -> lock.keys().isEmpty() ? List.of(lock.name()) : lock.keys(), Ticker.system(), this::later);
 		this.fence.prepare(this.dataSource);
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.dataSource);
 		manager
@@ -366,7 +367,7 @@ class TransactionFenceTests {
 	void onlyTheDatabaseOfTheLocksIsFencedUnlessMoreIsWished() throws Exception {
 		use("postgresql", "READ_COMMITTED", true);
 		TransactionFence only = new TransactionFence(new Fence("missing_"), dataSource("h2"), (lock) -> List.of("a"),
-				this::later);
+				Ticker.system(), this::later);
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.dataSource);
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> only)));
 		this.transactions.setTransactionManager(manager);
@@ -401,7 +402,8 @@ class TransactionFenceTests {
 		use("postgresql", "READ_COMMITTED", true);
 		for (int i = 0; i < Cases.count(5, 20); i++) {
 			this.jdbc.execute("drop table lock_fence");
-			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of(), this::later);
+			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of(),
+					Ticker.system(), this::later);
 			CompletableFuture.allOf(IntStream.range(0, 4).mapToObj((instance) -> CompletableFuture.runAsync(() -> {
 				try {
 					fence.prepare(this.dataSource);

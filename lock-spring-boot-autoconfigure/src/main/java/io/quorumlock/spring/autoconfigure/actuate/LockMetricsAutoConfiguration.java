@@ -16,8 +16,8 @@ import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMetrics;
 import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -61,11 +61,11 @@ public final class LockMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(LeaderElection.class)
 	LeadershipMetrics lockLeadershipMetrics(MeterRegistry registry, LeaderElection election,
-			ObjectProvider<LeaderInspection> inspection, LockProperties properties) {
+			ObjectProvider<LeaderInspection> inspection, LockProperties properties, ObjectProvider<TimeSource> time) {
 		return new LeadershipMetrics(registry, election, () -> {
 			LeaderInspection found = properties.leader().enabled() ? inspection.getIfAvailable() : null;
 			return (found != null) ? found.roles() : Set.of();
-		}, Ticker.system());
+		}, SystemTimeSource.unlessDefined(time));
 	}
 
 	@Bean

@@ -10,6 +10,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.TransactionFence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +54,7 @@ public final class TransactionFenceAutoConfiguration {
 	@Bean
 	TransactionFence lockTransactionFence(Fence fence, LockProperties properties,
 			ObjectProvider<DataSource> dataSources, @LockDataSource ObjectProvider<DataSource> marked,
-			ObjectProvider<QuorumLockManager> manager) {
+			ObjectProvider<QuorumLockManager> manager, ObjectProvider<TimeSource> time) {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: marked.getIfAvailable(dataSources::getObject);
@@ -61,6 +63,7 @@ public final class TransactionFenceAutoConfiguration {
 			only = proxy.getTargetDataSource();
 		}
 		return new TransactionFence(fence, only, (lock) -> manager.getObject().engine().settings().fullNames(lock),
+				SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()
 					.timers()

@@ -37,8 +37,10 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private final Runnable close;
 
+	private final Ticker ticker;
+
 	public ConnectedNodes(List<? extends LeaseNode> nodes, QuorumSettings settings, Timers timers,
-			Duration maxClockSkew, NodeSetGuard guard, StoreWatch watch, Runnable close) {
+			Duration maxClockSkew, NodeSetGuard guard, StoreWatch watch, Ticker ticker, Runnable close) {
 		this.nodes = List.copyOf(nodes);
 		this.settings = settings;
 		this.timers = timers;
@@ -46,6 +48,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		this.guard = guard;
 		this.watch = watch;
 		this.close = close;
+		this.ticker = ticker;
 	}
 
 	/**
@@ -105,7 +108,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	}
 
 	Map<String, NodeProblem> problems() {
-		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), this.timers, Ticker.system())
+		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), this.timers, this.ticker)
 			.problems(this.nodes);
 	}
 

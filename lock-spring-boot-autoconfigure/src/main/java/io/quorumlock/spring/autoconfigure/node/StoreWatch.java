@@ -61,10 +61,13 @@ public final class StoreWatch implements AutoCloseable {
 
 	private final Member member;
 
+	private final Ticker ticker;
+
 	/** Looks for the first time. */
 	public StoreWatch(Stream<OtherStore.Finder> finders, LockProperties properties, LockSettings settings,
-			QuorumSettings quorum) {
+			QuorumSettings quorum, Ticker ticker) {
 		this.properties = properties;
+		this.ticker = ticker;
 		this.isNamed = settings.isNamed();
 		// With an id of its own, as another store may be the same as one that votes
 		this.member = settings.member(quorum).forAtLeast(Duration.ofMinutes(3));
@@ -178,7 +181,7 @@ public final class StoreWatch implements AutoCloseable {
 					doubt();
 				}
 				List<PeerNodeSet> present = found.others().stream().map(PeerNodeSet::foundElsewhere).toList();
-				boolean mayReturn = Ticker.system().nanos() - this.missingSince < RETURN.toNanos();
+				boolean mayReturn = StoreWatch.this.ticker.nanos() - this.missingSince < RETURN.toNanos();
 				this.missing = this.missing.stream().filter((peer) -> mayReturn && !present.contains(peer)).toList();
 				this.seen = Stream.concat(present.stream(), this.missing.stream()).toList();
 			}
@@ -193,7 +196,7 @@ public final class StoreWatch implements AutoCloseable {
 
 		private void doubt() {
 			this.missing = Objects.requireNonNullElse(this.seen, List.of());
-			this.missingSince = Ticker.system().nanos();
+			this.missingSince = StoreWatch.this.ticker.nanos();
 		}
 
 		void skip(String reason) {

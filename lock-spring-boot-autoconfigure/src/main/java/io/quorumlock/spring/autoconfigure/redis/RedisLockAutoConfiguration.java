@@ -19,6 +19,8 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.boot.MovedType;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -59,12 +61,14 @@ public final class RedisLockAutoConfiguration {
 	@Bean
 	ConnectedNodes lockRedisNodes(LockConnectionDetails details, ObjectProvider<DatabaseNode> database,
 			ObjectProvider<OtherStore.Finder> others, LockProperties properties, LockSettings settings,
-			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
+			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials,
+			ObjectProvider<TimeSource> time) {
 
 		LockCredentialsProvider provider = credentials.getIfAvailable();
 		return RedisLeaseNodes.connect(details, database.getIfAvailable(),
 				details.areStartedForApplication() ? Stream.empty() : others.stream(), properties, settings,
-				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null);
+				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null,
+				SystemTimeSource.unlessDefined(time));
 	}
 
 	private static LockConnectionDetails details(LockProperties properties,
