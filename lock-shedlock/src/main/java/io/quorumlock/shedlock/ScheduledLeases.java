@@ -1,6 +1,5 @@
 package io.quorumlock.shedlock;
 
-import java.lang.StackWalker.StackFrame;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,7 +13,6 @@ import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import io.quorumlock.spring.schedule.ScheduledLease;
 import io.quorumlock.spring.schedule.ScheduledRuns;
-import io.quorumlock.spring.schedule.Trigger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * leases as requested.
  */
 final class ScheduledLeases implements LeaseAttempt {
-
-	static final String SHEDLOCK = "net.javacrumbs.shedlock.";
 
 	private final LockManager manager;
 
@@ -40,15 +36,15 @@ final class ScheduledLeases implements LeaseAttempt {
 	@Override
 	public Optional<Lease> acquire(LeaseRequest request) throws InterruptedException {
 		ScheduledJob job = this.jobs.apply(request.lock());
-		Trigger trigger = (job != null && isForMethod()) ? Trigger.ofCall() : null;
-		ScheduledCall call = ScheduledCall.of(this.runs, job, trigger);
+		ScheduledCall call = (job != null) ? this.runs.claim(job) : null;
 		if (call == null) {
 			return this.manager.tryAcquire(request);
 		}
 		// The saved run keeps others from repeating it, and the lease of a dead instance
 		// ends by itself, so there is no need for the limits of ShedLock
 		LeaseRequest unlimited = LeaseRequest.of(request.lock());
-		LeaseRequest scheduled = (trigger == Trigger.SCHEDULER) ? unlimited.withWaitTime(Duration.ZERO) : unlimited;
+		Duration wait = call.waitTime();
+		LeaseRequest scheduled = (wait != null) ? unlimited.withWaitTime(wait) : unlimited;
 		return Optional.ofNullable(call.acquire(request.lock(), () -> await(scheduled)))
 			.map(ScheduledLease::unobserved);
 	}
@@ -60,17 +56,6 @@ final class ScheduledLeases implements LeaseAttempt {
 		catch (InterruptedException ex) {
 			throw QuorumLockProvider.interrupted(request.lock().toString(), ex);
 		}
-	}
-
-	/**
-	 * Whether ShedLock asks for the lock of a method. Other code may take the same lock.
-	 */
-	private static boolean isForMethod() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.map(StackFrame::getClassName)
-				.dropWhile((name) -> !name.startsWith(SHEDLOCK))
-				.takeWhile((name) -> name.startsWith(SHEDLOCK))
-				.anyMatch((name) -> name.startsWith(SHEDLOCK + "spring.aop.")));
 	}
 
 }

@@ -13,6 +13,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.schedule.JobLock;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import io.quorumlock.spring.schedule.ScheduledJobReader;
 import io.quorumlock.spring.schedule.ScheduledRuns;
@@ -83,7 +84,7 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 	 */
 	private static boolean isLocked(Object bean) {
 		return bean instanceof Advised advised && Stream.of(advised.getAdvisors())
-			.anyMatch((advisor) -> advisor.getAdvice().getClass().getName().startsWith(ScheduledLeases.SHEDLOCK));
+			.anyMatch((advisor) -> advisor.getAdvice().getClass().getName().startsWith("net.javacrumbs.shedlock."));
 	}
 
 	private @Nullable LockName lock(Object bean, Method method) {
@@ -113,7 +114,9 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 			// Spring has accepted the schedule
 		});
 		if (job != null) {
-			this.runs.add(job, null, found.method());
+			this.runs.add(job, JobLock.of(found.lock(), false), found.method());
+		}
+		if (job != null && job.isEnabled()) {
 			this.jobs.put(found.lock(), job);
 		}
 	}

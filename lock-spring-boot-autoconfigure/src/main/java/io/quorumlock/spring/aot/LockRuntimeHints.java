@@ -7,6 +7,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
+import io.quorumlock.spring.scheduler.SchedulerDecorator;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
@@ -34,6 +35,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
+		SchedulerDecorator.registerHints(hints, classLoader);
 		MovedType.HEALTH_INDICATOR.find(classLoader).ifPresent(hints.proxies()::registerJdkProxy);
 		for (String factory : List.of("lettuce.LettuceConnectionFactory", "jedis.JedisConnectionFactory")) {
 			hints.reflection()

@@ -1,15 +1,12 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -40,13 +37,9 @@ import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.observation.CallObservations;
 import io.quorumlock.spring.observation.LockObservationConvention;
-import io.quorumlock.spring.schedule.JobStore;
-import io.quorumlock.spring.schedule.ScheduledJobReader;
-import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.time.Ticker;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -54,16 +47,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Advice for annotated methods. It is there whether or not there is a lock manager, as a
@@ -72,7 +62,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @Configuration(proxyBeanMethods = false)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-@Import({ AutoProxyRegistrar.class, LeaderMetricsConfiguration.class })
+@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class })
 class AnnotatedMethodConfiguration {
 
 	@Bean
@@ -160,24 +150,6 @@ class AnnotatedMethodConfiguration {
 	}
 
 	@Bean
-	ScheduledRuns lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ConfigurableApplicationContext context,
-			Environment environment) {
-		Supplier<Optional<LockEngine>> engine = SingletonSupplier.of(() -> Optional.ofNullable(manager.getIfUnique())
-			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
-			.map(QuorumLockManager::engine));
-		JobStore store = new JobStore(() -> engine.get().orElse(null), Ticker.system());
-		return new ScheduledRuns(context.getBeanFactory(), store, BootLine.hasVirtualThreads(environment),
-				context::isClosed);
-	}
-
-	@Bean
-	ScheduledJobs lockJobs(ScheduledRuns runs, ObjectProvider<LeaseNodes> nodes,
-			ConfigurableApplicationContext context) {
-		return new ScheduledJobs(runs, context,
-				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
-	}
-
-	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static EarlyBeans lockEarlyBeans() {
 		return new EarlyBeans();
@@ -198,16 +170,13 @@ class AnnotatedMethodConfiguration {
 
 	private static LockDefinitionReader reader(ObjectProvider<LockSettings> settings,
 			ObjectProvider<DeclaredNames> names, Environment environment, ConfigurableBeanFactory beanFactory) {
-		return new LockDefinitionReader(environment::resolveRequiredPlaceholders, schedules(beanFactory),
-				() -> settings.getObject()::times, names::getObject);
+		return new LockDefinitionReader(environment::resolveRequiredPlaceholders,
+				JobConfiguration.schedules(beanFactory), () -> settings.getObject()::times, names::getObject);
 	}
 
 	static LeaderDefinitionReader leaderReader(Environment environment, ConfigurableBeanFactory beanFactory) {
-		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, schedules(beanFactory));
-	}
-
-	private static ScheduledJobReader schedules(ConfigurableBeanFactory beanFactory) {
-		return new ScheduledJobReader(new EmbeddedValueResolver(beanFactory));
+		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
+				JobConfiguration.schedules(beanFactory));
 	}
 
 	private static <D> MethodInterceptor leased(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,

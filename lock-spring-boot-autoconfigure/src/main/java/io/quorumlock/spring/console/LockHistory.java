@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.event.LeaseEvent;
@@ -84,7 +83,7 @@ public final class LockHistory {
 	 * On the thread of the caller. What a job locks while it runs is no lock of the job.
 	 */
 	private void requested(LockName lock) {
-		if (Thread.currentThread().getName().startsWith(ScheduledRuns.THREADS) && LeaseScope.all().isEmpty()) {
+		if (ScheduledRuns.isStandingBy()) {
 			this.jobs.put(lock.name(), true);
 		}
 		else if (this.jobs.containsKey(lock.name())) {

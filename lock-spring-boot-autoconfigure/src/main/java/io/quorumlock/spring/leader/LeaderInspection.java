@@ -15,6 +15,7 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.schedule.JobLock;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +112,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 			this.runsOnGrant.add(new GrantedRun(definition.role(), call));
 		}
 		if (definition.job() != null) {
-			this.runs.add(definition.job(), definition.role(), call);
+			this.runs.add(definition.job(), JobLock.ofRole(definition.role()), call);
 		}
 	}
 

@@ -6,11 +6,9 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.spring.schedule.ScheduledSource;
-import io.quorumlock.spring.schedule.Trigger;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -31,10 +29,7 @@ public record PermitSourceResolver(Supplier<LeaderElection> election, Supplier<S
 	public LeaseSource source(LeaderDefinition definition, MethodCall call) {
 		PermitSource permits = new PermitSource(this.election.get(), definition, this.skips.get(), this.listeners);
 		ScheduledJob job = definition.job();
-		Trigger trigger = (job != null) ? Trigger.ofCall() : null;
-		return (trigger != null)
-				? new ScheduledSource(permits, permits, () -> ScheduledCall.of(this.runs.get(), job, trigger))
-				: permits;
+		return (job != null) ? ScheduledSource.of(job, call, this.runs, permits, (scheduled) -> permits) : permits;
 	}
 
 }

@@ -94,7 +94,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	private void checkPermits(LockDefinition definition, Class<?> type, Method method,
 			BiConsumer<String, String> mistakes) {
-		if (definition.job() != null) {
+		if (definition.job() != null && definition.job().isEnabled()) {
 			mistakes.accept("it is @Scheduled, so it runs once for all instances and has no use for permits",
 					"Remove permits, or put them on a method of another bean that this one calls");
 		}
@@ -147,8 +147,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	@Override
 	protected void found(LockDefinition definition, String bean, Class<?> type, Method method) {
-		if (definition.job() != null && this.runs != null) {
-			this.runs.add(definition.job(), null, new BeanMethod(bean, method));
+		if (definition.job() != null && this.runs != null && !definition.name().isEmpty()) {
+			this.runs.add(definition.job(), definition.jobLock(), new BeanMethod(bean, method));
 		}
 		if (BaseStream.class.isAssignableFrom(method.getReturnType())
 				|| method.getReturnType().getName().equals("kotlin.sequences.Sequence")) {
@@ -179,8 +179,9 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 					.log("lock.locks.{} has no effect, as it fits several locks: {}. Set it in a file, with the "
 							+ "exact name", key, fitting);
 			}
-			// With that policy, properties declare names for calls of the lock manager
-			else if (this.policy.declared() == null) {
+			// Properties may also be meant for the items of a job and, with that policy,
+			// for calls of the lock manager
+			else if (this.policy.declared() == null && (this.runs == null || !this.runs.mayHaveItems())) {
 				logger.atWarn()
 					.addKeyValue("lock", key)
 					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}", key,

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.lock;
 
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.LeaseRequest;
@@ -14,7 +15,6 @@ import io.quorumlock.spring.schedule.ScheduledCall;
 import io.quorumlock.spring.schedule.ScheduledJob;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.spring.schedule.ScheduledSource;
-import io.quorumlock.spring.schedule.Trigger;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -53,16 +53,17 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 			return observed(definition, call, this.observed.get());
 		}
 		ScheduledJob job = definition.job();
-		Trigger trigger = (job != null) ? Trigger.ofCall() : null;
 		CallKeys keys = definition.keys(call, this.formerArrayKeys);
 		LeaseRequest request = definition.request(keys.lock());
 		LockSource locked = new LockSource(this.locks.get(), request, keys.formerKeys(), definition, null);
-		if (job == null || trigger == null) {
+		boolean isJob = job != null && job.isEnabled();
+		if (!isJob && (definition.permits() > 1 || !ScheduledRuns.isInTaskFromCode())) {
 			return locked;
 		}
-		LockSource once = new LockSource(this.locks.get(), LockDefinition.scheduled(request, trigger),
-				keys.formerKeys(), definition, null);
-		return new ScheduledSource(once, locked, () -> ScheduledCall.of(this.runs.get(), job, trigger));
+		Function<ScheduledCall, LeaseSource> once = (scheduled) -> new LockSource(this.locks.get(),
+				LockDefinition.scheduled(request, scheduled), keys.formerKeys(), definition, null);
+		return (job != null && isJob) ? ScheduledSource.of(job, call, this.runs, locked, once)
+				: ScheduledSource.of(this.runs.get().claimFromCode(call, definition.jobLock().lock()), locked, once);
 	}
 
 	private @Nullable LeaseSource observed(LockDefinition definition, MethodCall call, BlockReports reports) {

@@ -8,171 +8,412 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
+import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.util.function.SingletonSupplier;
+
 /**
- * The items that this instance still has to see run in the present round, and the threads
- * that work on them. Each instance takes them in an order of its own, so whoever has time
- * does the work. Thread-safe.
+ * The items of one job whose result this instance has not seen yet, and the threads that
+ * work on them. Each instance takes the items in an order of its own, so whoever has time
+ * does the work. Rounds may overlap: an item that is still open when the next round
+ * passes it runs once for both. Thread-safe.
  */
-final class ItemQueue {
+final class ItemQueue implements JobWatch.Rounds {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
 
 	/**
-	 * After which an item is looked at again that another instance has, which may die.
+	 * An item that another instance has, which may die, is looked at again after this.
 	 */
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
-	private final ScheduledRuns runs;
+	private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
 
-	/** The open items that no thread has now, and that are not postponed. */
-	private final Deque<LockName> ready = new ArrayDeque<>();
+	private final JobState job;
 
-	private final List<LockName> postponed = new ArrayList<>();
+	private final JobHost host;
 
-	private final Set<LockName> done = new HashSet<>();
+	private final Supplier<ItemRunner> runner;
+
+	private final RoundReports reports;
 
 	private final Map<LockName, Item> open = new HashMap<>();
 
-	/**
-	 * How many items are open since each due time. All rounds before the first have
-	 * ended.
-	 */
-	private final NavigableMap<Instant, Integer> openSince = new TreeMap<>();
+	/** The open items that no thread has now, and that are not postponed. */
+	private final Deque<Item> ready = new ArrayDeque<>();
 
-	private ItemRound round;
+	private final List<Item> postponed = new ArrayList<>();
 
-	private Instant endedBefore = Instant.MIN;
+	/** The items whose action is running, the oldest first. */
+	private final Map<Item, Instant> running = new LinkedHashMap<>();
 
-	private boolean hasFinished;
+	private final Set<Thread> workers = new HashSet<>();
+
+	private @Nullable ItemRound latest;
+
+	/** The pause in spite of which an operator has asked for the latest round. */
+	private @Nullable JobPause overruled;
+
+	private Consumer<Throwable> errorHandler = (failure) -> {
+	};
+
+	/** The round whose first failure has been passed to the error handler. */
+	private @Nullable ItemRound handled;
+
+	private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
 	private int limit;
 
 	private int threads;
 
-	ItemQueue(ItemRound first) {
-		this.runs = first.runs();
-		this.round = first;
+	private boolean reporting;
+
+	ItemQueue(JobState job, JobHost host, Supplier<ItemRunner> runner) {
+		this.job = job;
+		this.host = host;
+		this.runner = SingletonSupplier.of(runner);
+		this.reports = new RoundReports(job, host, this::reportOf, this::worker);
+	}
+
+	/**
+	 * Begins a call of the method in the latest round of a view.
+	 * @param pause the pause that an operator's run ignores, or {@code null}
+	 */
+	synchronized ItemRound beginCall(PastRun entry, JobView view, @Nullable JobPause pause,
+			Consumer<Throwable> handler) {
+		ItemRound round = this.latest;
+		if (round == null || !round.entry().isSameRun(entry)) {
+			Run.Last last = view.last();
+			boolean isRepeat = view.history()
+				.runs()
+				.stream()
+				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry));
+			ItemRound former = round;
+			round = new ItemRound(entry, isRepeat,
+					this.host.time().nanos() - ((last != null) ? last.age().toNanos() : 0));
+			this.latest = (former == null || follows(round, former)) ? round : former;
+		}
+		this.overruled = (pause != null) ? pause : this.overruled;
+		this.errorHandler = handler;
+		round.beginCall();
+		return round;
+	}
+
+	/** A slow call may come with a round that is over, and a wrong clock with any. */
+	private boolean follows(ItemRound round, ItemRound other) {
+		return round.dueAt().isAfter(other.dueAt())
+				|| (round.dueAt().equals(other.dueAt()) && !round.entry().isSameRun(other.entry()))
+				|| other.dueAt().isAfter(this.host.time().now().plus(Schedule.LARGEST_SKEW));
+	}
+
+	void endCall(ItemRound round, @Nullable Throwable failure) {
+		boolean isDue;
+		synchronized (this) {
+			boolean isCutShort = failure != null && this.host.isEnding();
+			round.endCall(failure == null, (failure != null && !isCutShort) ? PastRun.describe(failure) : null);
+			isDue = failure != null || !round.isActive();
+		}
+		if (isDue) {
+			this.reports.report(List.of(round));
+		}
+	}
+
+	/** Notes an item that cannot run. */
+	void refuse(ItemRound round, String item, RuntimeException refusal) {
+		ItemRunner.logFailure(this.job, item, refusal);
+		synchronized (this) {
+			round.refuse(item, PastRun.describe(refusal));
+		}
+		handle(round, refusal);
 	}
 
 	/**
 	 * Adds items to a round. Those that earlier rounds have not reached stay in front.
 	 */
-	synchronized void offer(ItemRound current, Map<LockName, Runnable> items, int mostThreads) {
-		if (current.follows(this.round)) {
-			this.round = current;
-			this.done.clear();
+	void offer(ItemRound round, Map<LockName, ItemStep> steps, int mostThreads) {
+		List<LockName> names = new ArrayList<>(steps.keySet());
+		Entropy entropy = this.host.time().entropy();
+		for (int i = names.size() - 1; i > 0; i--) {
+			Collections.swap(names, i, (int) (entropy.fraction() * (i + 1)));
 		}
-		this.limit = mostThreads;
-		List<LockName> shuffled = new ArrayList<>(items.keySet());
-		shuffled.removeAll(this.done);
-		Collections.shuffle(shuffled);
-		Instant due = this.round.dueAt();
-		for (LockName name : shuffled) {
-			Item former = close(name);
-			open(name, new Item(Objects.requireNonNull(items.get(name)), (former != null) ? former.since() : due, due));
-			if (former == null) {
-				this.ready.add(name);
+		synchronized (this) {
+			this.limit = mostThreads;
+			for (LockName name : names) {
+				ItemStep step = Objects.requireNonNull(steps.get(name));
+				if (round.add(name, step.id())) {
+					add(round, name, step);
+				}
 			}
 		}
-		startThreads();
+		proceed();
 	}
 
-	private void open(LockName name, Item item) {
-		this.open.put(name, item);
-		this.openSince.merge(item.since(), 1, Integer::sum);
-	}
-
-	private @Nullable Item close(LockName name) {
-		Item item = this.open.remove(name);
-		if (item != null && !this.openSince.remove(item.since(), 1)) {
-			this.openSince.merge(item.since(), -1, Integer::sum);
+	private void add(ItemRound round, LockName name, ItemStep step) {
+		Item item = this.open.get(name);
+		if (item == null) {
+			item = new Item(name, round);
+			this.open.put(name, item);
+			this.ready.add(item);
 		}
-		return item;
-	}
-
-	private void startThreads() {
-		for (int missing = Math.min(this.limit - this.threads,
-				Math.max(1, this.ready.size())); missing > 0; missing--) {
-			this.threads++;
-			this.runs.runAt(this.runs.now(), () -> {
-				for (Runnable task = next(); task != null; task = next()) {
-					task.run();
-				}
-			});
+		if (!item.rounds.contains(round)) {
+			item.rounds.add(round);
+			if (item.rounds.size() > RunHistory.LENGTH) {
+				// The history no longer shows that round
+				item.rounds.remove(0);
+			}
+		}
+		if (follows(round, item.latest) && item.latest != round) {
+			item.latest = round;
+			item.steps.clear();
+		}
+		if (item.latest == round) {
+			item.steps.add(step);
 		}
 	}
 
-	private synchronized @Nullable Runnable next() {
-		ItemRound current = this.round;
-		Instant before = this.openSince.isEmpty() ? current.dueAt().plusMillis(1) : this.openSince.firstKey();
-		boolean hasAdvanced = before.isAfter(this.endedBefore) && (this.openSince.isEmpty() || this.hasFinished);
-		this.endedBefore = before;
-		this.hasFinished = false;
-		if (hasAdvanced) {
-			return () -> current.endThoseBefore(before);
+	@Override
+	public synchronized boolean isToBeJoined(JobView view) {
+		PastRun entry = view.latestRound();
+		return entry != null && entry.duration() == null
+				&& (this.latest == null || !this.latest.entry().isSameRun(entry));
+	}
+
+	@Override
+	public synchronized boolean hasItems() {
+		return !this.open.isEmpty();
+	}
+
+	@Override
+	public void proceed() {
+		int missing;
+		boolean beginsReporting;
+		synchronized (this) {
+			missing = mayBegin() ? Math.max(0, Math.min(this.limit - this.threads, this.ready.size())) : 0;
+			if (this.threads == 0 && missing > 0) {
+				this.idle = new CompletableFuture<>();
+			}
+			this.threads += missing;
+			beginsReporting = missing > 0 && !this.reporting;
+			this.reporting |= beginsReporting;
 		}
-		if (!this.ready.isEmpty() && !this.runs.isEnding() && !this.runs.postpones(current.job(), Trigger.RETRY)) {
-			LockName item = this.ready.remove();
-			Runnable action = Objects.requireNonNull(this.open.get(item)).action();
-			return () -> finish(item, current, runOnce(current, item, action));
+		for (int i = 0; i < missing; i++) {
+			this.host.time().start(ScheduledRuns.THREADS, this::work);
 		}
-		this.threads--;
+		if (beginsReporting) {
+			this.host.time().schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
+		}
+	}
+
+	private boolean mayBegin() {
+		JobPause pause = this.job.pauses().current();
+		return !this.host.isStopped() && (pause == null || pause.equals(this.overruled));
+	}
+
+	private void work() {
+		for (Turn turn = next(); turn != null; turn = next()) {
+			ItemRunner.Result result = run(turn);
+			List<ItemRound> changed = finish(turn, result);
+			Throwable failure = (result != null && result.isSaved()) ? result.failure() : null;
+			if (failure != null) {
+				handle(turn.round(), failure);
+			}
+			this.reports.report(changed);
+			// An interrupt was meant for that item, not for the next one
+			Thread.interrupted();
+		}
+	}
+
+	private @Nullable Turn next() {
+		CompletableFuture<Void> ended;
+		synchronized (this) {
+			Item item = (mayBegin() && this.threads <= this.limit) ? this.ready.poll() : null;
+			if (item != null) {
+				this.workers.add(Thread.currentThread());
+				return new Turn(item, item.latest, List.copyOf(item.steps), item.latest.stepsOf(item.name),
+						item.overlong);
+			}
+			this.workers.remove(Thread.currentThread());
+			ended = (--this.threads == 0) ? this.idle : null;
+		}
+		if (ended != null) {
+			ended.complete(null);
+		}
 		return null;
 	}
 
-	private boolean runOnce(ItemRound current, LockName item, Runnable action) {
+	private ItemRunner.@Nullable Result run(Turn turn) {
 		try {
-			return current.runOnce(item, action);
+			ItemRunner.Result result = this.runner.get()
+				.run(turn.round(), turn.item().name, turn.steps(), turn.overlong(), () -> begins(turn.item()));
+			this.job.recordSuccess();
+			return result;
+		}
+		catch (IllegalArgumentException ex) {
+			// A policy would refuse the lock again and again
+			ItemRunner.logFailure(this.job, turn.item().name.toString(), ex);
+			return new ItemRunner.Result(PastRun.describe(ex), ex, true, true);
 		}
 		catch (InterruptedException | RuntimeException ex) {
-			if (!this.runs.isEnding() && current.job().fails(true)) {
+			if (!this.host.isEnding() && this.job.recordFailure()) {
 				logger.atWarn()
-					.addKeyValue("job", current.job().job().name())
-					.log("Item {} waits until an instance can run it: {}", item, ex.getMessage());
+					.addKeyValue("job", this.job.name())
+					.log("Item {} waits until an instance can run it: {}", turn.item().name, ex.getMessage());
 			}
-			return false;
+			return null;
 		}
 	}
 
-	private synchronized void finish(LockName item, ItemRound its, boolean reached) {
-		if (reached) {
-			this.hasFinished = true;
-			Item closed = Objects.requireNonNull(close(item));
-			if (its.dueAt().equals(this.round.dueAt())) {
-				this.done.add(item);
-			}
-			else if (closed.offeredFor().isAfter(its.dueAt())) {
-				open(item, new Item(closed.action(), its.dueAt().plusMillis(1), closed.offeredFor()));
-				this.ready.add(item);
-			}
-			return;
+	private synchronized void begins(Item item) {
+		this.running.putIfAbsent(item, this.host.time().now());
+	}
+
+	/** Settles the rounds that have waited for an item, and returns those to report. */
+	private synchronized List<ItemRound> finish(Turn turn, ItemRunner.@Nullable Result result) {
+		Item item = turn.item();
+		this.running.remove(item);
+		if (result == null || !result.isSaved()) {
+			item.overlong = (result != null) ? result : item.overlong;
+			postpone(item);
+			return List.of();
 		}
+		item.overlong = null;
+		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
+		List<ItemRound> covered = item.rounds.stream()
+			.filter((round) -> (round == turn.round()) ? !hasNewSteps : !follows(round, turn.round()))
+			.toList();
+		item.rounds.removeAll(covered);
+		if (item.rounds.isEmpty()) {
+			this.open.remove(item.name);
+		}
+		else if (item.latest == turn.round()) {
+			this.ready.addFirst(item);
+		}
+		else {
+			this.ready.addLast(item);
+		}
+		List<ItemRound> changed = new ArrayList<>();
+		for (ItemRound round : covered) {
+			if (round.settle(item.name, result)) {
+				changed.add(round);
+			}
+		}
+		return changed;
+	}
+
+	private void postpone(Item item) {
 		this.postponed.add(item);
 		if (this.postponed.size() == 1) {
-			this.runs.runAt(this.runs.now().plus(PAUSE), this::lookAgain);
+			this.host.time().schedule(PAUSE, this::lookAgain);
 		}
 	}
 
-	/** They go first, so that those of a dead instance do not wait for all others. */
-	private synchronized void lookAgain() {
-		this.postponed.forEach(this.ready::addFirst);
-		this.postponed.clear();
-		startThreads();
+	/** They go first, so that the items of a dead instance do not wait for all others. */
+	private void lookAgain() {
+		synchronized (this) {
+			this.postponed.forEach(this.ready::addFirst);
+			this.postponed.clear();
+		}
+		proceed();
 	}
 
-	private record Item(Runnable action, Instant since, Instant offeredFor) {
+	/** Without a lock, the scheduler's error handler would get the first failure. */
+	private void handle(ItemRound round, Throwable failure) {
+		Consumer<Throwable> handler;
+		synchronized (this) {
+			if (this.handled == round) {
+				return;
+			}
+			this.handled = round;
+			handler = this.errorHandler;
+		}
+		handler.accept(failure);
+	}
+
+	private void reportProgress() {
+		ItemRound round;
+		boolean goesOn;
+		synchronized (this) {
+			round = this.latest;
+			goesOn = !this.host.isEnding() && (this.threads > 0 || !this.postponed.isEmpty());
+			this.reporting = goesOn;
+			round = (round != null && (round.isActive() || !this.open.isEmpty())) ? round : null;
+		}
+		if (round != null) {
+			this.reports.report(List.of(round));
+		}
+		if (goesOn) {
+			this.host.time().schedule(REPORT_INTERVAL, this::reportProgress);
+		}
+	}
+
+	private synchronized ItemRound.Report reportOf(ItemRound round) {
+		return round.report();
+	}
+
+	private synchronized RoundProgress.@Nullable Worker worker() {
+		return this.running.entrySet()
+			.stream()
+			.findFirst()
+			.map((oldest) -> new RoundProgress.Worker(this.running.size(),
+					new ItemProgress.Running(oldest.getKey().name.toString(), this.host.store().instance(),
+							oldest.getValue()),
+					this.host.time().now()))
+			.orElse(null);
+	}
+
+	/**
+	 * Completes when no thread works on an item, and their results have been reported.
+	 */
+	synchronized CompletableFuture<Void> idle() {
+		return this.idle.thenCompose((done) -> this.reports.written());
+	}
+
+	synchronized void interrupt() {
+		this.workers.forEach(Thread::interrupt);
+	}
+
+	/** An open item. */
+	private static final class Item {
+
+		private final LockName name;
+
+		/** The rounds that wait for the item. */
+		private final List<ItemRound> rounds = new ArrayList<>(1);
+
+		/** The steps that the latest of those rounds has passed. */
+		private final List<ItemStep> steps = new ArrayList<>(1);
+
+		private ItemRound latest;
+
+		private ItemRunner.@Nullable Result overlong;
+
+		Item(LockName name, ItemRound round) {
+			this.name = name;
+			this.latest = round;
+		}
+
+	}
+
+	/**
+	 * An item as a thread has taken it.
+	 *
+	 * @param known the number of steps that the round had for the item at that time
+	 */
+	private record Turn(Item item, ItemRound round, List<ItemStep> steps, int known,
+			ItemRunner.@Nullable Result overlong) {
 	}
 
 }

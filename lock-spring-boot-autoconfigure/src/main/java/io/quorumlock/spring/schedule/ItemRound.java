@@ -2,170 +2,224 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-import io.quorumlock.Checkpoint;
-import io.quorumlock.Lease;
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockException;
-import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
-import io.quorumlock.job.RunScope;
-import io.quorumlock.node.StoredFormat;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * One due time of a job with items. Each item has a lock, with which its last run is
- * saved: the first instance to find that older than the round runs the item. Thread-safe.
+ * The part that this instance takes in one round: the calls of the method that are in
+ * progress, and the items that they have passed. The monitor of the job's
+ * {@link ItemQueue} guards everything that changes.
  */
-record ItemRound(JobState job, Instant dueAt, long openedAtNanos, ScheduledRuns runs, LockManager locks,
-		AtomicBoolean hasWorked, AtomicBoolean hasFailed) {
+final class ItemRound {
 
-	private static final Logger logger = LoggerFactory.getLogger(ItemRound.class);
+	private final PastRun entry;
+
+	private final boolean repeat;
+
+	private final long openedAtNanos;
+
+	/** The places in the code from which items were passed. */
+	private final Set<String> sites = ConcurrentHashMap.newKeySet();
+
+	private final Map<LockName, Share> items = new HashMap<>();
+
+	private final List<ItemProgress.Failure> failures = new ArrayList<>();
+
+	private int calls;
+
+	/** Whether a call has returned, so that all items are known. */
+	private boolean listed;
+
+	private @Nullable String methodError;
+
+	private int refused;
+
+	private int open;
+
+	private int failed;
+
+	/** The items that have run on this instance since the last report. */
+	private int newlyDone;
+
+	private int newlyFailed;
+
+	private boolean worked;
 
 	/**
-	 * After which the nodes forget an item that has gone, counted from the next due time.
+	 * Creates this instance's part in a round.
+	 * @param entry the round in the history, which its two times identify
+	 * @param repeat whether the round repeats one that has failed
 	 */
-	private static final Duration RETENTION = Duration.ofDays(7);
-
-	/**
-	 * The present round, which this call opens if it is due; {@code null} if there is
-	 * none to take part in.
-	 */
-	static @Nullable ItemRound join(JobState job, Trigger trigger, ScheduledRuns runs, LockManager locks) {
-		ScheduledLease opened = new ScheduledCall(runs, job, trigger).acquire(LockName.ofJob(job.job().name()),
-				() -> runs.store().lock(job.job()));
-		if (opened != null) {
-			opened.close();
-		}
-		Run.Last last = job.last(runs.nanos());
-		if (last == null || (opened == null && job.awaitsResume().get())) {
-			return null;
-		}
-		Instant next = job.job().next(last, runs.now());
-		if (next != null && next.isAfter(runs.now()) && !job.job().isCron()) {
-			// Spring counts from the start of each instance, so the first one would do
-			// all the work
-			runs.plan(job, next);
-		}
-		// A start is no due time for items that have come since the last round
-		boolean isOver = opened == null && trigger == Trigger.START
-				&& runs.store()
-					.history(job)
-					.handle((history, failure) -> failure == null && !history.runs().isEmpty()
-							&& history.runs().get(0).duration() != null)
-					.join();
-		return isOver ? null : new ItemRound(job, last.run().dueAt(), runs.nanos() - last.age().toNanos(), runs, locks,
-				new AtomicBoolean(), new AtomicBoolean());
+	ItemRound(PastRun entry, boolean repeat, long openedAtNanos) {
+		this.entry = entry;
+		this.repeat = repeat;
+		this.openedAtNanos = openedAtNanos;
 	}
 
-	/**
-	 * Runs an item unless an instance has done so. Answers {@code false} if it has to be
-	 * looked at again.
-	 */
-	boolean runOnce(LockName item, Runnable action) throws InterruptedException {
-		String key = this.job.job().name();
-		// Most items are run by others, and to look costs less than to lock
-		if (isCovered(JobStore.await(this.runs.store().query(item, key)))) {
-			return true;
-		}
-		Lease lease = this.locks.tryAcquire(LeaseRequest.of(item)).orElse(null);
-		if (lease == null) {
+	PastRun entry() {
+		return this.entry;
+	}
+
+	Instant dueAt() {
+		return this.entry.dueAt();
+	}
+
+	boolean isRepeat() {
+		return this.repeat;
+	}
+
+	long openedAtNanos() {
+		return this.openedAtNanos;
+	}
+
+	Set<String> sites() {
+		return this.sites;
+	}
+
+	void beginCall() {
+		this.calls++;
+	}
+
+	/** Notes the end of a call that has returned, has failed, or was cut short. */
+	void endCall(boolean returned, @Nullable String error) {
+		this.calls--;
+		this.listed |= returned;
+		this.methodError = (this.methodError != null) ? this.methodError : error;
+	}
+
+	/** Adds a step to an item, and returns whether the round did not have that step. */
+	boolean add(LockName item, ItemStep.Id step) {
+		Share share = this.items.computeIfAbsent(item, (first) -> new Share());
+		if (share.hasFailed || share.steps.stream().anyMatch((known) -> step.matches(known, this.sites::contains))) {
 			return false;
 		}
-		SharedLease shared = new SharedLease(this.locks, lease);
-		try {
-			Optional<Checkpoint.Saved> saved = lease.checkpoint(key).read();
-			if (isCovered(saved)) {
-				return true;
-			}
-			Instant startedAt = this.runs.now();
-			this.hasWorked.set(true);
-			lease.ensureHeld();
-			RunScope scope = new RunScope(
-					this.job.job().runAfter(saved.map(Run.Last::of).map(Run.Last::run).orElse(null), this.dueAt));
-			try (scope) {
-				shared.run(() -> {
-					action.run();
-					return item;
-				});
-			}
-			catch (Throwable ex) {
-				if (this.runs.isEnding()) {
-					return false;
-				}
-				failed(item.toString(), ex);
-			}
-			save(lease, new Run(this.dueAt, startedAt, this.runs.now(), null, this.runs.instance()));
-			return true;
+		share.steps.add(step);
+		if (!share.isOpen) {
+			share.isOpen = true;
+			this.open++;
 		}
-		finally {
-			shared.leave();
-		}
+		return true;
 	}
 
-	/** The history names the first item that fails. */
-	void failed(String item, Throwable failure) {
-		String name = this.job.job().name();
-		logger.atError().addKeyValue("job", name).setCause(failure).log("Item {} of {} failed", item, name);
-		if (this.hasFailed.compareAndSet(false, true)) {
-			record((run) -> run.dueAt().equals(this.dueAt) && run.error() == null,
-					(run) -> run.ended(null, PastRun.Outcome.FAILED, item + ": " + PastRun.describe(failure)));
-		}
-	}
-
-	private void save(Lease lease, Run run) {
-		Duration retention = RETENTION.plus(this.job.job().pauseAfter(run.endedAt()));
-		JobStore.await(run.save(lease.checkpoint(this.job.job().name()), retention, () -> true).toCompletableFuture());
+	int stepsOf(LockName item) {
+		Share share = this.items.get(item);
+		return (share != null) ? share.steps.size() : 0;
 	}
 
 	/**
-	 * A later due time covers this round, unless a clock that was far ahead saved it
-	 * before.
+	 * Notes the result of an item, and returns whether that should be reported at once.
 	 */
-	private boolean isCovered(Optional<Checkpoint.Saved> saved) {
-		if (saved.isEmpty() || StoredFormat.newerThan(Run.FORMAT, saved.get().text()).isPresent()) {
-			return saved.isPresent();
+	boolean settle(LockName item, ItemRunner.Result result) {
+		Share share = Objects.requireNonNull(this.items.get(item));
+		share.isOpen = false;
+		this.open--;
+		this.worked |= result.hasRunHere();
+		String error = result.error();
+		if (error != null) {
+			share.hasFailed = true;
+			this.newlyFailed += result.hasRunHere() ? 1 : 0;
+			fail(item.toString(), error);
 		}
-		Instant due = Run.parse(saved.get().text()).dueAt();
-		boolean isClockWrong = isFarAhead(due) && saved.get().age().toNanos() > this.runs.nanos() - this.openedAtNanos;
-		return due.equals(this.dueAt) || (due.isAfter(this.dueAt) && !isClockWrong);
+		else if (result.hasRunHere() && !share.isCounted) {
+			share.isCounted = true;
+			this.newlyDone++;
+		}
+		return (error != null && this.failed == 1) || !isActive();
 	}
 
-	/** Not if a slow call comes with a round that is over. */
-	boolean follows(ItemRound other) {
-		return this.dueAt.isAfter(other.dueAt) || (this.dueAt.isBefore(other.dueAt) && isFarAhead(other.dueAt));
+	/** Notes an item that cannot run, for example because it cannot be a key. */
+	void refuse(String item, String error) {
+		this.refused++;
+		fail(item, error);
 	}
 
-	private boolean isFarAhead(Instant due) {
-		return due.isAfter(this.runs.now().plus(Schedule.LARGEST_SKEW));
+	private void fail(String item, String error) {
+		this.failed++;
+		if (this.failures.size() < RoundProgress.MAX_FAILURES) {
+			this.failures.add(new ItemProgress.Failure(item, error));
+		}
+	}
+
+	/** Whether a call is in progress, or the result of an item is not known yet. */
+	boolean isActive() {
+		return this.calls > 0 || this.open > 0;
+	}
+
+	/** Returns what has happened, and counts this instance's items anew from here. */
+	Report report() {
+		int total = this.items.size() + this.refused;
+		Report report = new Report(this.entry, this.listed && !isActive(), this.worked, this.methodError,
+				List.copyOf(this.failures), new RoundProgress.Counts(total, total - this.open - this.failed,
+						this.failed, this.newlyDone, this.newlyFailed));
+		this.newlyDone = 0;
+		this.newlyFailed = 0;
+		return report;
+	}
+
+	/** What the round knows about one item. */
+	private static final class Share {
+
+		private final List<ItemStep.Id> steps = new ArrayList<>(1);
+
+		private boolean isOpen;
+
+		private boolean hasFailed;
+
+		private boolean isCounted;
+
 	}
 
 	/**
-	 * All items have had their run for the rounds before a time. This one lasts longer if
-	 * it has got more items since its end.
+	 * What an instance can say about a round.
+	 *
+	 * @param isComplete whether the method has returned and all its items have a result
+	 * @param hasWorked whether an item has run on this instance
 	 */
-	void endThoseBefore(Instant limit) {
-		record((run) -> run.dueAt().isBefore(limit)
-				&& (run.duration() == null || (run.dueAt().equals(this.dueAt) && this.hasWorked.get())),
-				(run) -> run.ended(this.runs.now(),
-						(run.error() == null) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.FAILED, run.error()));
-	}
+	record Report(PastRun entry, boolean isComplete, boolean hasWorked, @Nullable String methodError,
+			List<ItemProgress.Failure> failures, RoundProgress.Counts counts) {
 
-	private void record(Predicate<PastRun> which, UnaryOperator<PastRun> how) {
-		try (Lease lease = this.runs.store().lock(this.job.job())) {
-			Checkpoint saved = lease.checkpoint(RunHistory.key(this.job.job()));
-			this.job.save(RunHistory.of(saved.read()).change(which, how), lease).toCompletableFuture().join();
+		/**
+		 * Returns the history with this report in it. A failed item always stays in the
+		 * history. A failed call only counts until another call has completed the round.
+		 */
+		RunHistory addTo(RunHistory history, Instant now) {
+			boolean isMissing = history.runs()
+				.stream()
+				.allMatch((run) -> run.startedAt().isBefore(this.entry.startedAt()));
+			RunHistory changed = (isMissing ? history.add(this.entry) : history).change(this.entry::isSameRun,
+					(run) -> applyTo(run, now));
+			return !this.isComplete ? changed
+					: changed.change(
+							(run) -> run.outcome() == PastRun.Outcome.RUNNING
+									&& run.startedAt().isBefore(this.entry.startedAt()),
+							(run) -> run.ended(null, PastRun.Outcome.CUT_SHORT, null));
 		}
-		catch (LockException ex) {
-			logger.debug("The history of {} was not saved", this.job.job().name(), ex);
+
+		private PastRun applyTo(PastRun run, Instant now) {
+			String error = (this.isComplete && run.hasMethodFailed()) ? null : run.error();
+			if (error == null && !this.failures.isEmpty()) {
+				error = this.failures.get(0).item() + ": " + this.failures.get(0).error();
+			}
+			Duration duration = run.duration();
+			Instant endedAt = (duration != null) ? run.startedAt().plus(duration) : null;
+			if (this.isComplete) {
+				return run.ended((endedAt == null || this.hasWorked) ? now : endedAt,
+						(error == null) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.FAILED, error);
+			}
+			if (error == null && endedAt == null && this.methodError != null) {
+				error = PastRun.METHOD_FAILED + this.methodError;
+			}
+			return (error != null) ? run.ended(endedAt, PastRun.Outcome.FAILED, error) : run;
 		}
+
 	}
 
 }

@@ -2,199 +2,254 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a scheduled method on this instance: the call that is under way, and what
- * is known of the last run. Thread-safe.
+ * One job on this instance: the call that is under way, and what is known about the job's
+ * runs. Thread-safe.
  */
 final class JobState {
 
 	private final ScheduledJob job;
 
-	private final @Nullable String role;
+	private final JobLock declared;
 
-	private final BeanMethod method;
+	private final @Nullable BeanMethod method;
+
+	private final TimeSource time;
+
+	private final JobPauses pauses;
+
+	private final ScheduleRegister register;
+
+	private volatile JobKeys keys;
+
+	private volatile @Nullable LockName lock;
+
+	private volatile @Nullable RoundProgress progress;
 
 	/** Whether a call asks for the lease, or has it. */
 	private boolean busy;
 
-	/** Why the method was called again meanwhile. */
-	private @Nullable Trigger again;
-
-	private boolean missed;
+	/** Whether an operator has asked for a run while the job was busy. */
+	private boolean requested;
 
 	private boolean failing;
 
-	private @Nullable Instant plannedAt;
-
-	private Run.@Nullable Last last;
+	private JobView view = JobView.EMPTY;
 
 	private long seenAt;
 
-	private @Nullable FencingToken seenUnder;
+	/** Counts the views that a holder of the lock has read or written. */
+	private long version;
 
-	private @Nullable FencingToken historyUnder;
+	/** The number of runs whose saving has not ended. */
+	private int saving;
 
-	private volatile RunHistory history = RunHistory.EMPTY;
+	/** The view of the latest holder on this instance, which no query replaces. */
+	private @Nullable HeldView held;
 
-	private volatile @Nullable LockName lock;
-
-	private volatile @Nullable JobPause pause;
-
-	private final AtomicBoolean awaitsResume = new AtomicBoolean();
-
-	JobState(ScheduledJob job, @Nullable String role, BeanMethod method) {
+	/**
+	 * Creates the state of a job.
+	 * @param method the method, or {@code null} if the job was registered in code
+	 */
+	JobState(ScheduledJob job, JobLock declared, @Nullable BeanMethod method, JobStore store) {
 		this.job = job;
-		this.role = role;
+		this.declared = declared;
 		this.method = method;
+		this.time = store.time();
+		this.keys = JobKeys.of(job, null);
+		this.lock = declared.lock();
+		this.pauses = new JobPauses(store, job.name(), this::keys);
+		this.register = new ScheduleRegister(store, job, declared, this::keys);
 	}
 
 	ScheduledJob job() {
 		return this.job;
 	}
 
-	@Nullable String role() {
-		return this.role;
+	String name() {
+		return this.job.name();
 	}
 
-	BeanMethod method() {
+	JobLock declared() {
+		return this.declared;
+	}
+
+	boolean hasItems() {
+		return this.declared.hasItems();
+	}
+
+	@Nullable BeanMethod method() {
 		return this.method;
 	}
 
-	/** Begins a call, unless another one is under way, which is then repeated. */
-	synchronized boolean begin(Trigger trigger) {
-		if (this.busy) {
-			boolean byOperator = trigger == Trigger.OPERATOR || this.again == Trigger.OPERATOR;
-			this.again = byOperator ? Trigger.OPERATOR : Trigger.RETRY;
-			return false;
-		}
-		this.busy = true;
-		return true;
+	JobPauses pauses() {
+		return this.pauses;
 	}
 
-	/** Ends a call, and returns why to call again if somebody wanted that meanwhile. */
-	synchronized @Nullable Trigger end() {
-		Trigger next = this.again;
-		this.busy = false;
-		this.again = null;
-		return next;
+	/** Records the schedule in the store, unless it is only known from a trigger. */
+	CompletableFuture<?> register() {
+		return (this.method != null) ? this.register.register() : CompletableFuture.completedFuture(null);
 	}
 
-	synchronized void miss() {
-		this.missed = true;
+	CompletableFuture<?> reassert() {
+		return (this.method != null) ? this.register.reassert() : CompletableFuture.completedFuture(null);
 	}
 
-	synchronized boolean takeMissed() {
-		boolean result = this.missed;
-		this.missed = false;
-		return result;
+	JobKeys keys() {
+		return this.keys;
 	}
 
-	/** Notes whether the nodes fail, and returns whether that is the first in a row. */
-	synchronized boolean fails(boolean failure) {
-		boolean first = failure && !this.failing;
-		this.failing = failure;
-		return first;
+	void identifyBy(@Nullable String lockName) {
+		this.keys = JobKeys.of(this.job, lockName);
 	}
 
-	/** Plans a call, unless one is planned that comes early enough. */
-	synchronized boolean plan(Instant at, Instant now) {
-		Instant planned = this.plannedAt;
-		if (planned != null && planned.isAfter(now) && !planned.isAfter(at)) {
-			return false;
-		}
-		this.plannedAt = at;
-		return true;
-	}
-
-	/**
-	 * Whether this instance has seen the last run under the same lease, so that no other
-	 * instance can have run the method since.
-	 */
-	synchronized boolean knowsLastUnder(FencingToken token) {
-		return token.equals(this.seenUnder);
-	}
-
-	synchronized void saw(Run.@Nullable Last run, FencingToken token, long nanos) {
-		this.seenUnder = token;
-		// The nodes may have known of the same run for a shorter time
-		if (run != null && (this.last == null || !run.run().equals(this.last.run()))) {
-			this.last = run;
-			this.seenAt = nanos;
-		}
-	}
-
-	synchronized boolean isLast(Run run) {
-		return this.last != null && run.equals(this.last.run());
-	}
-
-	/** The last run, with its present age. */
-	synchronized Run.@Nullable Last last(long nanos) {
-		return (this.last != null) ? new Run.Last(this.last.run(), this.last.age().plusNanos(nanos - this.seenAt))
-				: null;
-	}
-
-	/** The lock with which the runs are saved, once the method has been called. */
-	@Nullable LockName lock() {
-		return this.lock;
+	/** Returns the lock with which a key's runs are saved, if that is known yet. */
+	@Nullable LockName lock(String key) {
+		return hasItems() ? LockName.ofJob(key) : this.lock;
 	}
 
 	void runsUnder(LockName name) {
 		this.lock = name;
 	}
 
-	/** Whether a run only opens a round, in which all instances run items. */
-	boolean hasItems() {
-		return LockName.ofJob(this.job.name()).equals(this.lock);
+	@Nullable RoundProgress progress() {
+		return this.progress;
 	}
 
-	RunHistory history() {
-		return this.history;
+	void sawProgress(@Nullable RoundProgress seen) {
+		this.progress = seen;
 	}
 
-	synchronized boolean knowsHistoryUnder(FencingToken token) {
-		return token.equals(this.historyUnder);
+	/** Begins a call, unless another one is under way. */
+	synchronized boolean begin(CallReason reason) {
+		if (this.busy) {
+			this.requested |= reason == CallReason.OPERATOR;
+			return false;
+		}
+		this.busy = true;
+		return true;
 	}
 
-	CompletionStage<Void> save(RunHistory changed, Lease lease) {
+	/** Ends a call, and returns whether an operator has asked for a run meanwhile. */
+	synchronized boolean end() {
+		boolean again = this.requested;
+		this.busy = false;
+		this.requested = false;
+		return again;
+	}
+
+	synchronized boolean isBusy() {
+		return this.busy;
+	}
+
+	/** Notes a failure of the store, and returns whether it is the first in a row. */
+	synchronized boolean recordFailure() {
+		boolean first = !this.failing;
+		this.failing = true;
+		return first;
+	}
+
+	synchronized void recordSuccess() {
+		this.failing = false;
+	}
+
+	synchronized void beginSaving() {
+		this.saving++;
+	}
+
+	synchronized void endSaving() {
+		this.saving--;
+		this.version++;
+	}
+
+	/** Returns the latest view, with its present age. */
+	JobView view() {
+		long now = this.time.nanos();
 		synchronized (this) {
-			this.history = changed;
-			this.historyUnder = lease.fencingToken();
+			return this.view.olderBy(Duration.ofNanos(now - this.seenAt));
 		}
-		return changed.save(lease, this.job);
 	}
 
-	/** Returns the one that was seen before. */
-	synchronized @Nullable JobPause sawPause(@Nullable JobPause seen) {
-		JobPause former = this.pause;
-		this.pause = seen;
-		return former;
-	}
-
-	AtomicBoolean awaitsResume() {
-		return this.awaitsResume;
-	}
-
-	JobStatus status(Instant now, long nanos, RunHistory runs) {
-		Run.Last known = last(nanos);
-		if (known == null) {
-			return new JobStatus(this.job.name(), this.job.name(), this.role, "", null, JobStatus.State.WAITING, null, null,
-					this.job.isCron() ? now.plus(this.job.pauseAfter(now)) : null, null, this.pause, null, runs.runs());
+	/**
+	 * Returns the view that was seen under a lease, which is still true because no other
+	 * instance can have run the job since.
+	 */
+	@Nullable JobView viewUnder(FencingToken token) {
+		long now = this.time.nanos();
+		synchronized (this) {
+			HeldView known = this.held;
+			return (known != null && known.token().equals(token))
+					? known.view().olderBy(Duration.ofNanos(now - known.seenAt())) : null;
 		}
-		Run run = known.run();
-		Duration sinceSuccess = (run.succeededAt() != null)
-				? Duration.between(run.succeededAt(), run.endedAt()).plus(known.age()) : null;
-		return new JobStatus(this.job.name(), this.job.name(), this.role, "", null, JobStatus.State.WAITING, null, run,
-				this.job.next(known, now), sinceSuccess, this.pause, null,
-				runs.runs());
+	}
+
+	/**
+	 * Notes what a holder of the lock has read or is saving, and returns what is known.
+	 */
+	JobView sawAsHolder(JobView seen, FencingToken token) {
+		long now = this.time.nanos();
+		synchronized (this) {
+			this.version++;
+			replace(seen, now);
+			this.held = new HeldView(this.view, token, now);
+			return this.view;
+		}
+	}
+
+	synchronized long version() {
+		return this.version;
+	}
+
+	/** Notes the answer to a query, unless this instance knows better by now. */
+	void sawAsObserver(JobView seen, long versionAtQuery) {
+		long now = this.time.nanos();
+		synchronized (this) {
+			if (this.version == versionAtQuery && this.saving == 0) {
+				replace(seen, now);
+			}
+		}
+	}
+
+	private void replace(JobView seen, long now) {
+		JobView known = this.view.olderBy(Duration.ofNanos(now - this.seenAt));
+		Run.Last former = known.last();
+		Run.Last last = seen.last();
+		if (seen.isEmpty()) {
+			// The store has lost its data, or keeps none
+			this.view = known;
+		}
+		else if (former != null && last != null && former.run().equals(last.run())
+				&& former.age().compareTo(last.age()) > 0) {
+			// The store may have had the same run for a shorter time
+			this.view = new JobView(former, seen.history(), seen.newerFormat());
+		}
+		else {
+			this.view = seen;
+		}
+		this.seenAt = now;
+	}
+
+	JobTiming timing(JobView seen) {
+		return timing(this.job, seen);
+	}
+
+	/** Returns the timing for the schedules of one call. */
+	JobTiming timing(ScheduledJob scheduled, JobView seen) {
+		// A task that was registered in code has no past to catch up on
+		Instant since = (this.method != null) ? this.register.inForceSince(seen.last()) : null;
+		return new JobTiming(scheduled, hasItems(), seen, since, this.time.now());
+	}
+
+	private record HeldView(JobView view, FencingToken token, long seenAt) {
 	}
 
 }

@@ -1,13 +1,20 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.Claim;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LeaseScope;
@@ -17,106 +24,102 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import org.springframework.util.Assert;
 
 /**
- * What all instances see of a job without its lock, which a run may hold for hours. A
- * pause is therefore saved under a second lock, which is held for a moment only. The
- * engine is {@code null} if the application has a lock manager of its own.
+ * The store, as jobs use it without their own lock, which a run may hold for hours. Each
+ * key of a job has a second lock for pauses, schedules and rounds, which is held for a
+ * moment only. No method blocks.
+ *
+ * @param engine returns {@code null} if the application has a lock manager of its own
  */
-public record JobStore(Supplier<@Nullable LockEngine> engine, Ticker ticker) {
+public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobStore.class);
-
-	private static final String PAUSE = "pause";
-
-	private static final Duration WAIT = Duration.ofSeconds(3);
+	private static final Duration SHORTEST_WAIT = Duration.ofSeconds(3);
 
 	String instance() {
 		LockEngine found = this.engine.get();
 		return (found != null) ? found.settings().instanceId() : "unknown";
 	}
 
-	/** Takes the second lock, which no policy forbids and no meter counts. */
-	Lease lock(ScheduledJob job) {
+	boolean canBeQueried() {
+		return this.engine.get() != null;
+	}
+
+	/**
+	 * Holds the second locks of some keys while work is done. No policy forbids these
+	 * locks, and no meter counts them.
+	 */
+	<T> CompletableFuture<T> locked(List<String> keys, Function<Function<String, Lease>, CompletableFuture<T>> work) {
+		Map<String, Lease> held = new ConcurrentSkipListMap<>();
+		CompletableFuture<?> acquired = CompletableFuture.completedFuture(null);
+		for (String key : new TreeSet<>(keys)) {
+			acquired = acquired.thenCompose((former) -> lock(key)).thenAccept((lease) -> held.put(key, lease));
+		}
+		CompletableFuture<T> result = acquired
+			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(key))));
+		return result.handle((value, failure) -> all(List.copyOf(held.values()), Lease::release))
+			.thenCompose((released) -> released.thenCompose((done) -> result));
+	}
+
+	private CompletableFuture<Lease> lock(String key) {
 		LockEngine found = this.engine.get();
 		if (found == null) {
-			return LeaseScope.unlocked();
+			return CompletableFuture.completedFuture(LeaseScope.unlocked());
 		}
-		LockName lock = LockName.ofJob(job.name());
+		LockName lock = LockName.ofJob(key);
+		Duration wait = Collections.max(List.of(SHORTEST_WAIT, found.settings().storeTimeout()));
 		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		found.acquire(LeaseRequest.of(lock), WAIT, 0, result::complete);
-		AcquireResult outcome = result.join();
-		if (outcome instanceof AcquireResult.Acquired acquired) {
-			return acquired.lease();
-		}
-		throw (outcome instanceof AcquireResult.Unavailable unavailable)
-				? new QuorumUnavailableException(lock, WAIT, found.settings().quorum(), unavailable.votes())
-				: new LockNotAcquiredException(lock, WAIT);
-	}
-
-	void savePause(JobState job, @Nullable JobPause pause) {
-		Assert.state(this.engine.get() != null,
-				"Jobs cannot be paused, as the LockManager of the starter was replaced");
-		try (Lease lease = lock(job.job())) {
-			// Also if it ends soon: an older one would come to light on a node that has
-			// missed this one
-			lease.checkpoint(PAUSE).save((pause != null) ? pause.text() : JobPause.NONE, Checkpoint.MAX_RETENTION);
-		}
-		job.sawPause(pause);
-	}
-
-	CompletableFuture<Boolean> isPaused(JobState job) {
-		return query(LockName.ofJob(job.job().name()), PAUSE).thenApply((saved) -> {
-			JobPause pause = saved.map((text) -> JobPause.read(text, this.ticker.now())).orElse(null);
-			if (job.sawPause(pause) != null && saved.isEmpty()) {
-				logger.atWarn()
-					.addKeyValue("job", job.job().name())
-					.log("The nodes have lost the pause of scheduled method {}, so it runs again. Pause it anew",
-							job.job().name());
+		found.acquire(LeaseRequest.of(lock), wait, 0, result::complete);
+		return result.thenApply((outcome) -> {
+			if (outcome instanceof AcquireResult.Acquired acquired) {
+				return acquired.lease();
 			}
-			return pause != null;
+			throw (outcome instanceof AcquireResult.Unavailable unavailable)
+					? new QuorumUnavailableException(lock, wait, found.settings().quorum(), unavailable.votes())
+					: new LockNotAcquiredException(lock, wait);
 		});
 	}
 
-	CompletableFuture<RunHistory> history(JobState job) {
-		LockName lock = job.lock();
-		LockEngine found = this.engine.get();
-		if (lock == null || found == null) {
-			return CompletableFuture.completedFuture(job.history());
-		}
-		Supplier<CompletableFuture<RunHistory>> read = () -> query(lock, RunHistory.key(job.job()))
-			.thenApply(RunHistory::of);
-		return read.get().thenCompose((history) -> {
-			if (!history.isRunning() || job.hasItems() || lock.keys().size() > 1) {
-				return CompletableFuture.completedFuture(history);
-			}
-			// An instance that has died could not say so. The second look is for a run
-			// that has just ended
-			CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
-			found.queryOwner(lock, owner::complete);
-			return owner.thenCompose((report) -> read.get()
-				.thenApply((again) -> (again.equals(history) && hasLeft(history.runs().get(0), report))
-						? again.end(null, PastRun.Outcome.CUT_SHORT, null) : again));
-		});
-	}
-
-	private static boolean hasLeft(PastRun run, OwnerReport report) {
-		Claim holder = report.holder();
-		return report.quorum() && (holder == null || !holder.instanceId().startsWith(run.instance()));
-	}
-
+	/** Reads a text without holding its lock. */
 	CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
 		LockEngine found = this.engine.get();
 		return (found != null) ? found.monitor().queryText(lock, key)
 				: CompletableFuture.completedFuture(Optional.empty());
 	}
 
+	/** Asks who holds a lock. The answer is empty if that cannot be told. */
+	CompletableFuture<Optional<OwnerReport>> owner(LockName lock) {
+		LockEngine found = this.engine.get();
+		if (found == null || lock.keys().size() > 1) {
+			return CompletableFuture.completedFuture(Optional.empty());
+		}
+		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
+		found.queryOwner(lock, owner::complete);
+		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
+	}
+
+	/** Starts a request for each of some values, and collects the answers. */
+	static <K, T> CompletableFuture<List<T>> all(List<K> values, Function<K, ? extends CompletionStage<T>> request) {
+		List<CompletableFuture<T>> answers = values.stream()
+			.map((value) -> request.apply(value).toCompletableFuture())
+			.toList();
+		return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
+	}
+
+	/** Starts a request, and turns an exception that it throws into a failed future. */
+	static CompletableFuture<?> attempt(Supplier<? extends CompletionStage<?>> request) {
+		try {
+			return request.get().toCompletableFuture();
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/** Blocks until an answer is there, and throws its exception unwrapped. */
 	static <T> T await(CompletableFuture<T> answer) {
 		try {
 			return answer.join();
@@ -124,6 +127,11 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, Ticker ticker) {
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
 		}
+	}
+
+	static Throwable cause(Throwable failure) {
+		Throwable cause = failure.getCause();
+		return (failure instanceof CompletionException && cause != null) ? cause : failure;
 	}
 
 }

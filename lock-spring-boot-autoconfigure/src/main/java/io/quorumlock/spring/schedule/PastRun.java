@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
+import java.util.Set;
 
 import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +17,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * One of the last runs of a job, as people see it. It has no duration if its end is not
- * known.
+ * One of the last runs of a job, as people see it.
+ *
+ * @param duration how long the run took, or {@code null} if its end is not known
+ * @param missedSince the first of the earlier times for which the run stands as well
  */
 public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration, Outcome outcome,
-		@Nullable String error) {
+		@Nullable String error, @Nullable Instant missedSince) {
 
-	private static final int MAX_INSTANCE_BYTES = 100;
+	static final int MAX_INSTANCE_BYTES = 100;
 
-	private static final int MAX_ERROR_BYTES = 200;
+	static final int MAX_ERROR_BYTES = 200;
+
+	/**
+	 * What the error of a round begins with if its method has failed, and not an item.
+	 */
+	static final String METHOD_FAILED = "Method failed: ";
+
+	/** The room for an exception whose root cause follows. */
+	private static final int MAX_WRAPPER_BYTES = 70;
 
 	public PastRun {
 		dueAt = dueAt.truncatedTo(ChronoUnit.MILLIS);
@@ -32,7 +44,17 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 		error = (error != null && !error.isBlank()) ? firstLine(error, MAX_ERROR_BYTES) : null;
 	}
 
-	private static String firstLine(String text, int maxBytes) {
+	public PastRun(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration, Outcome outcome,
+			@Nullable String error) {
+		this(dueAt, startedAt, instance, duration, outcome, error, null);
+	}
+
+	static PastRun begun(Run run, @Nullable Instant missedSince) {
+		return new PastRun(run.dueAt(), run.startedAt(), run.instance(), null, Outcome.RUNNING, null, missedSince);
+	}
+
+	/** Returns the start of a text's first line, without control characters. */
+	static String firstLine(String text, int maxBytes) {
 		CharBuffer line = CharBuffer.wrap(text.lines()
 			.filter((each) -> !each.isBlank())
 			.findFirst()
@@ -44,11 +66,38 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 		return line.flip().toString().strip();
 	}
 
+	/** Describes an exception and its root cause in one line. */
 	static String describe(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
-		return ClassUtils.getShortName(cause.getClass())
-				+ ((cause.getMessage() != null) ? ": " + cause.getMessage().strip() : "");
+		Throwable thrown = JobStore.cause(failure);
+		Throwable root = thrown;
+		Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+		for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
+			root = cause;
+		}
+		return (seen.size() == 1) ? name(thrown)
+				: firstLine(name(thrown), MAX_WRAPPER_BYTES) + ", caused by " + name(root);
+	}
+
+	private static String name(Throwable failure) {
+		return ClassUtils.getShortName(failure.getClass())
+				+ ((failure.getMessage() != null) ? ": " + failure.getMessage().strip() : "");
+	}
+
+	boolean isSameRun(PastRun other) {
+		return this.dueAt.equals(other.dueAt) && this.startedAt.equals(other.startedAt);
+	}
+
+	boolean hasMethodFailed() {
+		return this.error != null && this.error.startsWith(METHOD_FAILED);
+	}
+
+	/** Whether a round has come to its last item, or its method has failed. */
+	boolean hasEnded() {
+		return this.duration != null || hasMethodFailed();
+	}
+
+	PastRun standingFor(Instant since) {
+		return new PastRun(this.dueAt, this.startedAt, this.instance, this.duration, this.outcome, this.error, since);
 	}
 
 	static @Nullable PastRun read(String line) {
@@ -67,7 +116,7 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 	PastRun ended(@Nullable Instant at, Outcome how, @Nullable String why) {
 		return new PastRun(this.dueAt, this.startedAt, this.instance,
 				(at != null) ? Duration.ofMillis(Math.max(0, Duration.between(this.startedAt, at).toMillis())) : null,
-				how, why);
+				how, why, this.missedSince);
 	}
 
 	/** What has become of a run. */

@@ -4,16 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.QuorumUnavailableException;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.core.NestedExceptionUtils;
 
 /**
  * A run of a scheduled method, as one instance saves it for all. The instants are those
@@ -31,11 +24,6 @@ public record Run(Instant dueAt, Instant startedAt, Instant endedAt, @Nullable I
 	static final int FORMAT = 1;
 
 	private static final long NEVER = 0;
-
-	/** A node that does not answer in time often does so a moment later. */
-	private static final int ATTEMPTS = 5;
-
-	private static final Duration PAUSE = Duration.ofMillis(100);
 
 	/**
 	 * Keeps instants as precise as they are saved, so that a run that is read equals the
@@ -64,21 +52,9 @@ public record Run(Instant dueAt, Instant startedAt, Instant endedAt, @Nullable I
 				+ success + " " + this.instance;
 	}
 
-	/**
-	 * Saves the run, and tries again if too few nodes have confirmed it, unless the next
-	 * run has ended meanwhile.
-	 */
-	CompletionStage<Void> save(Checkpoint checkpoint, Duration retention, BooleanSupplier isLast) {
-		CompletionStage<Void> saved = checkpoint.saveAsync(text(), retention);
-		for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
-			saved = saved.exceptionallyCompose((failure) -> (NestedExceptionUtils
-				.getMostSpecificCause(failure) instanceof QuorumUnavailableException)
-						? new CompletableFuture<Void>().completeOnTimeout(null, PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-							.thenCompose((done) -> isLast.getAsBoolean() ? checkpoint.saveAsync(text(), retention)
-									: CompletableFuture.failedFuture(failure))
-						: CompletableFuture.failedFuture(failure));
-		}
-		return saved;
+	/** Returns this run with another time of the last success. */
+	Run succeeded(@Nullable Instant at) {
+		return new Run(this.dueAt, this.startedAt, this.endedAt, at, this.instance);
 	}
 
 	/**

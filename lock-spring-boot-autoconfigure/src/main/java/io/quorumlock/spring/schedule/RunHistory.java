@@ -2,25 +2,25 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.Lease;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The last runs of a job, the latest first. They are saved with its lock, a line for
- * each, unless a newer version has saved them.
+ * each, unless a newer version has saved them. A run that stands for missed times has a
+ * second line, which version 0.3 ignores.
  */
 record RunHistory(List<PastRun> runs, boolean isOfNewerVersion) {
 
@@ -30,25 +30,45 @@ record RunHistory(List<PastRun> runs, boolean isOfNewerVersion) {
 
 	private static final int FORMAT = 1;
 
-	static String key(ScheduledJob job) {
-		return SavedText.RUNS + job.name();
+	private static final String MISSED_SINCE = "since";
+
+	static String key(String job) {
+		return SavedText.RUNS + job;
 	}
 
 	static RunHistory of(Optional<Checkpoint.Saved> saved) {
-		String text = saved.map(Checkpoint.Saved::text).orElse("");
-		return StoredFormat.newerThan(FORMAT, text).isPresent() ? new RunHistory(List.of(), true)
-				: EMPTY.with(text.lines().map(PastRun::read).filter(Objects::nonNull));
+		return read(saved.map(Checkpoint.Saved::text).orElse(""));
+	}
+
+	static RunHistory read(String text) {
+		if (StoredFormat.newerThan(FORMAT, text).isPresent()) {
+			return new RunHistory(List.of(), true);
+		}
+		List<PastRun> runs = new ArrayList<>();
+		text.lines().forEach((line) -> {
+			PastRun run = PastRun.read(line);
+			Instant since = Words.read(line,
+					(words) -> words.next().equals(MISSED_SINCE) ? Instant.ofEpochMilli(words.number()) : null);
+			if (run != null) {
+				runs.add(run);
+			}
+			else if (since != null && !runs.isEmpty()) {
+				runs.add(runs.remove(runs.size() - 1).standingFor(since));
+			}
+		});
+		return EMPTY.with(runs.stream());
 	}
 
 	String text() {
-		return this.runs.stream().map(PastRun::text).collect(Collectors.joining("\n"));
+		return this.runs.stream()
+			.flatMap((run) -> Stream.concat(Stream.of(run.text()),
+					Stream.ofNullable(run.missedSince())
+						.map((since) -> Words.join(MISSED_SINCE, since.toEpochMilli()))))
+			.collect(Collectors.joining("\n"));
 	}
 
-	RunHistory begin(Run run) {
-		return with(Stream.concat(
-				Stream
-					.of(new PastRun(run.dueAt(), run.startedAt(), run.instance(), null, PastRun.Outcome.RUNNING, null)),
-				this.runs.stream()));
+	RunHistory add(PastRun latest) {
+		return with(Stream.concat(Stream.of(latest), this.runs.stream()));
 	}
 
 	/** Ends all runs that are still said to be running, at a time if that is known. */
@@ -60,11 +80,25 @@ record RunHistory(List<PastRun> runs, boolean isOfNewerVersion) {
 		return with(this.runs.stream().map((run) -> which.test(run) ? how.apply(run) : run));
 	}
 
+	Optional<PastRun> find(PastRun same) {
+		return this.runs.stream().filter(same::isSameRun).findFirst();
+	}
+
+	/** Returns when the latest successful run has ended. */
 	Optional<Instant> succeededAt() {
 		return this.runs.stream()
 			.filter((run) -> run.outcome() == PastRun.Outcome.SUCCEEDED)
-			.map((run) -> run.startedAt().plus(Objects.requireNonNullElse(run.duration(), Duration.ZERO)))
-			.findFirst();
+			.map(RunHistory::lastNewsOf)
+			.max(Instant::compareTo);
+	}
+
+	/** Returns the latest time at which a run has begun or ended. */
+	Instant changedAt() {
+		return this.runs.stream().map(RunHistory::lastNewsOf).max(Instant::compareTo).orElse(Instant.EPOCH);
+	}
+
+	private static Instant lastNewsOf(PastRun run) {
+		return run.startedAt().plus(Objects.requireNonNullElse(run.duration(), Duration.ZERO));
 	}
 
 	boolean isRunning() {
@@ -73,12 +107,6 @@ record RunHistory(List<PastRun> runs, boolean isOfNewerVersion) {
 
 	private RunHistory with(Stream<PastRun> others) {
 		return new RunHistory(others.limit(LENGTH).toList(), this.isOfNewerVersion);
-	}
-
-	/** Never completes exceptionally, as no run fails with it. */
-	CompletionStage<Void> save(Lease lease, ScheduledJob job) {
-		return this.isOfNewerVersion ? CompletableFuture.completedFuture(null)
-				: lease.checkpoint(key(job)).saveAsync(text(), Run.RETENTION).handle((done, failure) -> null);
 	}
 
 }

@@ -4,6 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +35,27 @@ sealed interface Schedule {
 	/** When it is due next: in the past if it is overdue, {@code null} for never. */
 	@Nullable Instant next(Run.Last last, Instant now);
 
-	/** When the method was due that the scheduler calls now, if it never ran before. */
-	default Instant first(Instant now) {
+	/** Returns the first time after the schedule has come into force. */
+	@Nullable Instant first(Instant since);
+
+	/** Returns the time for which the scheduler calls now, if the job has never run. */
+	default Instant present(Instant now) {
 		return now;
 	}
+
+	/** Returns the time that follows a run which is in progress. */
+	@Nullable Instant following(PastRun run);
+
+	/** Whether Spring counts the times from the start of each instance. */
+	boolean isRelative();
+
+	/** Whether a run of an unknown schedule may have belonged to this one. */
+	default boolean mayHaveHad(Instant due) {
+		return true;
+	}
+
+	/** Returns the schedule as people read it. The store keeps a digest of this text. */
+	String describe();
 
 	/** The last due time up to a limit, given one that is not after it. */
 	default Instant latest(Instant due, Instant limit) {
@@ -49,13 +70,13 @@ sealed interface Schedule {
 	}
 
 	/**
-	 * Whether an instance that finds the method not due yet calls it when it is. Spring's
-	 * scheduler calls it at the same times on all instances, or after a short while.
+	 * Returns how long to wait for Spring's own call after the job has become due. Spring
+	 * calls it at the same times on all instances, or again after a short while.
 	 */
-	boolean callsWhenDue(Duration left);
+	Duration patience();
 
-	/** How much earlier than due Spring's scheduler may call the method. */
-	Duration tolerance(Instant due);
+	/** Returns how much earlier than due Spring's scheduler may call the method. */
+	Duration tolerance();
 
 	/**
 	 * Due at certain times of the day, which all instances know by the same name: if
@@ -65,18 +86,40 @@ sealed interface Schedule {
 
 		@Override
 		public @Nullable Instant next(Run.Last last, Instant now) {
-			Run run = last.run();
-			// A timer that is early may call a short method before it is due
-			Instant covered = run.endedAt().isAfter(run.dueAt()) ? run.endedAt() : run.dueAt();
-			boolean isClockWrong = covered.isAfter(now.plus(LARGEST_SKEW));
-			return after(isClockWrong ? now.minus(last.age()) : covered);
+			return after(covered(last, now));
 		}
 
 		@Override
-		public Instant first(Instant now) {
+		public @Nullable Instant first(Instant since) {
+			return after(since);
+		}
+
+		@Override
+		public Instant present(Instant now) {
 			Instant limit = now.plus(TIMER_ERROR);
 			Instant due = after(now.minus(Run.RETENTION));
 			return (due != null && !due.isAfter(limit)) ? latest(due, limit) : now;
+		}
+
+		@Override
+		public @Nullable Instant following(PastRun run) {
+			return after(run.startedAt().isAfter(run.dueAt()) ? run.startedAt() : run.dueAt());
+		}
+
+		@Override
+		public boolean isRelative() {
+			return false;
+		}
+
+		/** A time that is not a whole second is that of an operator's run. */
+		@Override
+		public boolean mayHaveHad(Instant due) {
+			return due.getNano() != 0 || due.equals(after(due.minusMillis(1)));
+		}
+
+		@Override
+		public String describe() {
+			return "cron " + this.expression;
 		}
 
 		/**
@@ -115,13 +158,13 @@ sealed interface Schedule {
 		 * time before.
 		 */
 		@Override
-		public Duration tolerance(Instant due) {
+		public Duration tolerance() {
 			return TIMER_ERROR;
 		}
 
 		@Override
-		public boolean callsWhenDue(Duration left) {
-			return left.compareTo(TOLERANCE) <= 0;
+		public Duration patience() {
+			return TOLERANCE;
 		}
 
 		private @Nullable Instant after(Instant time) {
@@ -131,8 +174,43 @@ sealed interface Schedule {
 
 	}
 
+	/** A rate or a delay. */
+	sealed interface Periodic extends Schedule {
+
+		/** How late a frequent job may be before Spring's own call is given up on. */
+		Duration SLACK = Duration.ofSeconds(3);
+
+		Duration period();
+
+		@Override
+		default Instant first(Instant since) {
+			return since;
+		}
+
+		@Override
+		default Instant following(PastRun run) {
+			return run.startedAt().plus(period());
+		}
+
+		@Override
+		default boolean isRelative() {
+			return true;
+		}
+
+		@Override
+		default Duration patience() {
+			return (period().compareTo(LONG) >= 0) ? TIMER_ERROR : period().plus(SLACK);
+		}
+
+		@Override
+		default Duration tolerance() {
+			return Collections.min(List.of(period().dividedBy(10), TOLERANCE));
+		}
+
+	}
+
 	/** Due at a fixed rate, counted from when the method was due before. */
-	record Rate(Duration period) implements Schedule {
+	record Rate(Duration period) implements Periodic {
 
 		@Override
 		public Instant next(Run.Last last, Instant now) {
@@ -162,39 +240,82 @@ sealed interface Schedule {
 		}
 
 		@Override
-		public Duration tolerance(Instant due) {
-			return shorter(this.period.dividedBy(10));
-		}
-
-		@Override
-		public boolean callsWhenDue(Duration left) {
-			return this.period.compareTo(LONG) >= 0;
+		public String describe() {
+			return "every " + words(this.period);
 		}
 
 	}
 
 	/** Due a fixed time after the last run has ended. */
-	record Delay(Duration delay) implements Schedule {
+	record Delay(Duration period) implements Periodic {
 
 		@Override
 		public Instant next(Run.Last last, Instant now) {
-			return now.minus(last.age()).plus(this.delay);
+			return now.minus(last.age()).plus(this.period);
 		}
 
 		@Override
-		public Duration tolerance(Instant due) {
-			return shorter(this.delay.dividedBy(10));
-		}
-
-		@Override
-		public boolean callsWhenDue(Duration left) {
-			return this.delay.compareTo(LONG) >= 0;
+		public String describe() {
+			return words(this.period) + " after each run";
 		}
 
 	}
 
-	private static Duration shorter(Duration tolerance) {
-		return (tolerance.compareTo(TOLERANCE) < 0) ? tolerance : TOLERANCE;
+	/** The one time for which the trigger of a task from code has just fired. */
+	record Tick(Instant at) implements Schedule {
+
+		public Tick {
+			at = at.truncatedTo(ChronoUnit.MILLIS);
+		}
+
+		@Override
+		public @Nullable Instant next(Run.Last last, Instant now) {
+			return this.at.isAfter(covered(last, now)) ? this.at : null;
+		}
+
+		@Override
+		public Instant first(Instant since) {
+			return this.at;
+		}
+
+		@Override
+		public @Nullable Instant following(PastRun run) {
+			return null;
+		}
+
+		@Override
+		public boolean isRelative() {
+			return false;
+		}
+
+		@Override
+		public Duration patience() {
+			return TOLERANCE;
+		}
+
+		@Override
+		public Duration tolerance() {
+			return TOLERANCE;
+		}
+
+		@Override
+		public String describe() {
+			return "a trigger in code";
+		}
+
+	}
+
+	/** Returns the time up to which a run covers the times of the day. */
+	private static Instant covered(Run.Last last, Instant now) {
+		Run run = last.run();
+		// A timer that is early may call a short method before it is due
+		Instant covered = run.endedAt().isAfter(run.dueAt()) ? run.endedAt() : run.dueAt();
+		boolean isClockWrong = covered.isAfter(now.plus(LARGEST_SKEW));
+		return isClockWrong ? now.minus(last.age()) : covered;
+	}
+
+	private static String words(Duration period) {
+		return period.toString().substring(2).toLowerCase(Locale.ROOT);
 	}
 
 }

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.JobName;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -23,7 +26,6 @@ import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -45,33 +47,57 @@ public final class ScheduledJobReader {
 	 * It is not told apart from other calls there, so it runs on every instance.
 	 */
 	public static boolean isAsync(Class<?> type, Method method) {
-		return !annotations(method).isEmpty() && (isPresent(method, Async.class) || isPresent(type, Async.class));
-	}
-
-	/** Spring does not look at the methods that this one overrides or implements. */
-	static Set<Scheduled> annotations(Method method) {
-		return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
+		return !TaskOwners.annotations(method).isEmpty()
+				&& (isPresent(method, Async.class) || isPresent(type, Async.class));
 	}
 
 	private static boolean isPresent(AnnotatedElement element, Class<? extends Annotation> annotation) {
 		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
 	}
 
-	/** Returns {@code null} if the method is not called again and again. */
+	/**
+	 * Reads the job of a method.
+	 * @return the job, which has no schedules if its cron is disabled, or {@code null} if
+	 * the method is not meant to be called again and again
+	 */
 	public @Nullable ScheduledJob read(Class<?> type, Method method, OnMissed onMissed,
 			Consumer<InvalidAnnotation> mistakes) {
 		if (isAsync(type, method)) {
 			return null;
 		}
+		Set<Scheduled> annotations = TaskOwners.annotations(method);
 		try {
-			List<Schedule> schedules = annotations(method).stream()
+			List<Schedule> schedules = annotations.stream()
 				.flatMap((annotation) -> Stream.ofNullable(schedule(annotation)))
 				.toList();
-			return schedules.isEmpty() ? null : new ScheduledJob(name(type, method), schedules, onMissed);
+			boolean isJob = !schedules.isEmpty()
+					|| annotations.stream().anyMatch((each) -> Scheduled.CRON_DISABLED.equals(resolve(each.cron())));
+			return isJob
+					? new ScheduledJob(name(type, method), explicitName(type, method, mistakes), schedules, onMissed)
+					: null;
 		}
 		catch (IllegalArgumentException ex) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "its @Scheduled cannot be read: " + ex.getMessage(),
 					"Correct the cron expression, the zone or the duration"));
+			return null;
+		}
+	}
+
+	/** Returns the job of a method that a task from code calls on a schedule. */
+	ScheduledJob inCode(Class<?> type, Method method, Schedule schedule) {
+		return new ScheduledJob(name(type, method), explicitName(type, method, (mistake) -> {
+			throw new InvalidAnnotationException(List.of(mistake));
+		}), List.of(schedule), OnMissed.SKIP);
+	}
+
+	private @Nullable String explicitName(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
+		JobName annotation = AnnotatedElementUtils.findMergedAnnotation(method, JobName.class);
+		try {
+			return (annotation != null) ? LockName.requireLegal("job name", resolve(annotation.value())) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			mistakes.accept(InvalidAnnotation.of(type, method, "its @JobName cannot be used: " + ex.getMessage(),
+					"Write a name such as \"invoices\""));
 			return null;
 		}
 	}

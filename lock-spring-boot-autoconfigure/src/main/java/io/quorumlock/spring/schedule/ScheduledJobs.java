@@ -1,6 +1,5 @@
 package io.quorumlock.spring.schedule;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -9,14 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
@@ -26,116 +20,73 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
 
 /** The {@link Jobs} of an application that has locks. */
-public final class ScheduledJobs implements Jobs, SmartInitializingSingleton {
+public final class ScheduledJobs implements Jobs {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledJobs.class);
 
-	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(3);
-
-	/**
-	 * For a method that passes its items in several parts. Each call in the background
-	 * has a thread of its own.
-	 */
-	private static final ThreadLocal<Optional<ItemRound>> ROUND_OF_CALL = new ThreadLocal<>();
+	private static final int SITE_LENGTH = 6;
 
 	private final ScheduledRuns runs;
 
-	private final ConfigurableApplicationContext context;
+	private final ItemJobs items;
+
+	private final ApplicationContext context;
 
 	private final Supplier<List<String>> pauseWarnings;
 
-	private final ItemMethods methods;
-
-	private final Map<JobState, ItemQueue> queues = new ConcurrentHashMap<>();
-
-	private final Set<JobState> watched = ConcurrentHashMap.newKeySet();
-
-	public ScheduledJobs(ScheduledRuns runs, ConfigurableApplicationContext context,
+	public ScheduledJobs(ScheduledRuns runs, ItemJobs items, ApplicationContext context,
 			Supplier<List<String>> pauseWarnings) {
 		this.runs = runs;
+		this.items = items;
 		this.context = context;
 		this.pauseWarnings = pauseWarnings;
-		this.methods = new ItemMethods(context.getBeanFactory(), runs);
-	}
-
-	@Override
-	public void afterSingletonsInstantiated() {
-		Stream.of(this.context.getBeanNamesForType(ScheduledJobs.class, false, false))
-			.flatMap((name) -> Stream.of(this.context.getBeanFactory().getDependentBeans(name)))
-			.forEach(this.methods::addThoseOf);
 	}
 
 	@Override
 	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {
 		Assert.isTrue(threads > 0, "'threads' must be at least 1");
-		Map<LockName, Runnable> actions = new LinkedHashMap<>();
-		List<IllegalArgumentException> illegal = new ArrayList<>();
 		LockName.requireLegal("lock name", name);
+		Map<LockName, Runnable> work = new LinkedHashMap<>();
+		List<IllegalArgumentException> illegal = new ArrayList<>();
 		for (T item : items) {
 			try {
-				actions.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item));
+				work.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item));
 			}
 			catch (IllegalArgumentException ex) {
 				illegal.add(ex);
 			}
 		}
-		LockManager locks = this.context.getBean(LockManager.class);
-		JobState job = this.methods.ofCaller();
-		if (job == null) {
-			if (!illegal.isEmpty()) {
-				throw illegal.get(0);
-			}
-			UnlockedJobs.runAll(actions.keySet(),
-					(item) -> runLocked(locks, item, Objects.requireNonNull(actions.get(item))));
+		RoundCall call = this.items.current();
+		if (call != null) {
+			illegal.stream().findFirst().ifPresent((refusal) -> call.refuse(name, refusal));
+			call.offer(callSite(), work, action, threads);
 			return;
 		}
-		round(job, locks).ifPresent((round) -> {
-			illegal.stream().findFirst().ifPresent((refusal) -> round.failed(name, refusal));
-			this.queues.computeIfAbsent(job, (absent) -> new ItemQueue(round)).offer(round, actions, threads);
-		});
-	}
-
-	private Optional<ItemRound> round(JobState job, LockManager locks) {
-		if (this.watched.add(job)) {
-			watch(job);
+		if (!illegal.isEmpty()) {
+			throw illegal.get(0);
 		}
-		Optional<ItemRound> round = ROUND_OF_CALL.get();
-		if (round == null) {
-			Trigger trigger = Objects.requireNonNullElse(Trigger.ofCall(), Trigger.SCHEDULER);
-			// No instance may be early, as the scheduler may, or it would do all the work
-			round = Optional.ofNullable(
-					ItemRound.join(job, (trigger == Trigger.SCHEDULER) ? Trigger.RETRY : trigger, this.runs, locks));
-			if (trigger != Trigger.SCHEDULER) {
-				ROUND_OF_CALL.set(round);
-			}
-		}
-		return round;
+		LockManager locks = this.context.getBean(LockManager.class);
+		UnlockedJobs.runAll(work.entrySet(), (item) -> runLocked(locks, item.getKey(), item.getValue()));
 	}
 
-	/**
-	 * Takes part in rounds that this instance was not called for, such as one that a
-	 * person has begun on another.
-	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void watch(JobState job) {
-		String name = job.job().name();
-		this.runs.runAt(this.runs.now().plus(WATCH_INTERVAL), () -> {
-			watch(job);
-			this.runs.store()
-				.query(LockName.ofJob(name), name)
-				.thenAccept((saved) -> saved.filter((text) -> !job.isLast(Run.parse(text.text())))
-					.ifPresent((unknown) -> this.runs.call(job, Trigger.START)));
-		});
+	/** Returns a word for the place in the code that has called {@code forEach}. */
+	private static String callSite() {
+		String site = StackWalker.getInstance()
+			.walk((frames) -> frames.dropWhile((frame) -> !frame.getMethodName().equals("forEach"))
+				.dropWhile((frame) -> frame.getMethodName().equals("forEach"))
+				.findFirst())
+			.map((frame) -> frame.getClassName() + "." + frame.getMethodName() + "@" + frame.getByteCodeIndex())
+			.orElse("");
+		return JobKeys.digest(site).substring(0, SITE_LENGTH);
 	}
 
-	private static void runLocked(LockManager locks, LockName item, Runnable action) {
+	private void runLocked(LockManager locks, LockName item, Runnable action) {
 		try {
-			locks.execute(LeaseRequest.of(item), (lease) -> {
+			locks.execute(this.items.request(item), (lease) -> {
 				action.run();
 				return item;
 			});
@@ -148,29 +99,36 @@ public final class ScheduledJobs implements Jobs, SmartInitializingSingleton {
 
 	@Override
 	public List<String> pause(String name, @Nullable Instant until) {
-		JobState job = this.runs.find(name);
-		Instant now = this.runs.now().truncatedTo(ChronoUnit.MILLIS);
+		JobWatch job = this.runs.registry().find(name);
+		Instant now = this.runs.host().time().now().truncatedTo(ChronoUnit.MILLIS);
 		Assert.isTrue(until == null || until.isAfter(now), () -> "'until' must lie after " + now + ", or be left out");
-		this.runs.store().savePause(job, new JobPause(now, until, this.runs.instance()));
+		save(job, new JobPause(now, until, this.runs.host().store().instance()));
 		publish(JobCommand.Type.JOB_PAUSED, job, until, "is paused until " + Objects.toString(until, "it is resumed"));
 		return this.pauseWarnings.get();
 	}
 
 	@Override
 	public void resume(String name) {
-		JobState job = this.runs.find(name);
-		this.runs.store().savePause(job, null);
+		JobWatch job = this.runs.registry().find(name);
+		save(job, null);
 		publish(JobCommand.Type.JOB_RESUMED, job, null, "is resumed");
+	}
+
+	private void save(JobWatch job, @Nullable JobPause pause) {
+		Assert.state(this.runs.host().store().canBeQueried(),
+				"Jobs cannot be paused, as the LockManager of the starter was replaced");
+		JobStore.await(job.job().pauses().save(pause));
+		job.lookSoon();
 	}
 
 	@Override
 	public void run(String name) {
-		JobState job = this.runs.find(name);
+		JobWatch job = this.runs.registry().find(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
-		this.runs.call(job, Trigger.OPERATOR);
+		job.requestRun();
 	}
 
-	private void publish(JobCommand.Type type, JobState job, @Nullable Instant until, String phrase) {
+	private void publish(JobCommand.Type type, JobWatch job, @Nullable Instant until, String phrase) {
 		String name = job.job().name();
 		logger.atInfo().addKeyValue("job", name).log("Scheduled method {} {}", name, phrase);
 		this.context.publishEvent(new JobCommand(type, name, until));

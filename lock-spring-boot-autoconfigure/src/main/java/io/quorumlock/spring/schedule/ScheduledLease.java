@@ -2,13 +2,16 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
-import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,25 +20,30 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * The lease of a scheduled method that runs. Before it is released, the run is saved for
- * the other instances. If that fails, the lease is released all the same, and another
- * instance may repeat the run.
+ * The lease of a scheduled method that runs. The run is saved for the other instances
+ * before the lease is released. If the store does not answer, the method's thread goes
+ * on, and the lease is kept until the run is saved or the lease is lost.
  */
 public final class ScheduledLease extends ForwardingLease implements RunScope.Carrier {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledLease.class);
 
-	private final JobState job;
+	private final Lease lease;
 
-	private final ScheduledRuns runs;
+	private final JobWatch watch;
+
+	private final JobHost host;
+
+	private final JobLedger ledger;
+
+	private final DueRun due;
 
 	private final Run started;
 
-	private final Checkpoint checkpoint;
+	private final AtomicBoolean ending = new AtomicBoolean();
 
-	private final AtomicBoolean ended = new AtomicBoolean();
-
-	private final ScheduledRun run;
+	/** Completes when the next call of the job may begin. */
+	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
 	private volatile PastRun.Outcome outcome = PastRun.Outcome.SUCCEEDED;
 
@@ -44,30 +52,23 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	private @Nullable RunScope scope;
 
 	/** Begins the run, and adds it to the history. */
-	ScheduledLease(Lease lease, JobState job, ScheduledRuns runs, ScheduledRun run) {
+	ScheduledLease(Lease lease, JobWatch watch, JobHost host, JobLedger ledger, JobView view, DueRun due) {
 		super(lease);
-		this.job = job;
-		this.runs = runs;
-		this.run = run;
-		this.checkpoint = lease.checkpoint(job.job().name());
-		Instant now = runs.now();
-		RunHistory history = job.knowsHistoryUnder(lease.fencingToken()) ? job.history()
-				: RunHistory.of(lease.checkpoint(RunHistory.key(job.job())).read());
-		Run.Last last = job.last(runs.nanos());
-		Instant succeededAt = (last != null) ? last.run().succeededAt() : null;
-		this.started = new Run(run.dueAt(), now, now,
-				job.hasItems() ? history.succeededAt().orElse(succeededAt) : succeededAt, runs.instance());
-		// Rounds of items may overlap. Any other run has ended, or this one had no lease
-		job.save((job.hasItems() ? history : history.end(null, PastRun.Outcome.CUT_SHORT, null)).begin(this.started),
-				lease);
-		if (job.hasItems()) {
-			this.outcome = PastRun.Outcome.RUNNING;
-		}
+		this.lease = lease;
+		this.watch = watch;
+		this.host = host;
+		this.ledger = ledger;
+		this.due = due;
+		Instant now = host.time().now();
+		this.started = new Run(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
+		watch.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
+		// Nobody waits for this, as the end of the run saves the history again
+		save(null, () -> !this.ending.get());
 	}
 
 	@Override
 	public ScheduledRun run() {
-		return this.run;
+		return this.due.run();
 	}
 
 	/**
@@ -76,30 +77,47 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	 */
 	public Lease unobserved() {
 		this.outcome = PastRun.Outcome.ENDED;
-		this.scope = new RunScope(this.run);
+		this.scope = new RunScope(run());
 		return this;
 	}
 
 	@Override
 	public void failed(Throwable failure) {
 		this.error = PastRun.describe(failure);
-		this.outcome = this.runs.isEnding() ? PastRun.Outcome.CUT_SHORT : PastRun.Outcome.FAILED;
+		this.outcome = this.host.isEnding() ? PastRun.Outcome.CUT_SHORT : PastRun.Outcome.FAILED;
+	}
+
+	boolean hasFailed() {
+		return this.ending.get() && this.outcome == PastRun.Outcome.FAILED;
+	}
+
+	void awaitEnd() {
+		this.ended.join();
 	}
 
 	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
 	public CompletionStage<Void> release() {
-		if (!this.ended.compareAndSet(false, true)) {
-			return super.release();
+		if (!this.ending.compareAndSet(false, true)) {
+			return CompletableFuture.completedFuture(null);
 		}
-		CompletionStage<Void> saved = save();
-		if (isOfLeader()) {
-			end(this.job, this.runs);
-			return super.release();
+		RepeatedSave save = saveEnd();
+		// The leader remains the leader after a run, so nobody waits for the store
+		boolean isOfLeader = this.watch.job().declared().role() != null;
+		if (isOfLeader) {
+			end();
 		}
-		return saved.thenCompose((done) -> {
-			end(this.job, this.runs);
-			return super.release();
-		});
+		else if (this.lease instanceof CallerLease held) {
+			// The method's thread may end before the lease does
+			held.expectFrom(null);
+		}
+		CompletableFuture<Void> released = save.saved()
+			.handle((done, failure) -> logIfUnsaved(failure))
+			.thenCompose((done) -> super.release())
+			.whenComplete((done, failure) -> end());
+		return isOfLeader ? CompletableFuture.completedFuture(null)
+				: released.acceptEither(save.postponed(), (either) -> {
+				});
 	}
 
 	@Override
@@ -111,62 +129,80 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		release().toCompletableFuture().join();
 	}
 
-	/**
-	 * Saves the run if possible: the stage never completes exceptionally. A run that the
-	 * end of the application cut short is left to another instance.
-	 */
-	private CompletionStage<Void> save() {
-		if (this.outcome != PastRun.Outcome.RUNNING) {
-			CompletionStage<Void> noted = this.job
-				.save(this.job.history().end(this.runs.now(), this.outcome, this.error), this);
-			if (this.outcome == PastRun.Outcome.CUT_SHORT) {
-				return noted;
-			}
-		}
-		Run last = endedRun();
-		return last.save(this.checkpoint, Run.RETENTION, () -> this.job.isLast(last)).handle((done, failure) -> {
-			saved(failure);
-			return null;
-		});
-	}
-
-	/** The leader remains the leader after a run, so nobody waits for the nodes. */
-	private boolean isOfLeader() {
-		return this.job.role() != null;
-	}
-
 	/** Releases the lease of a call that did not run the method. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void abandon() {
-		if (this.ended.compareAndSet(false, true)) {
-			end(this.job, this.runs);
+		this.outcome = PastRun.Outcome.CUT_SHORT;
+		release();
+	}
+
+	/** A run that was cut short is not saved as the last run, so that it is repeated. */
+	private RepeatedSave saveEnd() {
+		JobState job = this.watch.job();
+		Instant now = this.host.time().now();
+		if (!isHeld()) {
+			this.outcome = PastRun.Outcome.CUT_SHORT;
 		}
-		super.release();
+		PastRun.Outcome how = this.outcome;
+		JobView view = Objects.requireNonNullElseGet(job.viewUnder(fencingToken()), job::view);
+		view = view.with(view.history().end(now, how, this.error));
+		Run run = null;
+		if (how != PastRun.Outcome.CUT_SHORT && !this.due.isRepeat()) {
+			run = new Run(this.started.dueAt(), this.started.startedAt(), now,
+					(how == PastRun.Outcome.SUCCEEDED) ? now : this.started.succeededAt(), this.started.instance());
+			view = view.with(run);
+		}
+		job.sawAsHolder(view, fencingToken());
+		this.host.ended(job, how, Duration.between(this.started.startedAt(), now).abs());
+		return save(run, () -> true);
 	}
 
-	private Run endedRun() {
-		Instant now = this.runs.now();
-		Run run = new Run(this.started.dueAt(), this.started.startedAt(), now,
-				(this.outcome == PastRun.Outcome.SUCCEEDED) ? now : this.started.succeededAt(),
-				this.started.instance());
-		this.job.saw(new Run.Last(run, Duration.ZERO), fencingToken(), this.runs.nanos());
-		return run;
+	/**
+	 * Each attempt saves what is known by then, as a leader may have begun another run.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private RepeatedSave save(@Nullable Run run, BooleanSupplier isNeeded) {
+		JobState job = this.watch.job();
+		job.beginSaving();
+		RepeatedSave save = RepeatedSave.start(this.lease, this.host.time(), () -> {
+			JobView view = job.viewUnder(fencingToken());
+			if (view == null || !isNeeded.getAsBoolean()) {
+				return CompletableFuture.completedFuture(null);
+			}
+			Run.Last last = view.last();
+			return (run == null || last == null) ? this.ledger.save(view.history())
+					: CompletableFuture.allOf(this.ledger.save(last.run()), this.ledger.save(view.history()));
+		});
+		save.saved().whenComplete((done, failure) -> job.endSaving());
+		return save;
 	}
 
-	private void saved(@Nullable Throwable failure) {
-		if (this.job.fails(failure != null) && failure != null) {
+	private boolean logIfUnsaved(@Nullable Throwable failure) {
+		JobState job = this.watch.job();
+		boolean isLogged = failure != null && this.outcome != PastRun.Outcome.CUT_SHORT && job.recordFailure();
+		if (failure != null && isLogged) {
 			logger.atWarn()
-				.addKeyValue("job", this.job.job().name())
+				.addKeyValue("job", job.name())
 				.log("Scheduled method {} has run, but that could not be saved, so another instance may repeat it: {}",
-						this.job.job().name(), NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+						job.name(), NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 		}
+		return isLogged;
 	}
 
-	/** Ends a call, and calls the method again if that was wanted meanwhile. */
-	static void end(JobState job, ScheduledRuns runs) {
-		Trigger again = job.end();
-		if (again != null) {
-			runs.call(job, again);
+	private void end() {
+		if (this.ended.isDone()) {
+			return;
+		}
+		boolean isRequested = this.watch.job().end();
+		this.ended.complete(null);
+		if (isRequested) {
+			this.watch.requestRun();
+		}
+		if (this.outcome == PastRun.Outcome.CUT_SHORT) {
+			this.watch.refused();
+		}
+		else {
+			this.watch.plan();
 		}
 	}
 

@@ -1,341 +1,241 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
-import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockName;
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.scheduler.TaskCall;
+import io.quorumlock.spring.scheduler.TaskOwner;
+import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.scheduler.TaskTiming;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.task.TaskRejectedException;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
- * The scheduled methods of this application that run once for all instances. A method
- * that this instance could not run when it was due is called again in the background,
- * until some instance has run it. Thread-safe.
+ * The scheduled methods of this application that run once for all instances. Thread-safe.
  */
 public final class ScheduledRuns implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
 
-	/** What the names of the threads begin with that call methods in the background. */
+	/** What the names of the threads begin with that run the items of jobs. */
 	public static final String THREADS = "lock-job-";
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
-	private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+	private static final Duration REGISTER_RETRY = Duration.ofSeconds(5);
 
-	private static final Duration RESUME_INTERVAL = Duration.ofSeconds(2);
+	private final JobHost host;
 
-	private final BeanFactory beans;
+	private final JobRegistry registry;
 
-	private final JobStore store;
+	private final TasksInCode tasksInCode;
 
-	private final BooleanSupplier ending;
+	private volatile boolean running = true;
 
-	private final SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
-
-	private final ConcurrentMap<String, JobState> jobs = new ConcurrentSkipListMap<>();
-
-	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
-
-	/** The calls that wait for the application to start again. */
-	private final Map<JobState, Trigger> postponed = new HashMap<>();
-
-	private boolean stopped;
-
-	public ScheduledRuns(BeanFactory beans, JobStore store, boolean virtualThreads, BooleanSupplier ending) {
-		this.beans = beans;
-		this.store = store;
-		this.ending = ending;
-		this.threads.setThreadNamePrefix(THREADS);
-		this.threads.setDaemon(true);
-		this.threads.setVirtualThreads(virtualThreads);
+	public ScheduledRuns(JobHost host, ScheduledJobReader reader) {
+		this.host = host;
+		this.registry = new JobRegistry(host);
+		this.tasksInCode = new TasksInCode(host, this.registry, reader);
 	}
 
-	/**
-	 * Adds a method. Methods of several beans that have the same class, or of a
-	 * prototype, cannot be told apart, so they run on every instance.
-	 * @param role the role whose leader runs it, {@code null} if any instance does
-	 */
-	public void add(ScheduledJob job, @Nullable String role, BeanMethod method) {
-		if (isPrototype(method.bean())) {
-			this.ambiguous.add(job.name());
-			this.jobs.remove(job.name());
-			logger.warn("Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
-					+ "Make the bean a singleton", method.bean(), job.name());
-			return;
-		}
-		JobState former = this.jobs.putIfAbsent(job.name(), new JobState(job, role, method));
-		if (former != null && !former.method().bean().equals(method.bean())) {
-			this.jobs.remove(job.name());
-			this.ambiguous.add(job.name());
-		}
-		if (this.ambiguous.contains(job.name())) {
-			this.jobs.remove(job.name());
-			logger
-				.warn("Several beans have the scheduled method {}, one of them is '{}', so it runs on every instance. "
-						+ "Give each of these beans a class of its own", job.name(), method.bean());
-		}
+	/** Adds a scheduled method that has a lock or a role. */
+	public void add(ScheduledJob job, JobLock lock, BeanMethod method) {
+		this.registry.add(job, lock, method);
 	}
 
-	/** Calling it would create, and schedule, another instance of the prototype. */
-	private boolean isPrototype(String bean) {
-		String target = ScopedProxyUtils.getTargetBeanName(bean);
-		return this.beans.containsBean(target) ? this.beans.isPrototype(target)
-				: this.beans.containsBean(bean) && this.beans.isPrototype(bean);
-	}
-
-	/** Runs what was missed while no instance was there. */
+	/** Begins to watch the jobs, which catches up on what all instances have missed. */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		if (isScheduling()) {
-			this.jobs.values()
-				.stream()
-				.filter((job) -> job.role() == null && isScheduled(job))
-				.forEach((job) -> call(job, Trigger.START));
+		boolean isScheduling = BootLine.isScheduling(this.host.beans());
+		for (JobWatch watch : this.registry.all()) {
+			if (watch.job().job().isEnabled()) {
+				watch.begin();
+				if (isScheduling) {
+					warnIfUnscheduled(watch);
+				}
+			}
+			else if (isScheduling) {
+				registerDisabled(watch.job());
+			}
 		}
-	}
-
-	/**
-	 * Runs what was missed while no instance was the leader of a role. Does not wait for
-	 * its end.
-	 */
-	public void granted(String role) {
-		if (isScheduling()) {
-			this.jobs.values()
-				.stream()
-				.filter((job) -> role.equals(job.role()) && isScheduled(job))
-				.forEach((job) -> call(job, job.takeMissed() ? Trigger.RETRY : Trigger.START));
-		}
-	}
-
-	/** Some applications have the methods, and leave them to others. */
-	private boolean isScheduling() {
-		return BootLine.isScheduling(this.beans);
 	}
 
 	/** Spring schedules the methods of a lazy bean once other code has asked for it. */
-	private boolean isScheduled(JobState job) {
-		return !(this.beans instanceof SingletonBeanRegistry singletons)
-				|| singletons.containsSingleton(job.method().bean());
-	}
-
-	/** The job of a name, or of an end of a name that is unique. */
-	JobState find(String name) {
-		List<JobState> found = this.jobs.values()
-			.stream()
-			.filter((job) -> this.jobs.containsKey(name) ? job.job().name().equals(name)
-					: job.job().name().endsWith("." + name))
-			.toList();
-		if (found.size() != 1) {
-			throw new IllegalArgumentException("Name one of the scheduled methods " + this.jobs.keySet());
+	private void warnIfUnscheduled(JobWatch watch) {
+		BeanMethod method = watch.job().method();
+		if (method != null && watch.slot() == null && this.host.beans() instanceof SingletonBeanRegistry singletons
+				&& singletons.containsSingleton(method.bean())
+				&& !this.host.beans().containsBean(ScopedProxyUtils.getTargetBeanName(method.bean()))) {
+			logger.atWarn()
+				.addKeyValue("job", watch.job().name())
+				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
+						+ "may run on every instance. Let Spring schedule it, and do not start the "
+						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", method);
 		}
-		return found.get(0);
 	}
 
-	/** What this instance knows of the methods, in the order of their names. */
-	public List<JobStatus> status() {
-		return this.jobs.values().stream().map((job) -> job.status(now(), nanos(), job.history())).toList();
-	}
-
-	/**
-	 * The same, with the pauses and the runs that the nodes have now, as far as they
-	 * answer.
-	 */
-	public CompletableFuture<List<JobStatus>> readStatus() {
-		List<CompletableFuture<JobStatus>> all = this.jobs.values().stream().map(this::readStatus).toList();
-		return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> all.stream().map(CompletableFuture::join).toList());
-	}
-
-	public CompletableFuture<JobStatus> readStatus(String name) {
-		return readStatus(find(name));
-	}
-
-	private CompletableFuture<JobStatus> readStatus(JobState job) {
-		return this.store.isPaused(job)
-			.thenCombine(this.store.history(job), (paused, history) -> history)
-			.handle((history, failure) -> job.status(now(), nanos(), (failure == null) ? history : job.history()));
-	}
-
-	/**
-	 * For how long a job has been paused. Does not wait for the nodes: their answer is
-	 * for the next call.
-	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	public Duration pausedFor(String name) {
-		JobState job = find(name);
-		this.store.isPaused(job);
-		JobPause pause = job.status(now(), nanos(), RunHistory.EMPTY).paused();
-		return (pause != null) ? Duration.between(pause.since(), now()) : Duration.ZERO;
-	}
-
-	/**
-	 * Calls a method that is due when its pause has ended, on whichever instance that was
-	 * asked for.
-	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	void awaitResume(JobState job) {
-		if (job.job().onMissed() == OnMissed.RUN && job.awaitsResume().compareAndSet(false, true)) {
-			runAt(now().plus(RESUME_INTERVAL), () -> this.store.isPaused(job).whenComplete((paused, failure) -> {
-				job.awaitsResume().set(false);
-				if (failure != null || paused) {
-					awaitResume(job);
-				}
-				else {
-					call(job, Trigger.RETRY);
-				}
-			}));
-		}
-	}
-
-	/** Tells a listener about all jobs, including those that are already known. */
-	public void addListener(JobListener listener) {
-		this.jobs.keySet().forEach(listener::added);
-	}
-
-	/** Returns what this instance knows about a job, without asking the store. */
-	public JobStatus status(String name) {
-		JobState job = find(name);
-		return job.status(now(), nanos(), job.history());
-	}
-
-	/** Returns {@code null} if the method runs on every instance. */
-	@Nullable JobState state(ScheduledJob job) {
-		return this.jobs.get(job.name());
-	}
-
-	void call(JobState job, Trigger trigger) {
-		callAt(job, trigger, now());
-	}
-
-	/** Calls a method again that this instance could not run. */
-	void retry(JobState job, Trigger trigger) {
-		if (trigger == Trigger.SCHEDULER) {
-			call(job, Trigger.RETRY);
-		}
-		else {
-			callAt(job, trigger, now().plus(RETRY_INTERVAL));
-		}
-	}
-
-	/** Calls a method when it is due. */
-	void plan(JobState job, Instant due) {
-		if (job.plan(due, now())) {
-			callAt(job, Trigger.RETRY, due.plus(Schedule.TIMER_ERROR));
-		}
-	}
-
-	private void callAt(JobState job, Trigger trigger, Instant at) {
-		runAt(at, () -> {
-			if (!postpones(job, trigger)) {
-				trigger.call(() -> run(job));
+	private void registerDisabled(JobState job) {
+		job.register().whenComplete((done, failure) -> {
+			if (failure != null && !this.host.isEnding()) {
+				this.host.time().schedule(REGISTER_RETRY, () -> registerDisabled(job));
 			}
 		});
 	}
 
-	// The thread logs exceptions
-	@SuppressWarnings("FutureReturnValueIgnored")
-	void runAt(Instant at, Runnable task) {
-		try {
-			this.threads.schedule(task, at);
-		}
-		catch (TaskRejectedException ex) {
-			logger.debug("Scheduled methods are not called again, as the application ends");
-		}
-	}
-
-	private void run(JobState job) {
-		try {
-			if (!isEnding()) {
-				job.method().call(this.beans);
+	/** Catches up on what was missed while no instance was the leader of a role. */
+	public void granted(String role) {
+		for (JobWatch watch : this.registry.enabled()) {
+			if (role.equals(watch.job().declared().role())) {
+				watch.begin();
+				watch.refused();
 			}
 		}
-		catch (Throwable ex) {
-			if (isEnding()) {
-				logger.debug("{} ended with the application", job.method(), ex);
-				return;
-			}
-			logger.atError().addKeyValue("job", job.job().name()).setCause(ex).log("{} failed", job.method());
-		}
-	}
-
-	boolean isEnding() {
-		return this.ending.getAsBoolean();
-	}
-
-	Instant now() {
-		return this.store.ticker().now();
-	}
-
-	long nanos() {
-		return this.store.ticker().nanos();
-	}
-
-	String instance() {
-		return this.store.instance();
-	}
-
-	JobStore store() {
-		return this.store;
-	}
-
-	Executor threads() {
-		return this.threads;
 	}
 
 	/**
-	 * Keeps a call back while the application is stopped or paused, as Spring's scheduler
-	 * does with its own.
+	 * Claims the scheduler's call on this thread for a job.
+	 * @return the call, or {@code null} if other code has called the method, or if the
+	 * method runs on every instance
 	 */
-	synchronized boolean postpones(JobState job, Trigger trigger) {
-		if (this.stopped && trigger != Trigger.SCHEDULER) {
-			this.postponed.merge(job, trigger, (first, next) -> (next == Trigger.OPERATOR) ? next : first);
-			return true;
+	public @Nullable ScheduledCall claim(ScheduledJob job) {
+		TaskCall mark = TaskCall.current();
+		JobWatch watch = this.registry.get(job);
+		if (mark == null || watch == null || !isFor(mark.slot(), watch)) {
+			return null;
 		}
-		return false;
+		ScheduledCall call = mark.attachment(watch, ScheduledCall.class,
+				() -> new ScheduledCall(this.host, watch, job, mark));
+		return call.isUsedUp() ? null : call;
+	}
+
+	private static boolean isFor(TaskSlot slot, JobWatch watch) {
+		TaskOwner owner = slot.owner();
+		BeanMethod method = watch.job().method();
+		if (slot.timing().kind() == TaskTiming.Kind.ONCE || method == null) {
+			return false;
+		}
+		// If the method's own task was not recognized, this may be it
+		return (owner != null) ? owner.is(method.bean(), method.method()) : watch.slot() == null;
+	}
+
+	/**
+	 * Claims a subscription to the publisher that Spring has scheduled. It counts as a
+	 * tick even if other advice has moved it to another thread.
+	 */
+	@Nullable ScheduledCall claimSubscription(ScheduledJob job) {
+		JobWatch watch = this.registry.get(job);
+		return (TaskCall.current() != null || watch == null) ? claim(job)
+				: new ScheduledCall(this.host, watch, job, null);
+	}
+
+	/** Whether a repeating task that was registered in code runs on this thread. */
+	public static boolean isInTaskFromCode() {
+		TaskCall mark = TaskCall.current();
+		return mark != null && mark.slot().owner() == null && mark.slot().timing().kind() != TaskTiming.Kind.ONCE
+				&& LeaseScope.all().isEmpty();
+	}
+
+	/**
+	 * Claims the call of a task that was registered in code for a locked method.
+	 * @param lock the lock, or {@code null} if its key comes from an expression
+	 * @return the call, or {@code null} if the method runs on every instance
+	 */
+	public @Nullable ScheduledCall claimFromCode(MethodCall call, @Nullable LockName lock) {
+		TaskCall mark = TaskCall.current();
+		return (mark != null) ? this.tasksInCode.claim(mark, call, lock) : null;
+	}
+
+	/**
+	 * Whether this thread asks for a lock on behalf of a job, without a caller's wish.
+	 */
+	public static boolean isStandingBy() {
+		TaskCall mark = TaskCall.current();
+		return LeaseScope.all().isEmpty() && ((mark != null && mark.reason() != CallReason.TICK)
+				|| Thread.currentThread().getName().startsWith(THREADS));
+	}
+
+	/** Whether a bean with scheduled methods uses {@link Jobs}, and so may lock items. */
+	public boolean mayHaveItems() {
+		return this.host.beans() instanceof ConfigurableListableBeanFactory beans
+				&& Stream.of(beans.getBeanNamesForType(Jobs.class, false, false))
+					.flatMap((jobs) -> Stream.of(beans.getDependentBeans(jobs)))
+					.anyMatch((user) -> this.host.tap().beansWithTasks().anyMatch(user::equals));
+	}
+
+	/** Tells a listener about all jobs, including those that are already known. */
+	public void addListener(JobListener listener) {
+		synchronized (this.registry) {
+			this.host.listeners().add(listener);
+			this.registry.enabled().forEach((watch) -> listener.added(watch.job().name()));
+		}
+	}
+
+	/** Returns what this instance knows about the jobs, in the order of their names. */
+	public List<JobStatus> status() {
+		return this.registry.enabled().stream().map(JobWatch::status).toList();
+	}
+
+	/** Returns what this instance knows about a job, without asking the store. */
+	public JobStatus status(String name) {
+		return this.registry.find(name).status();
+	}
+
+	/** Returns the jobs with what the store has now, as far as it answers. */
+	public CompletableFuture<List<JobStatus>> readStatus() {
+		return JobStore.all(this.registry.enabled(), JobWatch::readStatus);
+	}
+
+	public CompletableFuture<JobStatus> readStatus(String name) {
+		return this.registry.find(name).readStatus();
+	}
+
+	JobHost host() {
+		return this.host;
+	}
+
+	JobRegistry registry() {
+		return this.registry;
 	}
 
 	@Override
-	public synchronized void start() {
-		this.stopped = false;
-		this.postponed.forEach(this::call);
-		this.postponed.clear();
+	public void start() {
+		this.running = true;
+		this.host.setStopped(false);
+		this.registry.enabled().forEach(JobWatch::restart);
+	}
+
+	/** Holds further calls and items back, as Spring's scheduler does with its tasks. */
+	@Override
+	public void stop() {
+		this.running = false;
+		this.host.setStopped(true);
 	}
 
 	@Override
-	public synchronized void stop() {
-		this.stopped = true;
-	}
-
-	@Override
-	public synchronized boolean isRunning() {
-		return !this.stopped;
+	public boolean isRunning() {
+		return this.running;
 	}
 
 	@Override
 	public void destroy() {
-		this.threads.close();
+		this.registry.all().forEach(JobWatch::close);
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.schedule;
 
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
@@ -9,64 +10,82 @@ import io.quorumlock.SharedLease;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
+import io.quorumlock.spring.scheduler.TaskCall;
+import io.quorumlock.spring.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of a lease for a scheduled method. It skips the call if the method is not
- * due, as another instance has run it.
+ * The source of a lease for a method that the scheduler calls. It skips the call if the
+ * job is not due, because another instance has run it.
  */
 public final class ScheduledSource implements LeaseSource {
 
-	private final LeaseSource lease;
-
 	private final LeaseSource unscheduled;
+
+	private final Function<ScheduledCall, LeaseSource> scheduled;
 
 	private final Supplier<@Nullable ScheduledCall> calls;
 
-	/**
-	 * A new source.
-	 * @param lease the source of the lease if the method runs once for all instances
-	 * @param calls begins a call, {@code null} if the method runs at each call. Asked
-	 * when the lease is acquired: Spring calls a method that returns a publisher only
-	 * once, when it creates the bean
-	 */
-	public ScheduledSource(LeaseSource lease, LeaseSource unscheduled, Supplier<@Nullable ScheduledCall> calls) {
-		this.lease = lease;
+	private ScheduledSource(LeaseSource unscheduled, Function<ScheduledCall, LeaseSource> scheduled,
+			Supplier<@Nullable ScheduledCall> calls) {
 		this.unscheduled = unscheduled;
+		this.scheduled = scheduled;
 		this.calls = calls;
+	}
+
+	/**
+	 * Returns the source for a call of a job's method.
+	 * @param unscheduled the source if other code calls the method
+	 * @param scheduled returns the source if the scheduler calls the method
+	 */
+	public static LeaseSource of(ScheduledJob job, MethodCall call, Supplier<ScheduledRuns> runs,
+			LeaseSource unscheduled, Function<ScheduledCall, LeaseSource> scheduled) {
+		if (unscheduled.style().returnStyle() == ReturnStyle.PUBLISHER && TaskOwners.isBeingScheduled(call.method())) {
+			return new ScheduledSource(unscheduled, scheduled, () -> runs.get().claimSubscription(job));
+		}
+		return (TaskCall.current() != null) ? of(runs.get().claim(job), unscheduled, scheduled) : unscheduled;
+	}
+
+	/** Returns the source for a call that has been claimed, if there is one. */
+	public static LeaseSource of(@Nullable ScheduledCall claimed, LeaseSource unscheduled,
+			Function<ScheduledCall, LeaseSource> scheduled) {
+		return (claimed != null)
+				? new ScheduledSource(unscheduled, scheduled, () -> claimed.isUsedUp() ? null : claimed) : unscheduled;
 	}
 
 	@Override
 	public @Nullable Lease acquire() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquire(lock(), this.lease::acquire) : this.unscheduled.acquire();
+		return (call != null) ? call.acquire(lock(), this.scheduled.apply(call)::acquire) : this.unscheduled.acquire();
 	}
 
 	@Override
 	public CompletionStage<? extends @Nullable Lease> acquireAsync() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquireAsync(lock(), this.lease::acquire) : this.unscheduled.acquireAsync();
+		return (call != null) ? call.acquireAsync(lock(), this.scheduled.apply(call)::acquire)
+				: this.unscheduled.acquireAsync();
 	}
 
 	@Override
 	public Object origin() {
-		return this.lease.origin();
+		return this.unscheduled.origin();
 	}
 
 	@Override
 	public LockName lock() {
-		return this.lease.lock();
+		return this.unscheduled.lock();
 	}
 
 	@Override
 	public LockObservationContext observation() {
-		return this.lease.observation();
+		return this.unscheduled.observation();
 	}
 
 	@Override
 	public CallStyle style() {
-		return this.lease.style();
+		return this.unscheduled.style();
 	}
 
 	@Override
@@ -74,22 +93,22 @@ public final class ScheduledSource implements LeaseSource {
 		return false;
 	}
 
-	/** A scheduled run ends when it has been saved, as nobody waits for its thread. */
+	/** The call of a scheduled run returns only after an attempt to save the run. */
 	@Override
 	public SharedLease share(Lease acquired) {
-		SharedLease shared = this.lease.share(acquired);
+		SharedLease shared = this.unscheduled.share(acquired);
 		return (acquired instanceof ScheduledLease) ? new SharedLease(origin(), shared.lease(), shared.lease()::release)
 				: shared;
 	}
 
 	@Override
 	public Class<? extends RuntimeException> refusalType() {
-		return this.lease.refusalType();
+		return this.unscheduled.refusalType();
 	}
 
 	@Override
 	public @Nullable Object withoutLease(MethodCall call, RuntimeException refusal) throws Throwable {
-		return this.lease.withoutLease(call, refusal);
+		return this.unscheduled.withoutLease(call, refusal);
 	}
 
 }

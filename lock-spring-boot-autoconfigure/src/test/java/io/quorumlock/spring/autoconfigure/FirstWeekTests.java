@@ -14,13 +14,11 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
-import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.ScheduledJobs;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,7 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What people write in their first week, in a small application.
  */
-@ExtendWith(BackgroundCalls.class)
 class FirstWeekTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -114,7 +111,6 @@ class FirstWeekTests {
 				context.stop();
 				context.getBean(ScheduledJobs.class).run(runs.status().get(0).name());
 				Await.until("it leads no more", () -> !role.isLeader());
-				BackgroundCalls.awaitEnd(runs);
 				assertThat(calls.availablePermits()).isZero();
 				context.start();
 				calls.acquire();

@@ -8,11 +8,9 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.spring.schedule.BackgroundCalls;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -29,7 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for scheduled methods of which an application has several, or none yet.
  */
-@ExtendWith(BackgroundCalls.class)
 class ScheduledEverywhereTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -61,7 +58,6 @@ class ScheduledEverywhereTests {
 			.run((context) -> {
 				context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0],
 						context.getSourceApplicationContext(), Duration.ZERO));
-				BackgroundCalls.awaitEnd(context.getBean(ScheduledRuns.class));
 				assertThat(Jobs.created.getCount()).isOne();
 			});
 	}

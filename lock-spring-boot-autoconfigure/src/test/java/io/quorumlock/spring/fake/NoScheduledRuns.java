@@ -1,10 +1,14 @@
 package io.quorumlock.spring.fake;
 
+import io.quorumlock.spring.schedule.JobHost;
 import io.quorumlock.spring.schedule.JobStore;
+import io.quorumlock.spring.schedule.ScheduledJobReader;
 import io.quorumlock.spring.schedule.ScheduledRuns;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.scheduler.SchedulerTap;
+import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.time.SystemTimeSource;
 
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /**
  * For tests without scheduled methods.
@@ -19,8 +23,10 @@ public final class NoScheduledRuns {
 	 * @return the runs
 	 */
 	public static ScheduledRuns create() {
-		return new ScheduledRuns(new StaticListableBeanFactory(), new JobStore(() -> null, Ticker.system()), false,
-				() -> false);
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		JobHost host = new JobHost(beans, new JobStore(() -> null, new SystemTimeSource(false)),
+				new SchedulerTap(beans, new TaskOwners(beans)), () -> false, (role) -> false);
+		return new ScheduledRuns(host, new ScheduledJobReader((text) -> text));
 	}
 
 }

@@ -15,11 +15,8 @@ import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.spring.schedule.BackgroundCalls;
-import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -38,7 +35,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link LockJobsEndpoint} and {@link LockJobsEndpointAutoConfiguration}, over
  * HTTP.
  */
-@ExtendWith(BackgroundCalls.class)
 class LockJobsEndpointTests {
 
 	private static final String PATH = "/actuator/lockjobs";
@@ -95,7 +91,6 @@ class LockJobsEndpointTests {
 				assertThat(answer.statusCode()).as(body).isEqualTo(400);
 				assertThat(answer.body()).containsAnyOf("'action'", "'until'");
 			}
-			BackgroundCalls.awaitEnd(context.getBean(ScheduledRuns.class));
 			assertThat(runs).hasValue(1);
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:"
 					+ context.getEnvironment().getProperty("local.server.port") + PATH + "/" + NAME));

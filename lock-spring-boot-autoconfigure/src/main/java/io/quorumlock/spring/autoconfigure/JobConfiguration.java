@@ -1,0 +1,93 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.lock.LockTimes;
+import io.quorumlock.spring.method.DeclaredNames;
+import io.quorumlock.spring.schedule.ItemJobs;
+import io.quorumlock.spring.schedule.ItemShutdown;
+import io.quorumlock.spring.schedule.JobHost;
+import io.quorumlock.spring.schedule.JobStore;
+import io.quorumlock.spring.schedule.ScheduledJobReader;
+import io.quorumlock.spring.schedule.ScheduledJobs;
+import io.quorumlock.spring.schedule.ScheduledRuns;
+import io.quorumlock.spring.scheduler.SchedulerTap;
+import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.time.TimeSource;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Scheduled methods that run once for all instances, and their link to the scheduler. */
+@Configuration(proxyBeanMethods = false)
+@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+class JobConfiguration {
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static TaskOwners lockTaskOwners(ConfigurableListableBeanFactory beanFactory) {
+		return new TaskOwners(beanFactory);
+	}
+
+	@Bean
+	SchedulerTap lockSchedulerTap(ConfigurableListableBeanFactory beanFactory, TaskOwners owners) {
+		return new SchedulerTap(beanFactory, owners);
+	}
+
+	@Bean
+	ScheduledRuns lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
+			SchedulerTap tap, TimeSource time, ConfigurableApplicationContext context) {
+		Supplier<Optional<LockEngine>> engine = SingletonSupplier.of(() -> Optional.ofNullable(manager.getIfUnique())
+			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
+			.map(QuorumLockManager::engine));
+		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
+		JobHost host = new JobHost(context.getBeanFactory(), new JobStore(() -> engine.get().orElse(null), time), tap,
+				context::isClosed, (role) -> roles.get().leadership(role).isLeader());
+		return new ScheduledRuns(host, schedules(context.getBeanFactory()));
+	}
+
+	@Bean
+	ItemJobs lockItemJobs(ScheduledRuns runs, ObjectProvider<LockSettings> settings,
+			ObjectProvider<DeclaredNames> names, ConfigurableListableBeanFactory beanFactory) {
+		Supplier<LockSettings> configured = SingletonSupplier.of(settings::getObject);
+		Supplier<DeclaredNames> declared = SingletonSupplier.of(names::getObject);
+		return new ItemJobs(runs, beanFactory, schedules(beanFactory), (item) -> {
+			LockTimes times = configured.get().times(declared.get().keyOf(item.name()));
+			// The saved run keeps an item from being repeated, so it needs no minimum
+			// hold
+			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);
+		});
+	}
+
+	@Bean
+	ItemShutdown lockItemShutdown(ItemJobs items, ApplicationContext context) {
+		return new ItemShutdown(items, context);
+	}
+
+	@Bean
+	ScheduledJobs lockJobs(ScheduledRuns runs, ItemJobs items, ObjectProvider<LeaseNodes> nodes,
+			ApplicationContext context) {
+		return new ScheduledJobs(runs, items, context,
+				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
+	}
+
+	static ScheduledJobReader schedules(ConfigurableBeanFactory beanFactory) {
+		return new ScheduledJobReader(new EmbeddedValueResolver(beanFactory));
+	}
+
+}

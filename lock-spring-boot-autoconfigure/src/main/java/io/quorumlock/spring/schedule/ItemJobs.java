@@ -1,0 +1,175 @@
+package io.quorumlock.spring.schedule;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockManager;
+import io.quorumlock.LockName;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.JobName;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.method.AnnotationLookup;
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.scheduler.TaskCall;
+import io.quorumlock.spring.scheduler.TaskOwner;
+import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.scheduler.TaskTiming;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The scheduled methods that pass items to {@link Jobs#forEach}. They have no lock, so
+ * they are recognized by their code, by {@link JobName}, or at their first such call.
+ * Thread-safe.
+ */
+public final class ItemJobs implements SmartInitializingSingleton {
+
+	private final ScheduledRuns runs;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ScheduledJobReader reader;
+
+	private final Function<LockName, LeaseRequest> requests;
+
+	/** The job of each method, which is empty if it runs all items on every instance. */
+	private final Map<BeanMethod, Optional<ItemJob>> jobs = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates the jobs.
+	 * @param requests returns the request for an item's lock, with the configured times
+	 */
+	public ItemJobs(ScheduledRuns runs, ConfigurableListableBeanFactory beans, ScheduledJobReader reader,
+			Function<LockName, LeaseRequest> requests) {
+		this.runs = runs;
+		this.beans = beans;
+		this.reader = reader;
+		this.requests = requests;
+		runs.host().tap().onCall(this::begin);
+	}
+
+	/**
+	 * Finds the jobs before their first call, so that a nightly job can be paused by day,
+	 * and is caught up after a start.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		Set<String> users = Stream.of(this.beans.getBeanNamesForType(Jobs.class, false, false))
+			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
+			.collect(Collectors.toSet());
+		for (String name : Stream.concat(users.stream(), this.runs.host().tap().beansWithTasks()).sorted().toList()) {
+			Object bean = this.beans.getSingleton(name);
+			if (bean != null) {
+				Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(bean));
+				TaskOwners.scheduledMethods(type)
+					.stream()
+					.filter((method) -> !hasLock(type, method)
+							&& (AnnotatedElementUtils.hasAnnotation(method, JobName.class)
+									|| (users.contains(name) && ForEachCalls.isIn(method))))
+					.forEach((method) -> job(name, type, method));
+			}
+		}
+	}
+
+	/**
+	 * Opens the round before the method runs, so that its query for ids is part of it.
+	 */
+	private void begin(TaskCall mark) {
+		TaskOwner owner = mark.slot().owner();
+		if (owner != null && mark.slot().timing().kind() != TaskTiming.Kind.ONCE) {
+			this.jobs.getOrDefault(new BeanMethod(owner.bean(), owner.method()), Optional.empty())
+				.ifPresent((job) -> call(job, mark));
+		}
+	}
+
+	/**
+	 * Returns the scheduler's call on this thread.
+	 * @return the call, or {@code null} if the method was called by hand or holds a lock
+	 */
+	@Nullable RoundCall current() {
+		TaskCall mark = TaskCall.current();
+		if (mark == null || mark.slot().timing().kind() == TaskTiming.Kind.ONCE || !LeaseScope.all().isEmpty()) {
+			return null;
+		}
+		TaskOwner owner = mark.slot().owner();
+		Assert.state(owner != null,
+				"forEach() cannot tell when its items are due. Call it in a plain method that is @Scheduled");
+		Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(owner.target()));
+		return hasLock(type, owner.method()) ? null
+				: job(owner.bean(), type, owner.method()).map((job) -> call(job, mark)).orElse(null);
+	}
+
+	private RoundCall call(ItemJob job, TaskCall mark) {
+		return mark.attachment(job, RoundCall.class,
+				() -> new RoundCall(this.runs.host(), job.watch(), job.queue(), mark));
+	}
+
+	private static boolean hasLock(Class<?> type, Method method) {
+		return AnnotationLookup.find(DistributedLock.class, type, method) != null
+				|| AnnotationLookup.find(LeaderOnly.class, type, method) != null
+				|| MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+					.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
+	}
+
+	private Optional<ItemJob> job(String bean, Class<?> type, Method method) {
+		BeanMethod key = new BeanMethod(bean, method);
+		Optional<ItemJob> known = this.jobs.get(key);
+		return (known != null) ? known : this.jobs.computeIfAbsent(key, (first) -> add(key, type));
+	}
+
+	private Optional<ItemJob> add(BeanMethod call, Class<?> type) {
+		Method method = call.method();
+		boolean isShared = this.jobs.keySet().stream().anyMatch((other) -> other.method().equals(method));
+		if (isShared || !this.beans.containsSingleton(call.bean()) || ScheduledJobReader.isAsync(type, method)) {
+			throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(type, method,
+					"it calls forEach(), but is @Async or does not belong to exactly one singleton",
+					"Remove @Async, as forEach() returns at once, and give each bean a scheduled method of its own")));
+		}
+		ScheduledJob job = this.reader.read(method.getDeclaringClass(), method, OnMissed.RUN, (mistake) -> {
+			throw new InvalidAnnotationException(List.of(mistake));
+		});
+		JobWatch watch = (job != null) ? this.runs.registry().add(job, JobLock.ITEMS, call) : null;
+		if (job == null || watch == null || !job.isEnabled()) {
+			return Optional.empty();
+		}
+		JobHost host = this.runs.host();
+		ItemQueue queue = new ItemQueue(watch.job(), host,
+				() -> new ItemRunner(watch.job(), host, this.beans.getBean(LockManager.class), this.requests));
+		watch.watch(queue);
+		return Optional.of(new ItemJob(watch, queue));
+	}
+
+	LeaseRequest request(LockName item) {
+		return this.requests.apply(item);
+	}
+
+	List<ItemJob> all() {
+		return this.jobs.values().stream().flatMap(Optional::stream).toList();
+	}
+
+	/** A job with items. */
+	record ItemJob(JobWatch watch, ItemQueue queue) {
+	}
+
+}

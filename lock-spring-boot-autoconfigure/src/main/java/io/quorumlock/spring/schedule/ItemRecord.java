@@ -1,0 +1,72 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.node.Words;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last run of an item, which is saved with the item's lock. The first line is a
+ * {@link Run} as version 0.3 saves it. The second line is part of the instance's name for
+ * that version, which never looks at it.
+ *
+ * @param attempt when the round began, or {@code null} if version 0.3 has saved the run
+ * @param done the steps that have succeeded
+ * @param error the error of the step that has failed, or {@code null}
+ */
+record ItemRecord(Run run, @Nullable Instant attempt, List<ItemStep.Id> done, @Nullable String error) {
+
+	/** The number of steps that an item can have, so that its record is short enough. */
+	static final int MAX_STEPS = 30;
+
+	ItemRecord {
+		error = (error != null) ? PastRun.firstLine(error, PastRun.MAX_ERROR_BYTES) : null;
+	}
+
+	static ItemRecord parse(String text) {
+		String[] lines = text.split("\n", 2);
+		Run run = Run.parse(lines[0]);
+		ItemRecord parsed = (lines.length < 2) ? null : Words.read(lines[1], (words) -> {
+			Instant attempt = Instant.ofEpochMilli(words.number());
+			List<ItemStep.Id> done = words.optional()
+				.stream()
+				.flatMap((steps) -> Stream.of(steps.split(",")))
+				.map(ItemStep.Id::parse)
+				.toList();
+			String error = words.rest();
+			return new ItemRecord(run, attempt, done, error.isEmpty() ? null : error);
+		});
+		return (parsed != null) ? parsed : new ItemRecord(run, null, List.of(ItemStep.Id.OF_FORMER_VERSION), null);
+	}
+
+	String text() {
+		if (this.attempt == null) {
+			return this.run.text();
+		}
+		String steps = this.done.stream()
+			.skip(Math.max(0, this.done.size() - MAX_STEPS))
+			.map(ItemStep.Id::text)
+			.collect(Collectors.joining(","));
+		return this.run.text() + "\n" + Words.join(this.attempt.toEpochMilli(), steps.isEmpty() ? null : steps,
+				Objects.toString(this.error, ""));
+	}
+
+	/**
+	 * Returns the record as it counts for a round with the same scheduled time. A round
+	 * that repeats a failed one gives failed items another attempt.
+	 * @return the record, or {@code null} if nothing of it counts
+	 */
+	@Nullable ItemRecord in(PastRun round, boolean isRepeat) {
+		if (this.attempt == null) {
+			// Version 0.3 does not save whether the item has failed
+			return (isRepeat && this.run.startedAt().isBefore(round.startedAt())) ? null : this;
+		}
+		return (isRepeat && this.attempt.isBefore(round.startedAt()))
+				? new ItemRecord(this.run, this.attempt, this.done, null) : this;
+	}
+
+}

@@ -1,0 +1,119 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.scheduler.SchedulerTap;
+import io.quorumlock.spring.scheduler.TaskOwner;
+import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.time.TimeSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * What the jobs of an application share: the store, Spring's scheduler, and the state of
+ * the application. Thread-safe.
+ */
+public final class JobHost {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobHost.class);
+
+	private final BeanFactory beans;
+
+	private final JobStore store;
+
+	private final SchedulerTap tap;
+
+	private final BooleanSupplier ending;
+
+	private final Predicate<String> leads;
+
+	private final List<JobListener> listeners = new CopyOnWriteArrayList<>();
+
+	private volatile boolean stopped;
+
+	/**
+	 * Creates the host.
+	 * @param ending tells whether the application is shutting down
+	 * @param leads tells whether this instance is the leader of a role
+	 */
+	public JobHost(BeanFactory beans, JobStore store, SchedulerTap tap, BooleanSupplier ending,
+			Predicate<String> leads) {
+		this.beans = beans;
+		this.store = store;
+		this.tap = tap;
+		this.ending = ending;
+		this.leads = leads;
+	}
+
+	BeanFactory beans() {
+		return this.beans;
+	}
+
+	JobStore store() {
+		return this.store;
+	}
+
+	TimeSource time() {
+		return this.store.time();
+	}
+
+	SchedulerTap tap() {
+		return this.tap;
+	}
+
+	List<JobListener> listeners() {
+		return this.listeners;
+	}
+
+	boolean isEnding() {
+		return this.ending.getAsBoolean();
+	}
+
+	/** Whether the application is stopped or ending, so that no new work may begin. */
+	boolean isStopped() {
+		return this.stopped || isEnding();
+	}
+
+	void setStopped(boolean stopped) {
+		this.stopped = stopped;
+	}
+
+	boolean leads(String role) {
+		return this.leads.test(role);
+	}
+
+	void ended(JobState job, PastRun.Outcome outcome, Duration duration) {
+		this.listeners.forEach((listener) -> listener.ended(job.name(), outcome, duration));
+	}
+
+	/**
+	 * Returns a slot that calls a method on a thread of its own. It serves an operator if
+	 * Spring does not schedule the method on this instance.
+	 */
+	TaskSlot withoutScheduler(JobState job, BeanMethod method) {
+		return this.tap.withoutScheduler(new TaskOwner(method.bean(), method, method.method()), () -> {
+			try {
+				method.call(this.beans);
+			}
+			catch (Throwable ex) {
+				ReflectionUtils.rethrowRuntimeException(ex);
+			}
+		}, (task) -> time().start(ScheduledRuns.THREADS, () -> {
+			try {
+				task.run();
+			}
+			catch (RuntimeException ex) {
+				logger.atError().addKeyValue("job", job.name()).setCause(ex).log("{} failed", method);
+			}
+		}));
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.quorumlock.spring.schedule;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import io.quorumlock.Lease;
+
+/**
+ * Reads and saves the last run and the history of a job, for a holder of the job's lock.
+ *
+ * @param leases returns the lease with which the texts of a key are saved
+ */
+record JobLedger(List<String> keys, Function<String, Lease> leases) {
+
+	CompletableFuture<JobView> read() {
+		return JobView.read(this.keys, (key, text) -> this.leases.apply(key).checkpoint(text).readAsync());
+	}
+
+	CompletableFuture<?> save(Run run) {
+		return JobStore.all(this.keys,
+				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), Run.RETENTION));
+	}
+
+	/** Leaves the history alone if a newer version has saved it. */
+	CompletableFuture<?> save(RunHistory history) {
+		String text = history.text();
+		return JobStore.all(history.isOfNewerVersion() ? List.<String>of() : this.keys,
+				(key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)).saveAsync(text, Run.RETENTION));
+	}
+
+}

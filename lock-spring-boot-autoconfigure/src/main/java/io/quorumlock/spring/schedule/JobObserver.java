@@ -1,0 +1,113 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.quorumlock.Claim;
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.spring.scheduler.TaskSlot;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what the store has about jobs without taking their locks. No method blocks. */
+record JobObserver(JobStore store) {
+
+	/** Brings a job's pause, runs and progress up to date. */
+	CompletableFuture<?> refresh(JobState job) {
+		return JobStore.attempt(() -> {
+			long version = job.version();
+			return CompletableFuture.allOf(job.pauses().refresh(),
+					view(job).thenAccept((view) -> job.sawAsObserver(view, version)), progress(job));
+		});
+	}
+
+	private CompletableFuture<JobView> view(JobState job) {
+		LockName lock = job.lock(job.keys().runs().get(0));
+		if (lock == null) {
+			return CompletableFuture.completedFuture(JobView.EMPTY);
+		}
+		Supplier<CompletableFuture<JobView>> read = () -> JobView.read(job.keys().runs(),
+				(key, text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text));
+		return read.get().thenCompose((view) -> {
+			if (job.hasItems() || !view.history().isRunning()) {
+				return CompletableFuture.completedFuture(view);
+			}
+			// An instance that has died could not say so. The second look is for a run
+			// that has just ended
+			return this.store.owner(lock)
+				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
+					.isEmpty()
+							? CompletableFuture.completedFuture(view)
+							: read.get()
+								.thenApply(
+										(again) -> again.history().equals(view.history()) ? again.settled() : again));
+		});
+	}
+
+	private static boolean hasLeft(PastRun run, OwnerReport report) {
+		Claim holder = report.holder();
+		return holder == null || !holder.instanceId().startsWith(run.instance());
+	}
+
+	private CompletableFuture<?> progress(JobState job) {
+		if (!job.hasItems() || !this.store.canBeQueried()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.store.query(LockName.ofJob(job.keys().control().get(0)), RoundProgress.KEY)
+			.thenAccept((saved) -> job.sawProgress(saved.map((text) -> RoundProgress.read(text.text())).orElse(null)));
+	}
+
+	/**
+	 * Describes a job from what this instance has last seen.
+	 * @param slot the job's schedule in Spring, or {@code null} if it has none here
+	 */
+	JobStatus status(JobState job, @Nullable TaskSlot slot) {
+		JobView view = job.view();
+		JobTiming timing = job.timing(view);
+		JobPause pause = job.pauses().current();
+		Duration overdue = (pause == null && slot != null) ? timing.overdue(slot.timing().notBefore()) : null;
+		Run.Last last = view.last();
+		Instant next = (last != null || job.job().zone() != null) ? timing.next() : null;
+		if (job.method() == null && slot != null && slot.planned() != null) {
+			next = slot.planned();
+		}
+		RoundProgress progress = job.progress();
+		return new JobStatus(job.name(), job.keys().id(), job.declared().role(), job.job().describe(), job.job().zone(),
+				state(view, pause, overdue), overdue, (last != null) ? last.run().succeeded(view.succeededAt()) : null,
+				next, sinceSuccess(view, timing.now()), pause,
+				(progress != null) ? progress.summary(timing.now()) : null, view.history().runs());
+	}
+
+	private static JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {
+		if (pause != null) {
+			return JobStatus.State.PAUSED;
+		}
+		if (overdue != null) {
+			return JobStatus.State.OVERDUE;
+		}
+		if (view.history().isRunning()) {
+			return JobStatus.State.RUNNING;
+		}
+		PastRun latest = view.latestRun();
+		return (latest != null && latest.outcome() == PastRun.Outcome.FAILED) ? JobStatus.State.FAILED
+				: JobStatus.State.WAITING;
+	}
+
+	/**
+	 * Counts from the age of the last run, so that this instance's clock may be wrong.
+	 */
+	private static @Nullable Duration sinceSuccess(JobView view, Instant now) {
+		Instant succeededAt = view.succeededAt();
+		if (succeededAt == null) {
+			return null;
+		}
+		Run.Last last = view.last();
+		Duration since = (last != null) ? Duration.between(succeededAt, last.run().endedAt()).plus(last.age())
+				: Duration.between(succeededAt, now);
+		return since.isNegative() ? Duration.ZERO : since;
+	}
+
+}

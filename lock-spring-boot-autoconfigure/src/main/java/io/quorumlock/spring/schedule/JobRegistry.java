@@ -1,0 +1,162 @@
+package io.quorumlock.spring.schedule;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LockName;
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.method.call.BeanMethod;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+
+/** The jobs of an application, and the names by which they are known. Thread-safe. */
+final class JobRegistry {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
+
+	private final JobHost host;
+
+	/** By class and method, including the jobs whose cron is disabled. */
+	private final ConcurrentMap<String, JobWatch> jobs = new ConcurrentSkipListMap<>();
+
+	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
+
+	JobRegistry(JobHost host) {
+		this.host = host;
+	}
+
+	/**
+	 * Adds a job. Methods of a prototype, or of several beans that have the same class,
+	 * cannot be told apart, so they run on every instance.
+	 * @return the job, or {@code null} if the method runs on every instance
+	 */
+	synchronized @Nullable JobWatch add(ScheduledJob job, JobLock lock, BeanMethod method) {
+		JobWatch former = this.jobs.get(job.method());
+		BeanMethod formerMethod = (former != null) ? former.job().method() : null;
+		if (formerMethod != null && formerMethod.bean().equals(method.bean())) {
+			return former;
+		}
+		boolean isPrototype = isPrototype(method.bean());
+		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
+			requireUniqueName(job, method.method());
+			return put(new JobState(job, lock, method, this.host.store()));
+		}
+		this.ambiguous.add(job.method());
+		this.jobs.remove(job.method());
+		if (job.isEnabled()) {
+			logger.warn(
+					isPrototype
+							? "Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
+									+ "Make the bean a singleton"
+							: "Several beans, one of which is '{}', have the scheduled method {}, so it runs on every "
+									+ "instance. Give each of these beans a class of its own",
+					method.bean(), job.method());
+		}
+		return null;
+	}
+
+	/** Adds a job that was registered in code, in place of a disabled one. */
+	synchronized JobWatch addFromCode(ScheduledJob job, LockName lock) {
+		JobWatch former = this.jobs.get(job.method());
+		if (former != null && former.job().job().isEnabled()) {
+			return former;
+		}
+		// Other such jobs may have the same lock, and are not known yet
+		return put(new JobState(job, new JobLock(null, lock, null, false), null, this.host.store()));
+	}
+
+	private JobWatch put(JobState job) {
+		JobWatch watch = new JobWatch(job, this.host);
+		this.jobs.put(job.job().method(), watch);
+		if (job.declared().name() != null || job.job().explicitName() != null) {
+			identify();
+		}
+		if (job.job().isEnabled()) {
+			this.host.listeners().forEach((listener) -> listener.added(job.name()));
+		}
+		return watch;
+	}
+
+	/** Gives each job the name of its lock, unless another job has that lock or name. */
+	private void identify() {
+		Map<String, Long> uses = all().stream()
+			.map(JobWatch::job)
+			.flatMap((job) -> Stream.of(job.declared().name(), job.job().explicitName()).distinct())
+			.filter(Objects::nonNull)
+			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+		for (JobWatch watch : all()) {
+			String name = watch.job().declared().name();
+			watch.job().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
+		}
+	}
+
+	private void requireUniqueName(ScheduledJob job, Method method) {
+		for (JobWatch other : all()) {
+			if (other.job().name().equals(job.name())) {
+				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
+						"its job has the name \"" + job.name() + "\", and so has " + other.job().job().method(),
+						"Give each job a @JobName of its own")));
+			}
+		}
+	}
+
+	/** Calling such a method would create, and schedule, another instance of its bean. */
+	private boolean isPrototype(String bean) {
+		BeanFactory beans = this.host.beans();
+		String target = ScopedProxyUtils.getTargetBeanName(bean);
+		return beans.containsBean(target) ? beans.isPrototype(target)
+				: beans.containsBean(bean) && beans.isPrototype(bean);
+	}
+
+	/** Returns the job of a method, or {@code null} if it runs on every instance. */
+	@Nullable JobWatch get(ScheduledJob job) {
+		JobWatch watch = this.jobs.get(job.method());
+		return (watch != null && watch.job().job().isEnabled()) ? watch : null;
+	}
+
+	Collection<JobWatch> all() {
+		return this.jobs.values();
+	}
+
+	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
+	List<JobWatch> enabled() {
+		return all().stream()
+			.filter((watch) -> watch.job().job().isEnabled())
+			.sorted(Comparator.comparing((watch) -> watch.job().name()))
+			.toList();
+	}
+
+	/** Finds a job by its name, by a unique end of its class and method, or by its id. */
+	JobWatch find(String name) {
+		List<JobWatch> enabled = enabled();
+		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
+				(job) -> job.job().method().equals(name), (job) -> job.job().method().endsWith("." + name),
+				(job) -> job.keys().id().equals(name));
+		for (Predicate<JobState> way : ways) {
+			List<JobWatch> found = enabled.stream().filter((watch) -> way.test(watch.job())).toList();
+			if (found.size() == 1) {
+				return found.get(0);
+			}
+		}
+		throw new IllegalArgumentException(
+				"Name one of the scheduled methods " + enabled.stream().map((watch) -> watch.job().name()).toList());
+	}
+
+}

@@ -1,0 +1,235 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.scheduler.CallReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a job is due, from its schedules and from what the store has at one
+ * moment.
+ *
+ * @param inForceSince the time before which the schedules do not apply, or {@code null}
+ * if they have applied since the last run
+ */
+record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Instant inForceSince, Instant now) {
+
+	/** A job is overdue when it is late by more than this. */
+	static final Duration GRACE = Duration.ofSeconds(10);
+
+	/** Returns when the job is due next: in the past if it is due, null for never. */
+	@Nullable Instant next() {
+		return earliest(this::next);
+	}
+
+	private @Nullable Instant next(Schedule schedule) {
+		Run.Last last = this.view.last();
+		if (last == null) {
+			return schedule.first(Objects.requireNonNullElse(this.inForceSince, this.now));
+		}
+		return inForce(schedule, schedule.next(last, this.now));
+	}
+
+	/** Moves a time from before the schedule was in force to the first one since. */
+	private @Nullable Instant inForce(Schedule schedule, @Nullable Instant time) {
+		if (time == null || this.inForceSince == null || time.isAfter(this.inForceSince)) {
+			return time;
+		}
+		return schedule.first(this.inForceSince);
+	}
+
+	private @Nullable Instant earliest(Function<Schedule, @Nullable Instant> time) {
+		return this.job.schedules()
+			.stream()
+			.flatMap((schedule) -> Stream.ofNullable(time.apply(schedule)))
+			.min(Instant::compareTo)
+			.orElse(null);
+	}
+
+	/** Returns the run that a call begins, or {@code null} if the job is not due. */
+	@Nullable DueRun due(CallReason reason) {
+		if (reason == CallReason.OPERATOR) {
+			return forOperator();
+		}
+		if (reason == CallReason.CATCH_UP && !catchesUp()) {
+			return null;
+		}
+		DueRun scheduled = scheduled(reason == CallReason.TICK);
+		PastRun unfinished = catchesUp() ? unfinished() : null;
+		if (unfinished != null) {
+			return (scheduled != null) ? including(scheduled, unfinished) : again(unfinished);
+		}
+		if (scheduled == null && reason == CallReason.TICK && this.view.last() == null) {
+			return new DueRun(run(this.job.schedules().get(0).present(this.now), null), false, null);
+		}
+		return scheduled;
+	}
+
+	private DueRun forOperator() {
+		PastRun unfinished = unfinished();
+		if (unfinished != null) {
+			DueRun scheduled = catchesUp() ? scheduled(false) : null;
+			return (scheduled != null) ? including(scheduled, unfinished) : again(unfinished);
+		}
+		DueRun repeat = afterFailure();
+		if (repeat != null) {
+			return repeat;
+		}
+		Run.Last last = this.view.last();
+		Instant due = this.now;
+		if (this.hasItems && last != null && !last.run().dueAt().isAfter(due.plus(Schedule.LARGEST_SKEW))) {
+			// Items do not run for a round that is older than their last one
+			due = Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
+		}
+		return new DueRun(run(due, missedBefore(due)), false, null);
+	}
+
+	/** Returns the run that repeats the latest one if that has failed, or else null. */
+	@Nullable DueRun afterFailure() {
+		PastRun latest = this.view.latestRun();
+		boolean hasFailed = latest != null && latest.outcome() == PastRun.Outcome.FAILED && latest.hasEnded();
+		return (latest != null && hasFailed) ? again(latest) : null;
+	}
+
+	private DueRun again(PastRun former) {
+		Run.Last last = this.view.last();
+		return new DueRun(run(former.dueAt(), former.missedSince()),
+				last != null && !former.dueAt().isAfter(last.run().dueAt()), null);
+	}
+
+	/** A run also stands for one that was cut short under a former schedule. */
+	private DueRun including(DueRun scheduled, PastRun unfinished) {
+		if (this.inForceSince == null || unfinished.dueAt().isAfter(this.inForceSince)) {
+			return scheduled;
+		}
+		return new DueRun(
+				run(scheduled.run().dueAt(), Objects.requireNonNullElse(unfinished.missedSince(), unfinished.dueAt())),
+				false, null);
+	}
+
+	private @Nullable PastRun unfinished() {
+		PastRun latest = this.view.latestRun();
+		return (latest != null && !this.hasItems && latest.outcome() == PastRun.Outcome.CUT_SHORT) ? latest : null;
+	}
+
+	private @Nullable DueRun scheduled(boolean isTick) {
+		Instant due = null;
+		Instant skipped = null;
+		for (Schedule schedule : this.job.schedules()) {
+			Instant next = next(schedule);
+			// An instance that opened rounds early would do all their work
+			boolean mayBeEarly = isTick && (!this.hasItems || schedule instanceof Schedule.Cron);
+			Instant limit = this.now.plus(mayBeEarly ? schedule.tolerance() : Duration.ZERO);
+			if (next != null && !next.isAfter(limit)) {
+				boolean beginsNow = this.view.last() == null && schedule.isRelative();
+				Instant latest = beginsNow ? this.now : schedule.latest(next, limit);
+				due = (due == null || latest.isAfter(due)) ? latest : due;
+				skipped = (skipped == null && !beginsNow && latest.isAfter(next)) ? next : skipped;
+			}
+		}
+		return (due != null) ? new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : skipped) : null;
+	}
+
+	private @Nullable Instant missedBefore(Instant due) {
+		Run.Last last = this.view.last();
+		Instant first = earliest((schedule) -> {
+			if (last == null) {
+				return schedule.isRelative() ? null : next(schedule);
+			}
+			return inForce(schedule, schedule.missed(last.run(), due));
+		});
+		return (catchesUp() && first != null && first.plusMillis(1).isBefore(due)) ? first : null;
+	}
+
+	/** Returns the run of an item for a round, given the item's last run. */
+	ScheduledRun ofItem(Instant due) {
+		return run(due, (this.view.last() != null) ? missedBefore(due) : null);
+	}
+
+	private static ScheduledRun run(Instant due, @Nullable Instant missedSince) {
+		return new ScheduledRun(due.truncatedTo(ChronoUnit.MILLIS),
+				Optional.ofNullable(missedSince).map((since) -> since.truncatedTo(ChronoUnit.MILLIS)));
+	}
+
+	/**
+	 * Returns when one more call should be handed to the scheduler if the job has not run
+	 * by then. Where Spring's own call is near, it goes first.
+	 * @param isRefused whether Spring's call for this time has already come in vain
+	 * @return the time, or {@code null} if the job is left to Spring
+	 */
+	@Nullable Instant callAt(boolean isRefused) {
+		if (!catchesUp() || this.view.newerFormat().isPresent()) {
+			return null;
+		}
+		PastRun unfinished = unfinished();
+		if (unfinished != null) {
+			return Collections.min(List.of(unfinished.startedAt(), this.now));
+		}
+		return earliest((schedule) -> {
+			Instant next = next(schedule);
+			if (next == null) {
+				return null;
+			}
+			// Spring counts a rate or a delay from the start of each instance, so the
+			// first instance would get all items
+			boolean isExact = isRefused || (this.hasItems && schedule.isRelative() && this.view.last() != null);
+			if (!isExact && this.view.last() == null) {
+				return next.plus(Schedule.TOLERANCE);
+			}
+			return next.plus(isExact ? Schedule.TIMER_ERROR : schedule.patience());
+		});
+	}
+
+	/**
+	 * Returns for how long the job has been late, or {@code null} if it is not overdue. A
+	 * run in progress is late when it has outlasted the following scheduled time and
+	 * twice the longest run in the history.
+	 * @param notBefore the end of the initial delay on this instance
+	 */
+	@Nullable Duration overdue(Instant notBefore) {
+		List<Instant> limits = new ArrayList<>();
+		List<PastRun> runs = this.view.history().runs();
+		Duration longest = runs.stream()
+			.flatMap((run) -> Stream.ofNullable(run.duration()))
+			.max(Duration::compareTo)
+			.orElse(Duration.ZERO);
+		List<PastRun> running = runs.stream().filter((run) -> isRunning(run, this.hasItems)).toList();
+		for (PastRun run : running) {
+			Stream.ofNullable(earliest((schedule) -> schedule.following(run)))
+				.forEach((next) -> limits
+					.add(Collections.max(List.of(next, run.startedAt().plus(longest.multipliedBy(2))))));
+		}
+		if ((running.isEmpty() || this.hasItems) && this.view.newerFormat().isEmpty()) {
+			Stream.ofNullable(next()).forEach(limits::add);
+			Stream.ofNullable(catchesUp() ? unfinished() : null).map(PastRun::dueAt).forEach(limits::add);
+		}
+		return limits.stream()
+			.min(Instant::compareTo)
+			.map((limit) -> Duration.between(Collections.max(List.of(limit, notBefore)), this.now))
+			.filter((late) -> late.compareTo(GRACE) > 0)
+			.map((late) -> late.truncatedTo(ChronoUnit.MILLIS))
+			.orElse(null);
+	}
+
+	/** A round goes on after one of its items has failed. */
+	private boolean isRunning(PastRun run, boolean isRound) {
+		return run.outcome() == PastRun.Outcome.RUNNING || (isRound && run.equals(this.view.latestRun())
+				&& run.outcome() == PastRun.Outcome.FAILED && !run.hasEnded());
+	}
+
+	private boolean catchesUp() {
+		return this.job.onMissed() == OnMissed.RUN;
+	}
+
+}

@@ -1,0 +1,129 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.node.StoredFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the store has about the runs of a job.
+ *
+ * @param last the last run that has ended, or for items the last round that was opened
+ * @param newerFormat the format of the last run if a newer version has saved it
+ */
+record JobView(Run.@Nullable Last last, RunHistory history, OptionalInt newerFormat) {
+
+	static final JobView EMPTY = new JobView(null, RunHistory.EMPTY, OptionalInt.empty());
+
+	/** Texts whose ages differ by less may have been read at different moments. */
+	private static final Duration SAME_AGE = Duration.ofSeconds(1);
+
+	/**
+	 * Reads the last run and the history under all keys at once.
+	 * @param reader reads a text, given the job's key and the key of the text
+	 */
+	static CompletableFuture<JobView> read(List<String> keys,
+			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
+		return JobStore.all(keys, (key) -> reader.apply(key, key))
+			.thenCombine(JobStore.all(keys, (key) -> reader.apply(key, RunHistory.key(key))), JobView::of);
+	}
+
+	static JobView of(List<Optional<Checkpoint.Saved>> runs, List<Optional<Checkpoint.Saved>> histories) {
+		RunHistory history = RunHistory.of(latest(histories, (text) -> RunHistory.read(text).changedAt()));
+		OptionalInt newer = runs.stream()
+			.flatMap(Optional::stream)
+			.flatMapToInt((saved) -> StoredFormat.newerThan(Run.FORMAT, saved.text()).stream())
+			.max();
+		return new JobView(
+				newer.isPresent() ? null
+						: latest(runs, (text) -> Run.parse(text).endedAt()).map(Run.Last::of).orElse(null),
+				history, newer);
+	}
+
+	/**
+	 * Chooses the text that was saved last. The store's clock decides where it can, as
+	 * the clocks of the instances may differ.
+	 */
+	static Optional<Checkpoint.Saved> latest(List<Optional<Checkpoint.Saved>> texts,
+			Function<String, Instant> savedAt) {
+		return texts.stream().flatMap(Optional::stream).reduce((one, other) -> {
+			if (one.text().equals(other.text())) {
+				return one;
+			}
+			Duration older = one.age().minus(other.age());
+			int order = (older.abs().compareTo(SAME_AGE) > 0) ? 0
+					: savedAt.apply(other.text()).compareTo(savedAt.apply(one.text()));
+			return (order > 0 || (order == 0 && older.compareTo(Duration.ZERO) > 0)) ? other : one;
+		});
+	}
+
+	boolean isEmpty() {
+		return equals(EMPTY);
+	}
+
+	JobView with(RunHistory changed) {
+		return new JobView(this.last, changed, this.newerFormat);
+	}
+
+	JobView with(Run ended) {
+		return new JobView(new Run.Last(ended, Duration.ZERO), this.history, OptionalInt.empty());
+	}
+
+	JobView olderBy(Duration time) {
+		Run.Last known = this.last;
+		return (known == null) ? this
+				: new JobView(new Run.Last(known.run(), known.age().plus(time)), this.history, this.newerFormat);
+	}
+
+	/**
+	 * Returns the view for somebody who knows that no run is in progress. A run that the
+	 * history shows as running was cut short, unless it has been saved as the last run.
+	 */
+	JobView settled() {
+		Run saved = (this.last != null) ? this.last.run() : null;
+		return with(this.history.change((run) -> run.outcome() == PastRun.Outcome.RUNNING, (run) -> {
+			if (saved == null || !saved.startedAt().equals(run.startedAt())) {
+				return run.ended(null, PastRun.Outcome.CUT_SHORT, null);
+			}
+			return run.ended(saved.endedAt(),
+					saved.endedAt().equals(saved.succeededAt()) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.ENDED,
+					null);
+		}));
+	}
+
+	/**
+	 * Returns the latest entry of the history, unless an instance that keeps no history
+	 * has run the job since.
+	 */
+	@Nullable PastRun latestRun() {
+		PastRun latest = this.history.runs().stream().findFirst().orElse(null);
+		return (latest != null && this.last != null && this.last.run().startedAt().isAfter(latest.startedAt())) ? null
+				: latest;
+	}
+
+	/** Returns the latest round of a job with items, even if the history lacks it. */
+	@Nullable PastRun latestRound() {
+		PastRun latest = latestRun();
+		return (latest != null || this.last == null) ? latest : PastRun.begun(this.last.run(), null);
+	}
+
+	/** Returns when a run last succeeded, by the clock of the instance that ran it. */
+	@Nullable Instant succeededAt() {
+		return Stream
+			.concat(this.history.succeededAt().stream(),
+					Stream.ofNullable((this.last != null) ? this.last.run().succeededAt() : null))
+			.max(Instant::compareTo)
+			.orElse(null);
+	}
+
+}

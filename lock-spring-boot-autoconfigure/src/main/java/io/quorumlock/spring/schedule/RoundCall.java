@@ -1,0 +1,216 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.LockException;
+import io.quorumlock.LockName;
+import io.quorumlock.job.RunScope;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.scheduler.TaskCall;
+import io.quorumlock.spring.scheduler.TaskSlot;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A call by the scheduler of a method that passes items to {@code forEach}. It opens a
+ * round if one is due, and otherwise joins the latest one. Only the scheduler's thread
+ * uses it.
+ */
+final class RoundCall {
+
+	private final JobHost host;
+
+	private final JobWatch watch;
+
+	private final JobState job;
+
+	private final ItemQueue queue;
+
+	private final TaskCall mark;
+
+	/** The round, or {@code null} if the job is paused or the store has not answered. */
+	private final @Nullable ItemRound round;
+
+	/** The actions that each item has been passed with. */
+	private final Map<LockName, List<Action>> passed = new HashMap<>();
+
+	RoundCall(JobHost host, JobWatch watch, ItemQueue queue, TaskCall mark) {
+		this.host = host;
+		this.watch = watch;
+		this.job = watch.job();
+		this.queue = queue;
+		this.mark = mark;
+		ItemRound joined = join();
+		this.round = joined;
+		if (joined != null) {
+			RunScope scope = new RunScope(
+					new ScheduledRun(joined.dueAt(), Optional.ofNullable(joined.entry().missedSince())));
+			mark.onEnd((failure) -> {
+				scope.close();
+				queue.endCall(joined, failure);
+				watch.plan();
+			});
+		}
+	}
+
+	private @Nullable ItemRound join() {
+		CallReason reason = this.mark.reason();
+		this.watch.begin();
+		try {
+			JobStore.await(this.job.register());
+			if (JobStore.await(this.job.pauses().refresh()) && reason != CallReason.OPERATOR) {
+				this.watch.decided();
+				return null;
+			}
+			JobView view = JobStore.await(this.host.store().locked(this.job.keys().control(), this::open));
+			PastRun entry = view.newerFormat().isEmpty() ? view.latestRound() : null;
+			// Spring's own calls join a round that is over, as they may bring other items
+			if (entry == null || (reason == CallReason.CATCH_UP && entry.duration() != null)) {
+				return null;
+			}
+			TaskSlot slot = this.mark.slot();
+			return this.queue.beginCall(entry, view,
+					(reason == CallReason.OPERATOR) ? this.job.pauses().current() : null,
+					(failure) -> slot.execute(() -> ReflectionUtils.rethrowRuntimeException(failure)));
+		}
+		catch (LockException ex) {
+			ScheduledCall.refused(this.watch, reason, ex);
+			return null;
+		}
+	}
+
+	private CompletableFuture<JobView> open(Function<String, Lease> leases) {
+		JobLedger ledger = new JobLedger(this.job.keys().runs(), leases);
+		FencingToken token = leases.apply(this.job.keys().control().get(0)).fencingToken();
+		return ledger.read().thenCompose((read) -> {
+			JobView view = this.job.sawAsHolder(read, token);
+			JobTiming timing = this.job.timing(view);
+			DueRun due = ScheduledCall.due(this.watch, timing, this.mark.reason());
+			ScheduledCall.decided(this.watch, timing);
+			if (due == null) {
+				return CompletableFuture.completedFuture(view);
+			}
+			if (this.mark.reason() == CallReason.CATCH_UP) {
+				ScheduledCall.logCatchUp(this.job, due, timing.now());
+			}
+			Instant now = startOfRound(view, timing.now());
+			Run opened = new Run(due.run().dueAt(), now, now, view.succeededAt(), this.host.store().instance());
+			JobView changed = (due.isRepeat() ? view : view.with(opened)).with(due.begin(view.history(), opened));
+			// The round exists once its run is saved, and a report adds a missing entry
+			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history()) : ledger.save(opened)
+				.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
+			return saved.thenApply((done) -> this.job.sawAsHolder(changed, token));
+		});
+	}
+
+	/** Rounds are ordered by their start, even if this instance's clock is behind. */
+	private static Instant startOfRound(JobView view, Instant now) {
+		PastRun latest = view.latestRound();
+		Instant earliest = (latest != null) ? latest.startedAt().plusMillis(1) : now;
+		return (earliest.isAfter(now) && earliest.isBefore(now.plus(Schedule.LARGEST_SKEW))) ? earliest : now;
+	}
+
+	/**
+	 * Passes items to the queue.
+	 * @param site a word for the place in the code that has called {@code forEach}
+	 * @param work the work for each item
+	 * @param action the application's action, from which that work was made
+	 */
+	void offer(String site, Map<LockName, Runnable> work, Object action, int threads) {
+		ItemRound joined = this.round;
+		if (joined == null) {
+			return;
+		}
+		joined.sites().add(site);
+		TaskDecorator decorator = this.mark.slot().decorator();
+		Action added = new Action(site, action);
+		Map<Action, Boolean> sameAsAdded = new IdentityHashMap<>();
+		Map<LockName, ItemStep> steps = new LinkedHashMap<>();
+		work.forEach((item, task) -> {
+			List<Action> former = this.passed.computeIfAbsent(item, (first) -> new ArrayList<>(1));
+			// Pages may overlap
+			if (former.stream().anyMatch((other) -> sameAsAdded.computeIfAbsent(other, added::isSameAs))) {
+				return;
+			}
+			if (former.size() == ItemRecord.MAX_STEPS) {
+				refuse(item.toString(), new IllegalStateException("The item was passed with more than "
+						+ ItemRecord.MAX_STEPS + " different actions in one call. Do those steps in one action"));
+				return;
+			}
+			int repetition = (int) former.stream().filter((other) -> other.site().equals(site)).count();
+			steps.put(item, new ItemStep(new ItemStep.Id(former.size(), site, repetition), decorated(decorator, task)));
+			former.add(added);
+		});
+		this.queue.offer(joined, steps, threads);
+		this.watch.plan();
+	}
+
+	void refuse(String item, RuntimeException refusal) {
+		if (this.round != null) {
+			this.queue.refuse(this.round, item, refusal);
+		}
+	}
+
+	/** The item has failed even if the decorator catches its exception, or skips it. */
+	private static Runnable decorated(TaskDecorator decorator, Runnable task) {
+		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+		AtomicBoolean succeeded = new AtomicBoolean();
+		Runnable decorated = decorator.decorate(() -> {
+			try {
+				task.run();
+				succeeded.set(true);
+			}
+			catch (Throwable ex) {
+				failure.set(ex);
+				throw ex;
+			}
+		});
+		return () -> {
+			succeeded.set(false);
+			failure.set(null);
+			decorated.run();
+			if (!succeeded.get()) {
+				ReflectionUtils.rethrowRuntimeException(
+						Objects.requireNonNullElseGet(failure.get(), () -> new IllegalStateException(
+								"The TaskDecorator did not run the item on the calling thread")));
+			}
+		};
+	}
+
+	private record Action(String site, Object action) {
+
+		/**
+		 * Whether another action does the same. A lambda is a new object each time it is
+		 * evaluated, so this compares its class and the values that it has captured.
+		 */
+		boolean isSameAs(Action other) {
+			Class<?> type = this.action.getClass();
+			if (this.action == other.action || type != other.action.getClass()) {
+				return this.action == other.action;
+			}
+			return Stream.of(type.getDeclaredFields())
+				.allMatch((field) -> field.trySetAccessible() && Objects.equals(
+						ReflectionUtils.getField(field, this.action), ReflectionUtils.getField(field, other.action)));
+		}
+
+	}
+
+}

@@ -1,0 +1,157 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.Lease;
+import io.quorumlock.node.StoredFormat;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes what this instance knows about a job's rounds into the history and the progress.
+ * One write is under way at a time, and a write that fails is repeated. Thread-safe.
+ */
+final class RoundReports {
+
+	private static final Logger logger = LoggerFactory.getLogger(RoundReports.class);
+
+	private static final Duration RETRY = Duration.ofSeconds(1);
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	private final Function<ItemRound, ItemRound.Report> reports;
+
+	private final Supplier<RoundProgress.@Nullable Worker> worker;
+
+	private final Set<ItemRound> changed = new LinkedHashSet<>();
+
+	/** Completes when nothing is left to write, or a write has failed. */
+	private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+
+	private boolean writing;
+
+	RoundReports(JobState job, JobHost host, Function<ItemRound, ItemRound.Report> reports,
+			Supplier<RoundProgress.@Nullable Worker> worker) {
+		this.job = job;
+		this.host = host;
+		this.reports = reports;
+		this.worker = worker;
+	}
+
+	void report(Collection<ItemRound> rounds) {
+		synchronized (this) {
+			this.changed.addAll(rounds);
+			// During a long outage, only the rounds that the history will show are kept
+			for (Iterator<ItemRound> oldest = this.changed.iterator(); this.changed.size() > RunHistory.LENGTH;) {
+				oldest.next();
+				oldest.remove();
+			}
+			if (this.writing || this.changed.isEmpty()) {
+				return;
+			}
+			this.writing = true;
+			this.written = new CompletableFuture<>();
+		}
+		write();
+	}
+
+	synchronized CompletableFuture<Void> written() {
+		return this.written;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void write() {
+		List<ItemRound> rounds;
+		CompletableFuture<Void> done;
+		synchronized (this) {
+			rounds = List.copyOf(this.changed);
+			this.changed.clear();
+			this.writing = !rounds.isEmpty();
+			done = this.written;
+		}
+		if (rounds.isEmpty()) {
+			done.complete(null);
+			return;
+		}
+		Instant now = this.host.time().now();
+		JobStore
+			.attempt(() -> this.host.store().locked(this.job.keys().control(), (leases) -> write(rounds, now, leases)))
+			.whenComplete((saved, failure) -> {
+				if (failure != null) {
+					logger.debug("The history of {} could not be saved", this.job.name(), failure);
+					synchronized (this) {
+						this.changed.addAll(rounds);
+					}
+					done.complete(null);
+				}
+				if (failure == null || !this.host.isEnding()) {
+					this.host.time().schedule((failure == null) ? Duration.ZERO : RETRY, this::write);
+				}
+			});
+	}
+
+	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, Function<String, Lease> leases) {
+		JobLedger ledger = new JobLedger(this.job.keys().runs(), leases);
+		Lease lease = leases.apply(this.job.keys().control().get(0));
+		Checkpoint progress = lease.checkpoint(RoundProgress.KEY);
+		return ledger.read().thenCombine(progress.readAsync(), (read, savedProgress) -> {
+			List<ItemRound.Report> made = rounds.stream()
+				.map(this.reports)
+				.sorted(Comparator.comparing((report) -> report.entry().startedAt()))
+				.toList();
+			JobView view = this.job.sawAsHolder(read, lease.fencingToken());
+			RunHistory history = view.history();
+			for (ItemRound.Report report : made) {
+				history = report.addTo(history, now);
+			}
+			RunHistory changedHistory = history;
+			CompletableFuture<?> noted = history.equals(view.history()) ? CompletableFuture.completedFuture(null)
+					: ledger.save(history).thenRun(() -> {
+						this.job.sawAsHolder(view.with(changedHistory), lease.fencingToken());
+						announceEnds(made, view.history(), changedHistory, now);
+					});
+			return CompletableFuture.allOf(noted, save(made, savedProgress, progress));
+		}).thenCompose(Function.identity());
+	}
+
+	private CompletableFuture<Void> save(List<ItemRound.Report> made, Optional<Checkpoint.Saved> saved,
+			Checkpoint checkpoint) {
+		if (saved.filter((text) -> StoredFormat.newerThan(1, text.text()).isPresent()).isPresent()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		RoundProgress progress = saved.map((text) -> RoundProgress.read(text.text())).orElseGet(this.job::progress);
+		for (ItemRound.Report report : made) {
+			progress = RoundProgress.with(progress, report, this.host.store().instance(), this.worker.get(),
+					this.host.time().now());
+		}
+		this.job.sawProgress(progress);
+		return checkpoint.saveAsync(Objects.requireNonNull(progress).text(), Run.RETENTION).toCompletableFuture();
+	}
+
+	private void announceEnds(List<ItemRound.Report> made, RunHistory before, RunHistory after, Instant now) {
+		for (ItemRound.Report report : made) {
+			boolean hadEnded = before.find(report.entry()).filter(PastRun::hasEnded).isPresent();
+			after.find(report.entry())
+				.filter((run) -> run.hasEnded() && !hadEnded)
+				.ifPresent((run) -> this.host.ended(this.job, run.outcome(),
+						Duration.between(run.startedAt(), now).abs()));
+		}
+	}
+
+}

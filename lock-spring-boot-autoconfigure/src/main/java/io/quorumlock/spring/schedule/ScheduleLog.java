@@ -1,0 +1,72 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import io.quorumlock.node.Words;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which schedule of a job is in force, and since when. A schedule applies only to times
+ * after that. The former schedule is kept as well, because instances with different
+ * schedules may start in turns.
+ */
+record ScheduleLog(Entry current, @Nullable Entry former) {
+
+	/** Stands for the schedule of a job whose cron is disabled. */
+	static final String DISABLED = "off";
+
+	static @Nullable ScheduleLog read(String text) {
+		List<Entry> entries = text.lines().map(Entry::read).takeWhile(Objects::nonNull).toList();
+		return entries.isEmpty() ? null : new ScheduleLog(entries.get(0), (entries.size() > 1) ? entries.get(1) : null);
+	}
+
+	/**
+	 * Returns the log after an instance with a schedule has started.
+	 * @param wasDueSince tells whether the schedule had a time between another and now
+	 */
+	static ScheduleLog after(@Nullable ScheduleLog log, String schedule, Instant now, Predicate<Instant> wasDueSince) {
+		if (log == null) {
+			return new ScheduleLog(new Entry(schedule, now, true), null);
+		}
+		if (log.current.schedule().equals(schedule)) {
+			return log;
+		}
+		Entry former = log.former;
+		boolean continues = former != null && former.schedule().equals(schedule)
+				&& !wasDueSince.test(log.current.since());
+		return new ScheduleLog((former != null && continues) ? former : new Entry(schedule, now, false), log.current);
+	}
+
+	String text() {
+		return this.current.text() + ((this.former != null) ? "\n" + this.former.text() : "");
+	}
+
+	/**
+	 * A schedule that came into force.
+	 *
+	 * @param schedule a word that stands for the schedule and the lock
+	 * @param isFirst whether no other schedule was recorded before. The runs of versions
+	 * up to 0.3 may then belong to this one
+	 */
+	record Entry(String schedule, Instant since, boolean isFirst) {
+
+		Entry {
+			since = since.truncatedTo(ChronoUnit.MILLIS);
+		}
+
+		static @Nullable Entry read(String line) {
+			return Words.read(line, (words) -> new Entry(words.next(), Instant.ofEpochMilli(words.number()),
+					words.optional().isPresent()));
+		}
+
+		String text() {
+			return Words.join(this.schedule, this.since.toEpochMilli(), this.isFirst ? "first" : null);
+		}
+
+	}
+
+}

@@ -1,0 +1,149 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map.Entry;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.LockName;
+import io.quorumlock.node.StoredFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records in the store that this instance has started with a schedule for one job, and
+ * learns since when that schedule has been in force. Thread-safe.
+ */
+final class ScheduleRegister {
+
+	/** A rolling update is over after this time. */
+	static final Duration ROLLOUT = Duration.ofMinutes(15);
+
+	private static final String KEY = "schedule";
+
+	private final JobStore store;
+
+	private final ScheduledJob job;
+
+	private final JobLock lock;
+
+	private final Supplier<JobKeys> keys;
+
+	private final Instant startedAt;
+
+	private final AtomicReference<@Nullable CompletableFuture<ScheduleLog.Entry>> entry = new AtomicReference<>();
+
+	ScheduleRegister(JobStore store, ScheduledJob job, JobLock lock, Supplier<JobKeys> keys) {
+		this.store = store;
+		this.job = job;
+		this.lock = lock;
+		this.keys = keys;
+		this.startedAt = store.time().now();
+	}
+
+	/**
+	 * Records the schedule unless that has been done. It is tried anew after a failure.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	CompletableFuture<?> register() {
+		CompletableFuture<ScheduleLog.Entry> begun = new CompletableFuture<>();
+		CompletableFuture<ScheduleLog.Entry> result = Objects.requireNonNull(this.entry
+			.updateAndGet((former) -> (former == null || former.isCompletedExceptionally()) ? begun : former));
+		if (result == begun) {
+			JobStore.attempt(() -> change(this::started).thenAccept((log) -> begun.complete(log.current())))
+				.whenComplete((done, failure) -> {
+					if (failure != null) {
+						begun.completeExceptionally(failure);
+					}
+				});
+		}
+		return result;
+	}
+
+	private ScheduleLog started(@Nullable ScheduleLog log) {
+		String schedule = this.job.isEnabled() ? JobKeys.digest(this.job.signature() + " " + this.lock.lock())
+				: ScheduleLog.DISABLED;
+		return ScheduleLog.after(log, schedule, this.startedAt,
+				(since) -> this.job.schedules()
+					.stream()
+					.flatMap((each) -> Stream.ofNullable(each.first(since)))
+					.anyMatch((due) -> !due.isAfter(this.startedAt)));
+	}
+
+	/**
+	 * Puts this instance's schedule back into force if an instance with a disabled cron
+	 * has started long ago. The job is then only disabled on some instances.
+	 */
+	CompletableFuture<?> reassert() {
+		ScheduleLog.Entry own = known();
+		Instant limit = this.store.time().now().minus(ROLLOUT);
+		return (own == null) ? register() : change((log) -> {
+			if (log == null) {
+				return new ScheduleLog(own, null);
+			}
+			return (log.current().schedule().equals(ScheduleLog.DISABLED) && log.current().since().isBefore(limit))
+					? new ScheduleLog(own, null) : log;
+		});
+	}
+
+	/** Takes the lock only if there is something to save, which is rare. */
+	private CompletableFuture<ScheduleLog> change(Function<@Nullable ScheduleLog, ScheduleLog> how) {
+		String key = this.keys.get().control().get(0);
+		return this.store.query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
+			ScheduleLog wanted = how.apply(log(seen));
+			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted)
+					: this.store.locked(List.of(key), (leases) -> change(leases.apply(key).checkpoint(KEY), how));
+		});
+	}
+
+	private CompletableFuture<ScheduleLog> change(Checkpoint checkpoint,
+			Function<@Nullable ScheduleLog, ScheduleLog> how) {
+		return checkpoint.readAsync().toCompletableFuture().thenCompose((saved) -> {
+			ScheduleLog wanted = how.apply(log(saved));
+			return isSaved(saved, wanted) ? CompletableFuture.completedFuture(wanted)
+					: checkpoint.saveAsync(wanted.text(), Run.RETENTION).thenApply((done) -> wanted);
+		});
+	}
+
+	private static @Nullable ScheduleLog log(Optional<Checkpoint.Saved> saved) {
+		return saved.map((found) -> ScheduleLog.read(found.text())).orElse(null);
+	}
+
+	/** What a newer version has saved is left alone. */
+	private static boolean isSaved(Optional<Checkpoint.Saved> saved, ScheduleLog wanted) {
+		return saved.map(Checkpoint.Saved::text)
+			.filter((text) -> text.equals(wanted.text()) || StoredFormat.newerThan(1, text).isPresent())
+			.isPresent();
+	}
+
+	/**
+	 * Returns the time before which the schedule does not apply.
+	 * @return the time, or {@code null} if the schedule has applied since the last run
+	 */
+	@Nullable Instant inForceSince(Run.@Nullable Last last) {
+		ScheduleLog.Entry own = known();
+		// With a key from an expression, a missing run may only mean that the key is new
+		if (own == null || (last == null && this.lock.lock() == null && !this.lock.hasItems())) {
+			return this.startedAt;
+		}
+		if (own.isFirst() && last != null
+				&& this.job.schedules().stream().anyMatch((schedule) -> schedule.mayHaveHad(last.run().dueAt()))) {
+			return null;
+		}
+		// The clock of the instance that has saved the entry may be ahead
+		return own.since().isBefore(this.startedAt) ? own.since() : this.startedAt;
+	}
+
+	private ScheduleLog.@Nullable Entry known() {
+		CompletableFuture<ScheduleLog.Entry> result = this.entry.get();
+		return (result != null && result.isDone() && !result.isCompletedExceptionally()) ? result.join() : null;
+	}
+
+}

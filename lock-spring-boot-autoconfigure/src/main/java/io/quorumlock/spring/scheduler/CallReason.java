@@ -1,0 +1,15 @@
+package io.quorumlock.spring.scheduler;
+
+/** Why the scheduler calls a task. */
+public enum CallReason {
+
+	/** The task's own schedule has fired, as it does on every instance. */
+	TICK,
+
+	/** The job is due, and no instance has run it. */
+	CATCH_UP,
+
+	/** An operator wants the job to run now. */
+	OPERATOR
+
+}

@@ -1,0 +1,98 @@
+package io.quorumlock.spring.scheduler;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.ConcurrentTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Gives work that runs beside a scheduler the context that the scheduler gives to its own
+ * tasks: the scheduler's {@link TaskDecorator}, and the security context of the thread
+ * that submits the work.
+ */
+public final class SchedulerDecorator {
+
+	/** Spring's schedulers have a setter for their decorator, but no getter. */
+	private static final String DECORATOR = "taskDecorator";
+
+	/** The field in which a wrapper, such as Spring Security's, keeps the scheduler. */
+	private static final String DELEGATE = "delegate";
+
+	private static final String SECURITY = "org.springframework.security.concurrent.DelegatingSecurityContextRunnable";
+
+	private SchedulerDecorator() {
+	}
+
+	/** Registers the reflection that this class needs in a native image. */
+	public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+		Stream.of(ThreadPoolTaskScheduler.class, SimpleAsyncTaskExecutor.class, ConcurrentTaskExecutor.class)
+			.flatMap((type) -> Stream.ofNullable(ReflectionUtils.findField(type, DECORATOR)))
+			.forEach(hints.reflection()::registerField);
+		hints.reflection().registerTypeIfPresent(loader, SECURITY, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+	}
+
+	static TaskDecorator of(TaskScheduler scheduler, Runnable task, ConfigurableListableBeanFactory beans) {
+		TaskDecorator decorator = decoratorOf(
+				(scheduler instanceof TaskSchedulerRouter) ? new Router(beans).schedulerOf(task) : scheduler, beans);
+		ClassLoader loader = beans.getBeanClassLoader();
+		Constructor<?> secured = ClassUtils.isPresent(SECURITY, loader)
+				? ClassUtils.getConstructorIfAvailable(ClassUtils.resolveClassName(SECURITY, loader), Runnable.class)
+				: null;
+		return (secured == null) ? decorator
+				: (work) -> decorator.decorate((Runnable) BeanUtils.instantiateClass(secured, work));
+	}
+
+	private static TaskDecorator decoratorOf(Object scheduler, ConfigurableListableBeanFactory beans) {
+		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(scheduler), scheduler);
+		Field own = ReflectionUtils.findField(target.getClass(), DECORATOR, TaskDecorator.class);
+		if (own != null) {
+			return (read(own, target) instanceof TaskDecorator decorator) ? decorator : (work) -> work;
+		}
+		Field delegate = ReflectionUtils.findField(target.getClass(), DELEGATE);
+		if (delegate != null && read(delegate, target) instanceof TaskScheduler inner && inner != target) {
+			return decoratorOf(inner, beans);
+		}
+		// This is what Spring Boot gives to the scheduler that it creates
+		return beans.getBeanProvider(TaskDecorator.class).getIfUnique(() -> (work) -> work);
+	}
+
+	private static @Nullable Object read(Field field, Object target) {
+		return field.trySetAccessible() ? ReflectionUtils.getField(field, target) : null;
+	}
+
+	/** Chooses the scheduler of a task exactly as Spring does. */
+	private static final class Router extends TaskSchedulerRouter {
+
+		Router(BeanFactory beans) {
+			setBeanFactory(beans);
+		}
+
+		TaskScheduler schedulerOf(Runnable task) {
+			try {
+				return determineTargetScheduler(task);
+			}
+			finally {
+				destroy();
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,196 @@
+package io.quorumlock.spring.scheduler;
+
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.boot.BootLine;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+/**
+ * Stands between Spring's registrar of scheduled tasks and its scheduler, so that each
+ * call is marked with a {@link TaskCall} and more calls can be handed to the same
+ * scheduler. It replaces no bean. Thread-safe.
+ */
+public final class SchedulerTap implements SmartInitializingSingleton {
+
+	private static final String CONFIGURER = "lockSchedulingConfigurer";
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final TaskOwners owners;
+
+	/** The schedules of annotated methods, by the name of their bean. */
+	private final Map<String, List<TaskSlot>> slots = new ConcurrentHashMap<>();
+
+	private final List<Consumer<TaskCall>> listeners = new CopyOnWriteArrayList<>();
+
+	public SchedulerTap(ConfigurableListableBeanFactory beans, TaskOwners owners) {
+		this.beans = beans;
+		this.owners = owners;
+	}
+
+	/**
+	 * Spring applies unordered configurers in the order of their registration. This one
+	 * is registered last, so that no other can replace the scheduler afterwards.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (BootLine.isScheduling(this.beans)) {
+			this.beans.registerSingleton(CONFIGURER, (SchedulingConfigurer) this::wrap);
+		}
+	}
+
+	private void wrap(ScheduledTaskRegistrar registrar) {
+		TaskScheduler scheduler = registrar.getScheduler();
+		if (scheduler != null) {
+			registrar.setTaskScheduler(new MarkingScheduler(scheduler));
+		}
+	}
+
+	/** Calls a listener on the scheduler's thread, before each call of any task. */
+	public void onCall(Consumer<TaskCall> listener) {
+		this.listeners.add(listener);
+	}
+
+	/** Returns the names of the beans with scheduled methods that have been created. */
+	public Stream<String> beansWithTasks() {
+		return this.owners.beansWithTasks();
+	}
+
+	/** Returns the repeating schedule of a method whose initial delay ends first. */
+	public Optional<TaskSlot> slot(String bean, Method method) {
+		return this.slots.getOrDefault(bean, List.of())
+			.stream()
+			.filter((slot) -> slot.isRepeating() && Objects.requireNonNull(slot.owner()).is(bean, method))
+			.min(Comparator.comparing((slot) -> slot.timing().notBefore()));
+	}
+
+	/** Returns a slot that calls a method on an executor, for want of a scheduler. */
+	public TaskSlot withoutScheduler(TaskOwner owner, Runnable task, Executor executor) {
+		return new TaskSlot(task, owner, new TaskTiming(TaskTiming.Kind.TRIGGER, Duration.ZERO, Instant.EPOCH),
+				executor, () -> (work) -> work, this::begin);
+	}
+
+	private void begin(TaskCall call) {
+		this.listeners.forEach((listener) -> listener.accept(call));
+	}
+
+	private void keep(TaskSlot slot) {
+		TaskOwner owner = slot.owner();
+		// Each instance of a prototype has slots of its own, and they are never needed
+		if (owner != null && !(this.beans.containsBean(owner.bean()) && this.beans.isPrototype(owner.bean()))) {
+			this.slots.merge(owner.bean(), List.of(slot), (former,
+					added) -> Stream.concat(former.stream().filter(TaskSlot::isRepeating), added.stream()).toList());
+		}
+	}
+
+	/**
+	 * Passes each task on to the real scheduler, wrapped so that its calls are marked.
+	 */
+	private final class MarkingScheduler implements TaskScheduler {
+
+		private final TaskScheduler target;
+
+		MarkingScheduler(TaskScheduler target) {
+			this.target = target;
+		}
+
+		@Override
+		public Clock getClock() {
+			return this.target.getClock();
+		}
+
+		@Override
+		public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
+			TaskSlot slot = slot(task, TaskTiming.Kind.TRIGGER, Duration.ZERO, null);
+			// Some schedulers look at the type of a trigger, and only a task without an
+			// annotation needs to be told its times
+			Trigger watched = (slot.owner() != null) ? trigger : (context) -> slot.plan(trigger.nextExecution(context));
+			ScheduledFuture<?> future = this.target.schedule(slot.marked(CallReason.TICK, NOTHING), watched);
+			slot.scheduledAs(future);
+			return future;
+		}
+
+		@Override
+		public ScheduledFuture<?> schedule(Runnable task, Instant start) {
+			return start(slot(task, TaskTiming.Kind.ONCE, Duration.ZERO, start),
+					(marked) -> this.target.schedule(marked, start));
+		}
+
+		@Override
+		public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
+			return start(slot(task, TaskTiming.Kind.FIXED_RATE, period, start),
+					(marked) -> this.target.scheduleAtFixedRate(marked, start, period));
+		}
+
+		@Override
+		public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
+			return start(slot(task, TaskTiming.Kind.FIXED_RATE, period, null),
+					(marked) -> this.target.scheduleAtFixedRate(marked, period));
+		}
+
+		@Override
+		public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
+			return start(slot(task, TaskTiming.Kind.FIXED_DELAY, delay, start),
+					(marked) -> this.target.scheduleWithFixedDelay(marked, start, delay));
+		}
+
+		@Override
+		public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
+			return start(slot(task, TaskTiming.Kind.FIXED_DELAY, delay, null),
+					(marked) -> this.target.scheduleWithFixedDelay(marked, delay));
+		}
+
+		private ScheduledFuture<?> start(TaskSlot slot, Function<Runnable, ScheduledFuture<?>> schedule) {
+			ScheduledFuture<?> future = schedule.apply(slot.marked(CallReason.TICK, NOTHING));
+			slot.scheduledAs(future);
+			return future;
+		}
+
+		private TaskSlot slot(Runnable task, TaskTiming.Kind kind, Duration period, @Nullable Instant start) {
+			SchedulerTap tap = SchedulerTap.this;
+			TaskSlot slot = new TaskSlot(task, tap.owners.of(task),
+					new TaskTiming(kind, period, Objects.requireNonNullElse(start, Instant.EPOCH)), this::runOnce,
+					() -> SchedulerDecorator.of(this.target, task, tap.beans), tap::begin);
+			keep(slot);
+			return slot;
+		}
+
+		/**
+		 * Uses a trigger, because Spring handles the exceptions of such a task like those
+		 * of a repeating one.
+		 */
+		@SuppressWarnings("FutureReturnValueIgnored")
+		private void runOnce(Runnable task) {
+			AtomicBoolean fired = new AtomicBoolean();
+			this.target.schedule(task, (context) -> fired.getAndSet(true) ? null : context.getClock().instant());
+		}
+
+	}
+
+}

@@ -1,0 +1,88 @@
+package io.quorumlock.spring.scheduler;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a task by its scheduler. It marks the scheduler's thread while it lasts,
+ * and only that thread may change it.
+ */
+public final class TaskCall {
+
+	private static final ThreadLocal<@Nullable TaskCall> CURRENT = new ThreadLocal<>();
+
+	private final TaskSlot slot;
+
+	private final CallReason reason;
+
+	private final Thread thread = Thread.currentThread();
+
+	private final Map<Object, Object> attachments = new HashMap<>();
+
+	private final List<Consumer<@Nullable Throwable>> endings = new ArrayList<>();
+
+	TaskCall(TaskSlot slot, CallReason reason) {
+		this.slot = slot;
+		this.reason = reason;
+	}
+
+	/** Returns the call within which this thread runs, if there is one. */
+	public static @Nullable TaskCall current() {
+		return CURRENT.get();
+	}
+
+	public TaskSlot slot() {
+		return this.slot;
+	}
+
+	public CallReason reason() {
+		return this.reason;
+	}
+
+	/** Whether the caller is on the thread that the scheduler has given to this call. */
+	public boolean isOnThread() {
+		return Thread.currentThread() == this.thread;
+	}
+
+	/** Returns what is attached to this call under a key, and creates it if necessary. */
+	public <T> T attachment(Object key, Class<T> type, Supplier<T> factory) {
+		Object attached = this.attachments.get(key);
+		if (attached == null) {
+			attached = factory.get();
+			this.attachments.put(key, attached);
+		}
+		return type.cast(attached);
+	}
+
+	/** Runs an action when the task ends, with its exception if it throws one. */
+	public void onEnd(Consumer<@Nullable Throwable> ending) {
+		this.endings.add(ending);
+	}
+
+	void run(Consumer<TaskCall> beginning, Runnable task) {
+		TaskCall outer = CURRENT.get();
+		CURRENT.set(this);
+		Throwable failure = null;
+		try {
+			beginning.accept(this);
+			task.run();
+		}
+		catch (Throwable ex) {
+			failure = ex;
+			throw ex;
+		}
+		finally {
+			CURRENT.set(outer);
+			for (Consumer<@Nullable Throwable> ending : this.endings) {
+				ending.accept(failure);
+			}
+		}
+	}
+
+}

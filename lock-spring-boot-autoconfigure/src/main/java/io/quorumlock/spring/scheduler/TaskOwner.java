@@ -1,0 +1,22 @@
+package io.quorumlock.spring.scheduler;
+
+import java.lang.reflect.Method;
+
+/**
+ * The {@code @Scheduled} method of a bean for which Spring has created a task.
+ *
+ * @param bean the name of the bean, which for a scoped bean is the name of its proxy
+ */
+public record TaskOwner(String bean, Object target, Method method) {
+
+	/** Whether this is the given method, possibly as it is declared by an interface. */
+	public boolean is(String otherBean, Method other) {
+		return this.bean.equals(otherBean) && this.method.getName().equals(other.getName());
+	}
+
+	/** Spring hides the method in a private class, but describes the task by its name. */
+	boolean hasMade(Runnable task) {
+		return task.toString().endsWith("." + this.method.getName());
+	}
+
+}

@@ -1,0 +1,153 @@
+package io.quorumlock.spring.scheduler;
+
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.boot.BootLine;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds out which method each of Spring's scheduled tasks calls. A task that appears
+ * while a bean is being created belongs to that bean. This class is a
+ * {@link MergedBeanDefinitionPostProcessor} without an order, because only such a
+ * post-processor runs after the one that creates the tasks. Thread-safe.
+ */
+public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
+
+	/** The scheduled methods of the beans that a thread is creating, innermost first. */
+	private static final ThreadLocal<@Nullable Creation> CREATING = new ThreadLocal<>();
+
+	/** Weak, so that the tasks of a prototype can be collected. */
+	private final Map<Runnable, TaskOwner> owners = Collections.synchronizedMap(new WeakHashMap<>());
+
+	private final Map<Class<?>, Set<Method>> methods = new ConcurrentReferenceHashMap<>();
+
+	private final Set<String> beansWithTasks = ConcurrentHashMap.newKeySet();
+
+	private final ConfigurableListableBeanFactory beans;
+
+	public TaskOwners(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
+
+	/**
+	 * Whether this thread is creating the bean of a scheduled method. Spring calls a
+	 * method that returns a publisher only then, and subscribes to it at each tick.
+	 */
+	public static boolean isBeingScheduled(Method method) {
+		Creation creation = CREATING.get();
+		return creation != null
+				&& creation.owners().stream().anyMatch((owner) -> owner.method().getName().equals(method.getName()));
+	}
+
+	/** Spring does not look at the methods that this one overrides or implements. */
+	public static Set<Scheduled> annotations(Method method) {
+		return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
+	}
+
+	@Override
+	public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String name) {
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String name) {
+		List<TaskOwner> found = ownersOf(bean, name);
+		if (!found.isEmpty()) {
+			CREATING.set(new Creation(name, found, CREATING.get()));
+		}
+		return bean;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		Creation creation = CREATING.get();
+		// Inner beans whose creation has failed are still there
+		while (creation != null && !creation.bean().equals(name)) {
+			creation = creation.outer();
+		}
+		List<TaskOwner> found = (creation != null) ? creation.owners() : ownersOf(bean, name);
+		if (!found.isEmpty()) {
+			this.beansWithTasks.add(name);
+			tasks().forEach((task) -> assign(task, found));
+		}
+		if (creation != null) {
+			CREATING.set(creation.outer());
+		}
+		return bean;
+	}
+
+	private Stream<Runnable> tasks() {
+		return this.beans.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
+			.values()
+			.stream()
+			.flatMap((processor) -> processor.getScheduledTasks().stream())
+			.map((scheduled) -> scheduled.getTask().getRunnable());
+	}
+
+	private List<TaskOwner> ownersOf(Object bean, String name) {
+		if (bean instanceof AopInfrastructureBean || !BootLine.isScheduling(this.beans)) {
+			return List.of();
+		}
+		String original = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+		return this.methods.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), TaskOwners::scheduledMethods)
+			.stream()
+			.map((method) -> new TaskOwner(original, bean, method))
+			.toList();
+	}
+
+	/** Returns the methods of a class that Spring schedules. */
+	public static Set<Method> scheduledMethods(Class<?> type) {
+		return AnnotationUtils.isCandidateClass(type, Scheduled.class) ? MethodIntrospector.selectMethods(type,
+				(ReflectionUtils.MethodFilter) (method) -> !annotations(method).isEmpty()) : Set.of();
+	}
+
+	Stream<String> beansWithTasks() {
+		return this.beansWithTasks.stream();
+	}
+
+	/**
+	 * Returns the owner of a task, or {@code null} if the task was registered in code.
+	 */
+	@Nullable TaskOwner of(Runnable task) {
+		// The tasks of a lazy bean are scheduled in the midst of its creation
+		Creation creation = CREATING.get();
+		if (creation != null) {
+			assign(task, creation.owners());
+		}
+		return this.owners.get(task);
+	}
+
+	private void assign(Runnable task, List<TaskOwner> candidates) {
+		if (!this.owners.containsKey(task)) {
+			candidates.stream()
+				.filter((owner) -> owner.hasMade(task))
+				.findFirst()
+				.ifPresent((owner) -> this.owners.putIfAbsent(task, owner));
+		}
+	}
+
+	private record Creation(String bean, List<TaskOwner> owners, @Nullable Creation outer) {
+	}
+
+}

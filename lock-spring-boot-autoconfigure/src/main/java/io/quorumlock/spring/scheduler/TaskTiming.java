@@ -1,0 +1,21 @@
+package io.quorumlock.spring.scheduler;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * When Spring runs a task.
+ *
+ * @param period the rate or the delay, and otherwise zero
+ * @param notBefore the end of the task's initial delay
+ */
+public record TaskTiming(Kind kind, Duration period, Instant notBefore) {
+
+	/** The kinds of schedules. A cron expression is a trigger. */
+	public enum Kind {
+
+		ONCE, TRIGGER, FIXED_RATE, FIXED_DELAY
+
+	}
+
+}
