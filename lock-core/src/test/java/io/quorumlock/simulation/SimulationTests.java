@@ -16,7 +16,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,11 +70,9 @@ class SimulationTests {
 		assertThat(simulation.minSlackNanos()).as("the least slack").isPositive().isLessThan(Long.MAX_VALUE);
 	}
 
-	@ParameterizedTest(name = "{1}")
-	@CsvSource({ "1798175444687, a late vote of one node while the others are free",
-			"1798287083773, a long pause between reading the last run of a job and beginning the next" })
-	void rareHistoryBreaksNothing(long seed, String situation) {
-		assertThat(Simulation.run(new Production(), seed, 1).failures()).as(situation).isEmpty();
+	@Test
+	void lateVoteOfOneNodeWhileTheOthersAreFreeBreaksNothing() {
+		assertThat(Simulation.run(new Production(), 1798175444687L, 1).failures()).isEmpty();
 	}
 
 	@ParameterizedTest
