@@ -2,8 +2,11 @@ package io.quorumlock.spring.versions;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -54,10 +57,23 @@ final class VersionJvm implements AutoCloseable {
 		return new VersionJvm(version, jar(version) + ":" + dependencies(), number, listener);
 	}
 
-	/** The modules of a released version, in one jar. */
+	/**
+	 * Returns the modules of a released version in one jar. If another test JVM is
+	 * compiling that version, this waits for its result.
+	 */
 	static Path jar(String version) throws IOException, InterruptedException {
+		Path folder = Files.createDirectories(SOURCES.resolve("target/released"));
+		try (FileChannel file = FileChannel.open(folder.resolve(version + ".lock"), StandardOpenOption.CREATE,
+				StandardOpenOption.WRITE)) {
+			// Closing the channel releases the lock
+			file.lock();
+			return compile(version, folder);
+		}
+	}
+
+	private static Path compile(String version, Path folder) throws IOException, InterruptedException {
 		ProcessBuilder builder = new ProcessBuilder(SOURCES.resolve("src/release/released").toString(), version,
-				SOURCES.resolve("target/released").toString())
+				folder.toString())
 			.redirectErrorStream(true);
 		builder.environment().put("CLASSPATH", dependencies());
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
