@@ -68,7 +68,12 @@
 		<tests.exhaustive>false</tests.exhaustive>
 		<!-- The number of test JVMs in the modules that use real servers -->
 		<tests.forks>1</tests.forks>
+		<!-- Skips the tests of the modules without Spring. CI runs them in a second build, beside the tests of the others -->
+		<tests.springOnly>false</tests.springOnly>
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+
+		<!-- Further options for the profile "checks" -->
+		<error-prone.options />
 
 		<!-- A build without tests sets this to "none", and then does not download the Kotlin compiler -->
 		<phase.of.kotlin>test-compile</phase.of.kotlin>
@@ -264,7 +269,7 @@
 										<arg>-Xlint:all,-path,-processing,-serial</arg>
 										<arg>-XDcompilePolicy=simple</arg>
 										<arg>--should-stop=ifError=FLOW</arg>
-										<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+										<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.options}</arg>
 									</compilerArgs>
 								</configuration>
 							</execution>
@@ -276,7 +281,7 @@
 										<arg>-Xlint:all,-path,-processing,-serial</arg>
 										<arg>-XDcompilePolicy=simple</arg>
 										<arg>--should-stop=ifError=FLOW</arg>
-										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF ${error-prone.options}</arg>
 									</compilerArgs>
 								</configuration>
 							</execution>

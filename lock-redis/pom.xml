@@ -14,6 +14,10 @@
 	<name>Quorum Lock Redis</name>
 	<description>Voting nodes that are Redis servers, reached through Lettuce</description>
 
+	<properties>
+		<skipTests>${tests.springOnly}</skipTests>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>
