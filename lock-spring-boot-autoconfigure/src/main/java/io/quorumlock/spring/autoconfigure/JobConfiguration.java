@@ -57,7 +57,7 @@ class JobConfiguration {
 			.map(QuorumLockManager::engine));
 		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
 		JobHost host = new JobHost(context.getBeanFactory(), new JobStore(() -> engine.get().orElse(null), time), tap,
-				context::isClosed, (role) -> roles.get().leadership(role).isLeader());
+				context::isClosed, (role) -> roles.get().leadership(role));
 		return new ScheduledRuns(host, schedules(context.getBeanFactory()));
 	}
 

@@ -154,16 +154,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	}
 
 	private Optional<Checkpoint.Saved> read(Function<String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		List<Optional<Checkpoint.Saved>> texts = JobStore.await(JobStore.all(this.job.keys().runs(), reader));
-		return texts.stream()
-			.flatMap(Optional::stream)
-			.filter(ItemRunner::isOfNewerVersion)
-			.findFirst()
-			.or(() -> JobView.latest(texts, (text) -> Run.parse(text).endedAt()));
-	}
-
-	private static boolean isOfNewerVersion(Checkpoint.Saved saved) {
-		return StoredFormat.newerThan(Run.FORMAT, saved.text()).isPresent();
+		return JobView.latestRun(JobStore.await(JobStore.all(this.job.keys().runs(), reader)));
 	}
 
 	/** Returns the result that an instance has saved, or null if a step is missing. */
@@ -171,7 +162,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		if (saved.isEmpty()) {
 			return null;
 		}
-		if (isOfNewerVersion(saved.get())) {
+		if (StoredFormat.newerThan(Run.FORMAT, saved.get().text()).isPresent()) {
 			return new Result(null, null, false, true);
 		}
 		ItemRecord last = ItemRecord.parse(saved.get().text());

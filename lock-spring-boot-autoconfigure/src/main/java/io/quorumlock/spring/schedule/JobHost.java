@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
+import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.scheduler.SchedulerTap;
 import io.quorumlock.spring.scheduler.TaskOwner;
@@ -33,7 +34,7 @@ public final class JobHost {
 
 	private final BooleanSupplier ending;
 
-	private final Predicate<String> leads;
+	private final Function<String, Leadership> roles;
 
 	private final List<JobListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,15 +43,15 @@ public final class JobHost {
 	/**
 	 * Creates the host.
 	 * @param ending tells whether the application is shutting down
-	 * @param leads tells whether this instance is the leader of a role
+	 * @param roles returns this instance's part in a role
 	 */
 	public JobHost(BeanFactory beans, JobStore store, SchedulerTap tap, BooleanSupplier ending,
-			Predicate<String> leads) {
+			Function<String, Leadership> roles) {
 		this.beans = beans;
 		this.store = store;
 		this.tap = tap;
 		this.ending = ending;
-		this.leads = leads;
+		this.roles = roles;
 	}
 
 	BeanFactory beans() {
@@ -86,8 +87,8 @@ public final class JobHost {
 		this.stopped = stopped;
 	}
 
-	boolean leads(String role) {
-		return this.leads.test(role);
+	Leadership leadership(String role) {
+		return this.roles.apply(role);
 	}
 
 	void ended(JobState job, PastRun.Outcome outcome, Duration duration) {

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import io.quorumlock.Checkpoint;
 import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
@@ -29,9 +31,19 @@ record JobObserver(JobStore store) {
 		if (lock == null) {
 			return CompletableFuture.completedFuture(JobView.EMPTY);
 		}
+		String id = job.keys().runs().get(0);
+		AtomicReference<@Nullable String> underId = new AtomicReference<>();
 		Supplier<CompletableFuture<JobView>> read = () -> JobView.read(job.keys().runs(),
-				(key, text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text));
+				(key, text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text)
+					.whenComplete((saved, failure) -> {
+						if (failure == null && text.equals(id)) {
+							underId.set(saved.map(Checkpoint.Saved::text).orElse(null));
+						}
+					}));
 		return read.get().thenCompose((view) -> {
+			if (view.last() != null && !view.last().run().text().equals(underId.get())) {
+				job.setUncopied(true);
+			}
 			if (job.hasItems() || !view.history().isRunning()) {
 				return CompletableFuture.completedFuture(view);
 			}

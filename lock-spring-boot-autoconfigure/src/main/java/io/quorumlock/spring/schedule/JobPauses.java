@@ -29,10 +29,10 @@ final class JobPauses {
 	private static final Logger logger = LoggerFactory.getLogger(JobPauses.class);
 
 	/** The key of the {@link PauseCommand}, which is saved with the job's id. */
-	private static final String COMMAND = "command";
+	static final String COMMAND = "command";
 
 	/** The key under which version 0.3 reads and saves a pause, without its order. */
-	private static final String PAUSE = "pause";
+	static final String PAUSE = "pause";
 
 	private final JobStore store;
 

@@ -35,6 +35,9 @@ final class JobState {
 
 	private volatile @Nullable RoundProgress progress;
 
+	/** Whether the runs may be missing under the job's id, or on some nodes. */
+	private volatile boolean uncopied;
+
 	/** Whether a call asks for the lease, or has it. */
 	private boolean busy;
 
@@ -119,6 +122,14 @@ final class JobState {
 
 	void runsUnder(LockName name) {
 		this.lock = name;
+	}
+
+	boolean isUncopied() {
+		return this.uncopied;
+	}
+
+	void setUncopied(boolean uncopied) {
+		this.uncopied = uncopied;
 	}
 
 	@Nullable RoundProgress progress() {

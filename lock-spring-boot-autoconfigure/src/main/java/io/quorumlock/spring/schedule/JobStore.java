@@ -82,6 +82,20 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 		});
 	}
 
+	/** Takes a lock if it is free at once. */
+	CompletableFuture<Optional<Lease>> tryLock(LockName lock) {
+		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
+		Objects.requireNonNull(this.engine.get()).acquire(LeaseRequest.of(lock), Duration.ZERO, 0, result::complete);
+		return result.thenApply((outcome) -> (outcome instanceof AcquireResult.Acquired acquired)
+				? Optional.of(acquired.lease()) : Optional.empty());
+	}
+
+	/** Whether a text may be missing on some nodes. */
+	boolean hasSeveralNodes() {
+		LockEngine found = this.engine.get();
+		return found != null && found.settings().quorum() > 1;
+	}
+
 	/** Reads a text without holding its lock. */
 	CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
 		LockEngine found = this.engine.get();

@@ -38,23 +38,34 @@ record JobView(Run.@Nullable Last last, RunHistory history, OptionalInt newerFor
 			.thenCombine(JobStore.all(keys, (key) -> reader.apply(key, RunHistory.key(key))), JobView::of);
 	}
 
-	static JobView of(List<Optional<Checkpoint.Saved>> runs, List<Optional<Checkpoint.Saved>> histories) {
-		RunHistory history = RunHistory.of(latest(histories, (text) -> RunHistory.read(text).changedAt()));
-		OptionalInt newer = runs.stream()
+	private static JobView of(List<Optional<Checkpoint.Saved>> runs, List<Optional<Checkpoint.Saved>> histories) {
+		Optional<Checkpoint.Saved> run = latestRun(runs);
+		OptionalInt newer = StoredFormat.newerThan(Run.FORMAT, run.map(Checkpoint.Saved::text).orElse(""));
+		return new JobView(newer.isPresent() ? null : run.map(Run.Last::of).orElse(null),
+				RunHistory.of(latestHistory(histories)), newer);
+	}
+
+	/** Chooses among the last runs that are saved under different keys. */
+	static Optional<Checkpoint.Saved> latestRun(List<Optional<Checkpoint.Saved>> texts) {
+		return ofNewerVersion(texts).or(() -> latest(texts, (text) -> Run.parse(text).endedAt()));
+	}
+
+	static Optional<Checkpoint.Saved> latestHistory(List<Optional<Checkpoint.Saved>> texts) {
+		return ofNewerVersion(texts).or(() -> latest(texts, (text) -> RunHistory.read(text).changedAt()));
+	}
+
+	private static Optional<Checkpoint.Saved> ofNewerVersion(List<Optional<Checkpoint.Saved>> texts) {
+		return texts.stream()
 			.flatMap(Optional::stream)
-			.flatMapToInt((saved) -> StoredFormat.newerThan(Run.FORMAT, saved.text()).stream())
-			.max();
-		return new JobView(
-				newer.isPresent() ? null
-						: latest(runs, (text) -> Run.parse(text).endedAt()).map(Run.Last::of).orElse(null),
-				history, newer);
+			.filter((saved) -> StoredFormat.newerThan(Run.FORMAT, saved.text()).isPresent())
+			.findFirst();
 	}
 
 	/**
 	 * Chooses the text that was saved last. The store's clock decides where it can, as
 	 * the clocks of the instances may differ.
 	 */
-	static Optional<Checkpoint.Saved> latest(List<Optional<Checkpoint.Saved>> texts,
+	private static Optional<Checkpoint.Saved> latest(List<Optional<Checkpoint.Saved>> texts,
 			Function<String, Instant> savedAt) {
 		return texts.stream().flatMap(Optional::stream).reduce((one, other) -> {
 			if (one.text().equals(other.text())) {

@@ -83,12 +83,14 @@ final class JobWatch {
 	/** Whether an operator has asked for a run while the application was stopped. */
 	private boolean requested;
 
-	/** Only one look at a time uses these three. */
+	/** Only one look at a time uses this field and the following ones. */
 	private @Nullable Claim holder;
 
 	private long refreshedAt;
 
 	private long reassertedAt;
+
+	private boolean spread;
 
 	JobWatch(JobState job, JobHost host) {
 		this.job = job;
@@ -262,6 +264,7 @@ final class JobWatch {
 			this.holder = null;
 			this.refreshedAt = now;
 			return CompletableFuture.allOf(this.observer.refresh(this.job), register(now))
+				.thenCompose((done) -> copy())
 				.thenCompose((done) -> isWanted() ? readHolder() : CompletableFuture.completedFuture(null));
 		});
 	}
@@ -275,6 +278,22 @@ final class JobWatch {
 		}
 		this.reassertedAt = now;
 		return this.job.reassert();
+	}
+
+	private CompletableFuture<?> copy() {
+		JobCopier copier = new JobCopier(this.host);
+		if (!this.spread && this.host.store().hasSeveralNodes()) {
+			return copier.spread(this.job).thenCompose((done) -> {
+				this.spread = true;
+				this.job.setUncopied(!this.job.view().isEmpty());
+				return copy();
+			});
+		}
+		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
+				: copier.copy(this.job).handle((isCopied, failure) -> {
+					this.job.setUncopied(failure != null || !isCopied);
+					return failure;
+				});
 	}
 
 	private CompletableFuture<Void> readHolder() {
@@ -334,7 +353,7 @@ final class JobWatch {
 		String role = this.job.declared().role();
 		Instant now = this.host.time().now();
 		if (slot == null || slot.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || (role != null && !this.host.leads(role))) {
+				|| this.job.pauses().current() != null || (role != null && !this.host.leadership(role).isLeader())) {
 			return false;
 		}
 		JobView view = this.job.view();

@@ -26,7 +26,7 @@ final class ScheduleRegister {
 	/** A rolling update is over after this time. */
 	static final Duration ROLLOUT = Duration.ofMinutes(15);
 
-	private static final String KEY = "schedule";
+	static final String KEY = "schedule";
 
 	private final JobStore store;
 

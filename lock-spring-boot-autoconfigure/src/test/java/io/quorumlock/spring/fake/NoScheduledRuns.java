@@ -25,7 +25,7 @@ public final class NoScheduledRuns {
 	public static ScheduledRuns create() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		JobHost host = new JobHost(beans, new JobStore(() -> null, new SystemTimeSource(false)),
-				new SchedulerTap(beans, new TaskOwners(beans)), () -> false, (role) -> false);
+				new SchedulerTap(beans, new TaskOwners(beans)), () -> false, (role) -> null);
 		return new ScheduledRuns(host, new ScheduledJobReader((text) -> text));
 	}
 

@@ -1,0 +1,86 @@
+package io.quorumlock.spring.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.lease.QuorumCheckpoint;
+
+/**
+ * Copies what is saved about a job to where it is missing, without waiting for the job's
+ * next run, which may be a year away. A run that was only saved under the class and the
+ * method is copied to the job's id, so that the class can be renamed. A holder that reads
+ * a text also copies it to the nodes that lack it, so that the store can be moved. No
+ * method blocks.
+ */
+record JobCopier(JobHost host) {
+
+	/** Spring's call must not find the lock taken by a copy. */
+	private static final Duration DISTANCE = Duration.ofSeconds(3);
+
+	/** Reads the texts that are saved with the job's second locks as their holder. */
+	CompletableFuture<?> spread(JobState job) {
+		List<String> keys = job.keys().control();
+		return this.host.store()
+			.locked(keys,
+					(leases) -> JobStore.all(keys,
+							(key) -> JobStore.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
+									(text) -> leases.apply(key).checkpoint(text).readAsync())));
+	}
+
+	/**
+	 * Copies the last run and the history.
+	 * @return completes with {@code false} if that is not possible now
+	 */
+	CompletableFuture<Boolean> copy(JobState job) {
+		if (job.hasItems()) {
+			return this.host.store().locked(job.keys().control(), (leases) -> copy(job, leases));
+		}
+		JobTiming timing = job.timing(job.view());
+		Instant next = timing.next();
+		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE)) && job.pauses().current() == null;
+		LockName lock = job.lock(job.keys().id());
+		if (lock == null || isNear || job.isBusy()) {
+			return CompletableFuture.completedFuture(false);
+		}
+		String role = job.declared().role();
+		CompletableFuture<Optional<Lease>> acquired = (role != null)
+				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
+				: this.host.store().tryLock(lock);
+		return acquired.thenCompose((found) -> found
+			.map((lease) -> copy(job, (key) -> lease).whenComplete((done, failure) -> lease.release()))
+			.orElseGet(() -> CompletableFuture.completedFuture(false)));
+	}
+
+	private CompletableFuture<Boolean> copy(JobState job, Function<String, Lease> leases) {
+		List<String> keys = job.keys().runs();
+		long version = job.version();
+		BooleanSupplier isUnchanged = () -> job.version() == version && !job.isBusy();
+		return copy(keys, (key) -> leases.apply(key).checkpoint(key), JobView::latestRun, isUnchanged)
+			.thenCombine(copy(keys, (key) -> leases.apply(key).checkpoint(RunHistory.key(key)), JobView::latestHistory,
+					isUnchanged), Boolean::logicalAnd);
+	}
+
+	/** A leader may begin a run under the same lease meanwhile. */
+	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
+			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
+			BooleanSupplier isUnchanged) {
+		return JobStore.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((texts) -> {
+			Optional<Checkpoint.Saved> latest = choice.apply(texts);
+			if (latest.isEmpty() || latest.equals(texts.get(0))) {
+				return CompletableFuture.completedFuture(true);
+			}
+			return (checkpoints.apply(keys.get(0)) instanceof QuorumCheckpoint target && isUnchanged.getAsBoolean())
+					? target.copyAsync(latest.get(), Run.RETENTION).thenApply((done) -> true)
+					: CompletableFuture.completedFuture(false);
+		});
+	}
+
+}
