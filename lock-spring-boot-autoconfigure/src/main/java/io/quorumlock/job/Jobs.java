@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads the items of a scheduled method over all instances, and steers scheduled
- * methods. A job is named by its class and method, such as
- * {@code com.example.Catalog.refresh}, or by an end of that which is unique, such as
- * {@code Catalog.refresh}. Thread-safe.
+ * methods. A job is named by its {@link JobName}, by a lock or role that only this job
+ * has, by its class and method, such as {@code com.example.Catalog.refresh}, or by an end
+ * of that which is unique, such as {@code Catalog.refresh}. Thread-safe.
  */
 public interface Jobs {
 
@@ -29,10 +29,14 @@ public interface Jobs {
 
 	/**
 	 * Runs an action for each item on one of the instances, each time the calling
-	 * {@code @Scheduled} method is due. Returns at once: the actions run in the
-	 * background, each under the lock of its item, and their exceptions are logged. So
-	 * that all instances take part, the method is also called when it is due for all of
-	 * them; it should do nothing else.
+	 * {@code @Scheduled} method is due. It returns at once. The actions run in the
+	 * background, each under the lock of its item, with the scheduler's
+	 * {@code TaskDecorator} and the caller's security context. If one throws, the others
+	 * go on, and the round is recorded as failed. The method is also called to let an
+	 * instance join a round, so it should do nothing else.
+	 * <p>
+	 * An action such as {@code this::process} bypasses the bean's proxy, and with it
+	 * {@code @Transactional}.
 	 * <p>
 	 * If the method is called by hand, or has a lock of its own, the items run one after
 	 * the other on the calling thread, and the first exception is thrown after the last
@@ -49,7 +53,8 @@ public interface Jobs {
 	<T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action);
 
 	/**
-	 * Pauses a job on all instances, new ones included. A run that has begun goes on.
+	 * Pauses a job on all instances, new ones included. Runs and items that have begun go
+	 * on.
 	 * @param job the name of the job
 	 * @param until when the pause ends by itself, {@code null} for never
 	 * @return what may let the job run all the same, as sentences for people
@@ -69,7 +74,8 @@ public interface Jobs {
 
 	/**
 	 * Runs a job on this instance, even if it is paused or not due, and does not wait for
-	 * its end. A job of a role runs only if this instance leads.
+	 * its end. If the last run has failed or was cut short, this run repeats its
+	 * scheduled time. A job of a role runs only if this instance leads.
 	 * @param job the name of the job
 	 * @throws IllegalArgumentException if there is no such job
 	 */
