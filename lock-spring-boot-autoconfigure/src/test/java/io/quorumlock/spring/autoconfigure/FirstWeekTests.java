@@ -110,6 +110,7 @@ class FirstWeekTests {
 				Await.until("it leads", role::isLeader);
 				context.stop();
 				context.getBean(ScheduledJobs.class).run(runs.status().get(0).name());
+				DueTimers.await(context);
 				Await.until("it leads no more", () -> !role.isLeader());
 				assertThat(calls.availablePermits()).isZero();
 				context.start();

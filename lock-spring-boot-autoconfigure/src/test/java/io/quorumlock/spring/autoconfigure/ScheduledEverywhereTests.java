@@ -58,6 +58,7 @@ class ScheduledEverywhereTests {
 			.run((context) -> {
 				context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0],
 						context.getSourceApplicationContext(), Duration.ZERO));
+				DueTimers.await(context);
 				assertThat(Jobs.created.getCount()).isOne();
 			});
 	}

@@ -5,6 +5,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -15,6 +16,7 @@ import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.schedule.JobCommand;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.server.context.ServerPortInfoApplicationContextInitializer;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -82,7 +85,6 @@ class LockJobsEndpointTests {
 	@Test
 	void mistakeInACommandNeverRunsTheMethod() {
 		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
-			AtomicInteger runs = context.getBean(Reports.class).runs();
 			Await.until("the method has run", () -> get(context, PATH).at("/jobs/0/last").isObject());
 			for (String body : List.of("{'action':'stop'}", "{'acton':'pause'}", "{'action':'pause','for':'2h'}",
 					"{'until':'2h'}", "{'action':'pause','until':'soon'}", "{'action':'pause','until':'30'}",
@@ -91,7 +93,7 @@ class LockJobsEndpointTests {
 				assertThat(answer.statusCode()).as(body).isEqualTo(400);
 				assertThat(answer.body()).containsAnyOf("'action'", "'until'");
 			}
-			assertThat(runs).hasValue(1);
+			assertThat(context.getBean(Reports.class).commands()).isEmpty();
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:"
 					+ context.getEnvironment().getProperty("local.server.port") + PATH + "/" + NAME));
 			HttpClient client = HttpClient.newHttpClient();
@@ -111,10 +113,21 @@ class LockJobsEndpointTests {
 
 		private final AtomicInteger runs = new AtomicInteger();
 
+		private final List<JobCommand> commands = new CopyOnWriteArrayList<>();
+
 		@Scheduled(fixedRate = 1, timeUnit = TimeUnit.HOURS)
 		@DistributedLock("reports")
 		public void write() {
 			this.runs.incrementAndGet();
+		}
+
+		@EventListener
+		void onCommand(JobCommand command) {
+			this.commands.add(command);
+		}
+
+		List<JobCommand> commands() {
+			return this.commands;
 		}
 
 		AtomicInteger runs() {
