@@ -115,7 +115,7 @@ final class ItemQueue implements JobWatch.Rounds {
 	/** A slow call may come with a round that is over, and a wrong clock with any. */
 	private boolean follows(ItemRound round, ItemRound other) {
 		return round.dueAt().isAfter(other.dueAt())
-				|| (round.dueAt().equals(other.dueAt()) && !round.entry().isSameRun(other.entry()))
+				|| (round.dueAt().equals(other.dueAt()) && round.entry().startedAt().isAfter(other.entry().startedAt()))
 				|| other.dueAt().isAfter(this.host.time().now().plus(Schedule.LARGEST_SKEW));
 	}
 
@@ -243,7 +243,7 @@ final class ItemQueue implements JobWatch.Rounds {
 			if (item != null) {
 				this.workers.add(Thread.currentThread());
 				return new Turn(item, item.latest, List.copyOf(item.steps), item.latest.stepsOf(item.name),
-						item.overlong);
+						List.copyOf(item.rounds), item.overlong);
 			}
 			this.workers.remove(Thread.currentThread());
 			ended = (--this.threads == 0) ? this.idle : null;
@@ -291,8 +291,9 @@ final class ItemQueue implements JobWatch.Rounds {
 		}
 		item.overlong = null;
 		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
-		List<ItemRound> covered = item.rounds.stream()
-			.filter((round) -> (round == turn.round()) ? !hasNewSteps : !follows(round, turn.round()))
+		List<ItemRound> covered = turn.waiting()
+			.stream()
+			.filter((round) -> item.rounds.contains(round) && !(round == turn.round() && hasNewSteps))
 			.toList();
 		item.rounds.removeAll(covered);
 		if (item.rounds.isEmpty()) {
@@ -411,8 +412,9 @@ final class ItemQueue implements JobWatch.Rounds {
 	 * An item as a thread has taken it.
 	 *
 	 * @param known the number of steps that the round had for the item at that time
+	 * @param waiting the rounds for which the result counts
 	 */
-	private record Turn(Item item, ItemRound round, List<ItemStep> steps, int known,
+	private record Turn(Item item, ItemRound round, List<ItemStep> steps, int known, List<ItemRound> waiting,
 			ItemRunner.@Nullable Result overlong) {
 	}
 

@@ -88,6 +88,9 @@ final class JobWatch {
 
 	private long refreshedAt;
 
+	/** Whether the look has read more than the holder. */
+	private boolean refreshed;
+
 	private long reassertedAt;
 
 	private boolean spread;
@@ -256,13 +259,16 @@ final class JobWatch {
 	/** While the same holder has the lock, there is nothing else to ask often. */
 	private CompletableFuture<?> read(@Nullable Claim former) {
 		long now = this.host.time().nanos();
-		boolean isFresh = former != null && now - this.refreshedAt < IDLE.toNanos();
+		Duration interval = this.job.view().history().isRunning() ? IDLE : ATTENTIVE;
+		boolean isFresh = former != null && now - this.refreshedAt < interval.toNanos();
+		this.refreshed = false;
 		return (isFresh ? readHolder() : CompletableFuture.completedFuture(null)).thenCompose((asked) -> {
 			if (isFresh && Objects.equals(former, this.holder)) {
 				return CompletableFuture.completedFuture(null);
 			}
 			this.holder = null;
 			this.refreshedAt = now;
+			this.refreshed = true;
 			return CompletableFuture.allOf(this.observer.refresh(this.job), register(now))
 				.thenCompose((done) -> copy())
 				.thenCompose((done) -> isWanted() ? readHolder() : CompletableFuture.completedFuture(null));
@@ -339,8 +345,9 @@ final class JobWatch {
 			}
 			return untilNextLook(timing, isEarly);
 		}
-		// A lock that passes from holder to holder is never seen to be free
-		if (this.holder == null || (former != null && !former.equals(this.holder))) {
+		// A lock that passes from caller to caller, or that an instance retains, is never
+		// seen to be free. Asking for it is worthwhile unless a run has it
+		if (this.holder == null || (former != null && this.refreshed && !this.job.view().history().isRunning())) {
 			this.holder = null;
 			call();
 		}
