@@ -99,8 +99,28 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		TaskOwner owner = mark.slot().owner();
 		if (owner != null && mark.slot().timing().kind() != TaskTiming.Kind.ONCE) {
 			this.jobs.getOrDefault(new BeanMethod(owner.bean(), owner.method()), Optional.empty())
-				.ifPresent((job) -> call(job, mark));
+				.ifPresent((job) -> begin(job, mark));
 		}
+	}
+
+	/**
+	 * Spring's own call and an extra one may get different threads, but the method must
+	 * not overlap with itself. The watch makes up for a call that is skipped.
+	 */
+	private void begin(ItemJob job, TaskCall mark) {
+		JobWatch watch = job.watch();
+		if (!watch.job().begin(mark.reason())) {
+			mark.skip();
+			watch.refused();
+			return;
+		}
+		mark.onEnd((failure) -> {
+			if (watch.job().end()) {
+				watch.requestRun();
+			}
+			watch.lookSoon();
+		});
+		call(job, mark);
 	}
 
 	/**

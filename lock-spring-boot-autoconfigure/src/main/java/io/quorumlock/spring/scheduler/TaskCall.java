@@ -27,6 +27,8 @@ public final class TaskCall {
 
 	private final List<Consumer<@Nullable Throwable>> endings = new ArrayList<>();
 
+	private boolean skipped;
+
 	TaskCall(TaskSlot slot, CallReason reason) {
 		this.slot = slot;
 		this.reason = reason;
@@ -65,13 +67,22 @@ public final class TaskCall {
 		this.endings.add(ending);
 	}
 
+	/**
+	 * Keeps the task from running. Only a listener for the call's beginning can do that.
+	 */
+	public void skip() {
+		this.skipped = true;
+	}
+
 	void run(Consumer<TaskCall> beginning, Runnable task) {
 		TaskCall outer = CURRENT.get();
 		CURRENT.set(this);
 		Throwable failure = null;
 		try {
 			beginning.accept(this);
-			task.run();
+			if (!this.skipped) {
+				task.run();
+			}
 		}
 		catch (Throwable ex) {
 			failure = ex;

@@ -105,7 +105,10 @@ public final class TaskSlot {
 	Runnable marked(CallReason reason, Runnable ended) {
 		QualifiedTask marked = new QualifiedTask(this.task, () -> {
 			try {
-				new TaskCall(this, reason).run(this.beginning, this.task);
+				// A shutdown cancels Spring's own calls, while ours may still be queued
+				if (reason != CallReason.CATCH_UP || isRepeating()) {
+					new TaskCall(this, reason).run(this.beginning, this.task);
+				}
 			}
 			finally {
 				ended.run();
