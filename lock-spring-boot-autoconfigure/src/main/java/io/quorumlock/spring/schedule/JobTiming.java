@@ -110,6 +110,14 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 
 	/** A run also stands for one that was cut short under a former schedule. */
 	private DueRun including(DueRun scheduled, PastRun unfinished) {
+		// Each instance computes the time of a rate or a delay anew, from the last run's
+		// age
+		Duration apart = Duration.between(unfinished.dueAt(), scheduled.run().dueAt()).abs();
+		if (this.job.schedules()
+			.stream()
+			.anyMatch((each) -> each.isRelative() && apart.compareTo(each.tolerance()) < 0)) {
+			return new DueRun(run(unfinished.dueAt(), unfinished.missedSince()), false, null);
+		}
 		if (this.inForceSince == null || unfinished.dueAt().isAfter(this.inForceSince)) {
 			return scheduled;
 		}
