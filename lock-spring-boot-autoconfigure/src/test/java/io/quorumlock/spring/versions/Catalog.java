@@ -76,6 +76,8 @@ class Catalog {
 				this.context.getBean(LockManager.class).acquire(LeaseRequest.of("export")).close();
 			}
 			case "pause" -> this.jobs.pause(INVOICES, null);
+			case "tick" -> this.context.getBean(TickingScheduler.class).tick("sendInvoices");
+			case "await-invoices" -> Await.until("the invoices are sent", () -> hasEnded(status(INVOICES).runs()));
 			case "resume" -> this.jobs.resume(INVOICES);
 			case "permit" -> {
 				return this.context.getBean(LockManager.class).tryAcquire(PRINTERS).isPresent() ? "granted" : "refused";
@@ -105,7 +107,7 @@ class Catalog {
 		this.products.addAll(items);
 		Await.until("the round has ended", () -> {
 			// A call is dropped while the one that follows the start is still under way
-			CounterApplication.callAsScheduler(this, "refresh");
+			this.context.getBean(TickingScheduler.class).tick("refresh");
 			List<PastRun> runs = status(REFRESH).runs();
 			return hasEnded(runs) && !runs.equals(before) && this.work.size() >= newItems;
 		});

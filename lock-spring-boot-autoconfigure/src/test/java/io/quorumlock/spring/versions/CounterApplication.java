@@ -41,7 +41,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -74,16 +73,19 @@ class CounterApplication {
 
 	private final Job job;
 
+	private final TickingScheduler scheduler;
+
 	/** None before the instance was used for the first time. */
 	private @Nullable Leadership leadership;
 
 	private @Nullable Hold term;
 
-	CounterApplication(LockManager locks, LeaderElection election, Job job) {
+	CounterApplication(LockManager locks, LeaderElection election, Job job, TickingScheduler scheduler) {
 		this.instance = election.instanceId();
 		this.locks = locks;
 		this.election = election;
 		this.job = job;
+		this.scheduler = scheduler;
 	}
 
 	/**
@@ -135,12 +137,16 @@ class CounterApplication {
 	}
 
 	static ConfigurableApplicationContext start(String[] properties) {
+		return start(CounterApplication.class, properties);
+	}
+
+	static ConfigurableApplicationContext start(Class<?> source, String[] properties) {
 		List<Class<?>> configurations = new ArrayList<>(List.of(AopAutoConfiguration.class,
 				DataSourceAutoConfiguration.class, TaskSchedulingAutoConfiguration.class));
 		if (Arrays.toString(properties).contains("spring.data.redis")) {
 			configurations.add(DataRedisAutoConfiguration.class);
 		}
-		SpringApplicationBuilder application = new SpringApplicationBuilder(CounterApplication.class);
+		SpringApplicationBuilder application = new SpringApplicationBuilder(source, TickingScheduler.class);
 		if (List.of(properties).contains(Catalog.ARGUMENT)) {
 			application.sources(Catalog.class);
 		}
@@ -205,16 +211,7 @@ class CounterApplication {
 	}
 
 	void callJob() {
-		callAsScheduler(this.job, "runHourly");
-	}
-
-	static void callAsScheduler(Object bean, String method) {
-		try {
-			new ScheduledMethodRunnable(bean, method).run();
-		}
-		catch (NoSuchMethodException ex) {
-			throw new IllegalStateException(ex);
-		}
+		this.scheduler.tick("runHourly");
 	}
 
 	private void lead() {

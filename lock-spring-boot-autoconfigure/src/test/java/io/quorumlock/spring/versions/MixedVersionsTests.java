@@ -147,8 +147,16 @@ class MixedVersionsTests {
 
 		first.run("catalog pause");
 		assertThat(second.ask("catalog paused-by")).isEqualTo(id(first));
+		second.run("catalog tick");
+		assertThat(second.ask("catalog work")).as("while it is paused").isEqualTo("[plum]");
 		second.run("catalog resume");
 		assertThat(first.ask("catalog paused-by")).isEqualTo("nobody");
+
+		// Either instance may run the job now, but only one of them
+		first.run("catalog tick");
+		second.run("catalog tick");
+		first.run("catalog await-invoices");
+		assertThat(first.ask("catalog work") + second.ask("catalog work")).containsOnlyOnce("invoices");
 
 		assertThat(first.ask("catalog permit")).isEqualTo("granted");
 		assertThat(second.ask("catalog permit")).isEqualTo("granted");

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
@@ -17,6 +18,8 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.spring.autoconfigure.LeaseNodes;
+import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.PastRun;
 import io.quorumlock.spring.schedule.Run;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import io.quorumlock.spring.versions.Store.Product;
@@ -50,8 +53,9 @@ class StoredStateTests {
 				assertMarkLetsTheStoreVote(context);
 				assertLocksAndSavedRuns(context);
 				if (!release.equals("0.2")) {
-					assertJobsAndPermits(context.getBean(Catalog.class));
+					assertJobsAndPermits(context);
 				}
+				assertJobsSurviveARefactoring(store, release);
 			}
 		}
 	}
@@ -96,14 +100,40 @@ class StoredStateTests {
 		assertThat(lastRun(context)).extracting(Run::instance).isEqualTo("released");
 	}
 
-	private static void assertJobsAndPermits(Catalog catalog) throws InterruptedException {
+	private static void assertJobsAndPermits(ConfigurableApplicationContext context) throws InterruptedException {
+		Catalog catalog = context.getBean(Catalog.class);
 		assertThat(catalog.answer(List.of("paused-by"))).isEqualTo("released");
 		assertThat(catalog.answer(List.of("last-export"))).isEqualTo("FAILED on released with " + Catalog.ERROR);
-		CounterApplication.callAsScheduler(catalog, "sendInvoices");
+		context.getBean(TickingScheduler.class).tick("sendInvoices");
 		catalog.answer(List.of("refresh", "1", "apple", "pear", "plum"));
 		assertThat(catalog.answer(List.of("work"))).as("neither paused nor done by the release").isEqualTo("[plum]");
 		assertThat(catalog.answer(List.of("permit"))).isEqualTo("granted");
 		assertThat(catalog.answer(List.of("permit"))).as("the permit that the release holds").isEqualTo("refused");
+	}
+
+	/**
+	 * Starts the next deployment, in which the classes have other names. None of the jobs
+	 * has run since the upgrade.
+	 */
+	private static void assertJobsSurviveARefactoring(Store store, String release) {
+		List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=refactored",
+				"--lock.jdbc.initialize-schema=never");
+		try (ConfigurableApplicationContext context = CounterApplication.start(RefactoredApplication.class,
+				arguments.toArray(String[]::new))) {
+			Function<String, JobStatus> status = (job) -> context.getBean(ScheduledRuns.class).readStatus(job).join();
+			TickingScheduler scheduler = context.getBean(TickingScheduler.class);
+			Await.until("the last run was carried over", () -> status.apply("everyHour").last() != null);
+			scheduler.tick("everyHour");
+			assertThat(status.apply("everyHour").last().instance()).isEqualTo("released");
+			if (!release.equals("0.2")) {
+				Await.until("the pause and the history were carried over",
+						() -> status.apply("bill").paused() != null && !status.apply("writeFiles").runs().isEmpty());
+				scheduler.tick("bill");
+				assertThat(status.apply("bill").paused().instance()).isEqualTo("released");
+				assertThat(status.apply("writeFiles").runs()).extracting(PastRun::error).containsExactly(Catalog.ERROR);
+			}
+			assertThat(context.getBean(RefactoredApplication.class).work()).isEmpty();
+		}
 	}
 
 	/** Asks the node itself who has a lock, and for its fence. */
