@@ -57,7 +57,7 @@ class JobsAndPermitsRecordTests {
 		jobs.run("Loans.remind");
 		List<Reminder> reminders = List.of(this.loans.nextReminder(), this.loans.nextReminder());
 		assertThat(reminders).extracting(Reminder::reader).containsExactlyInAnyOrder("ann", "bob");
-		awaitAndShow("GET lockjobs/{name} with items", "lockjobs/Loans.remind", "SUCCEEDED",
+		awaitAndShow("GET lockjobs/{name} with items", "lockjobs/Loans.remind", "SUCCEEDED", "\"done\":2",
 				reminders.get(0).run().dueAt().toString());
 
 		command("run", "{'action':'run'}");
