@@ -143,10 +143,19 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 				boolean beginsNow = this.view.last() == null && schedule.isRelative();
 				Instant latest = beginsNow ? this.now : schedule.latest(next, limit);
 				due = (due == null || latest.isAfter(due)) ? latest : due;
-				skipped = (skipped == null && !beginsNow && latest.isAfter(next)) ? next : skipped;
+				Instant missed = firstWithoutRun(schedule, next);
+				skipped = (skipped == null && !beginsNow && missed != null && latest.isAfter(missed)) ? missed
+						: skipped;
 			}
 		}
 		return (due != null) ? new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : skipped) : null;
+	}
+
+	/** A time whose run was cut short has an entry of its own, and was not skipped. */
+	private @Nullable Instant firstWithoutRun(Schedule schedule, Instant next) {
+		PastRun begun = unfinished();
+		return (begun != null && !begun.dueAt().isBefore(next.minus(schedule.tolerance()))) ? schedule.following(begun)
+				: next;
 	}
 
 	private @Nullable Instant missedBefore(Instant due) {
