@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
@@ -285,19 +286,26 @@ final class ItemQueue implements JobWatch.Rounds {
 		Item item = turn.item();
 		this.running.remove(item);
 		if (result == null || !result.isSaved()) {
-			item.overlong = (result != null) ? result : item.overlong;
+			item.overlong = (result != null && result.hasRunHere()) ? result : item.overlong;
 			postpone(item);
 			return List.of();
 		}
 		item.overlong = null;
 		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
+		// An earlier round has steps that the call of this one has not passed, or not yet
+		Predicate<ItemRound> lacksSteps = (round) -> result.error() == null && !turn.round().isListed()
+				&& round.stepsOf(item.name) > turn.known();
+		boolean awaitsSteps = turn.round().isCalling() && turn.waiting().stream().anyMatch(lacksSteps);
 		List<ItemRound> covered = turn.waiting()
 			.stream()
-			.filter((round) -> item.rounds.contains(round) && !(round == turn.round() && hasNewSteps))
+			.filter((round) -> item.rounds.contains(round) && !hasNewSteps && !(awaitsSteps && lacksSteps.test(round)))
 			.toList();
 		item.rounds.removeAll(covered);
 		if (item.rounds.isEmpty()) {
 			this.open.remove(item.name);
+		}
+		else if (awaitsSteps && !hasNewSteps) {
+			postpone(item);
 		}
 		else if (item.latest == turn.round()) {
 			this.ready.addFirst(item);
@@ -307,7 +315,7 @@ final class ItemQueue implements JobWatch.Rounds {
 		}
 		List<ItemRound> changed = new ArrayList<>();
 		for (ItemRound round : covered) {
-			if (round.settle(item.name, result)) {
+			if (round.settle(item.name, lacksSteps.test(round) ? ItemRunner.Result.OVERTAKEN : result)) {
 				changed.add(round);
 			}
 		}

@@ -148,6 +148,15 @@ final class ItemRound {
 		}
 	}
 
+	/** Whether a call has returned, so that an item gets no further steps. */
+	boolean isListed() {
+		return this.listed;
+	}
+
+	boolean isCalling() {
+		return this.calls > 0;
+	}
+
 	/** Whether a call is in progress, or the result of an item is not known yet. */
 	boolean isActive() {
 		return this.calls > 0 || this.open > 0;

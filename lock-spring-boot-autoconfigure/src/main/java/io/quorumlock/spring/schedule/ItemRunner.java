@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -171,12 +172,31 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			// A later round covers this one, unless a clock that was far ahead saved it
 			boolean isClockWrong = due.isAfter(this.host.time().now().plus(Schedule.LARGEST_SKEW))
 					&& saved.get().age().toNanos() > this.host.time().nanos() - round.openedAtNanos();
-			return isClockWrong ? null : new Result(last.error(), null, false, true);
+			return isClockWrong ? null : resultInLaterRound(last, round, steps);
 		}
 		ItemRecord counted = countedIn(round, last);
 		boolean isOver = counted != null
 				&& (counted.error() != null || steps.stream().allMatch((step) -> isDone(step, counted.done(), round)));
 		return (counted != null && isOver) ? new Result(counted.error(), null, false, true) : null;
+	}
+
+	/** The later round may have begun the item without having done all its steps. */
+	private Result resultInLaterRound(ItemRecord last, ItemRound round, List<ItemStep> steps) {
+		Instant due = last.run().dueAt();
+		PastRun later = this.job.view()
+			.history()
+			.runs()
+			.stream()
+			.filter((run) -> !run.dueAt().isBefore(due))
+			.min(Comparator.comparing(PastRun::dueAt))
+			.orElse(null);
+		if (last.error() != null || steps.stream().allMatch((step) -> isDone(step, last.done(), round))
+				|| (later != null && later.outcome() == PastRun.Outcome.SUCCEEDED)) {
+			return new Result(last.error(), null, false, true);
+		}
+		boolean goesOn = (later != null) ? !later.hasEnded()
+				: this.host.time().now().isBefore(last.run().endedAt().plus(Schedule.LARGEST_SKEW));
+		return goesOn ? Result.PENDING : Result.OVERTAKEN;
 	}
 
 	private static @Nullable ItemRecord countedIn(ItemRound round, ItemRecord last) {
@@ -204,6 +224,16 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	 * @param isSaved whether the other instances can see the result
 	 */
 	record Result(@Nullable String error, @Nullable Throwable failure, boolean hasRunHere, boolean isSaved) {
+
+		/** A later round has the item, and may still do the missing steps. */
+		static final Result PENDING = new Result(null, null, false, false);
+
+		/**
+		 * A later round has taken the item, and has not done all of this round's steps.
+		 */
+		static final Result OVERTAKEN = new Result("A later round has taken the item, and did not finish its steps",
+				null, false, true);
+
 	}
 
 }
