@@ -1,0 +1,258 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.PastRun;
+
+/**
+ * The rules that compare what an operator sees with the work that has really run. Among
+ * them is I14: what was not handled is never recorded as a success.
+ */
+final class HistoryRules {
+
+	/** The last part of a history, by when the jobs must have recovered. */
+	private static final Duration RECOVERED = Duration.ofSeconds(70);
+
+	private static final Duration OVERDUE = Duration.ofSeconds(12);
+
+	private final JobKind job;
+
+	private final List<Execution> work;
+
+	/** The runs, or for a job with items the calls of its method. */
+	private final List<Execution> runs;
+
+	private final Chronicle chronicle;
+
+	private final List<PastRun> entries;
+
+	private final Instant end;
+
+	HistoryRules(JobKind job, List<Execution> work, Chronicle chronicle, Instant end) {
+		this.job = job;
+		this.work = work;
+		this.runs = work.stream().filter((execution) -> execution.what().equals(job.job())).toList();
+		this.chronicle = chronicle;
+		this.entries = chronicle.entries(job);
+		this.end = end;
+	}
+
+	void check() {
+		Set<PastRun> checked = new HashSet<>();
+		this.chronicle.sightings(this.job).forEach((sighting) -> {
+			sighting.status()
+				.runs()
+				.stream()
+				.filter(checked::add)
+				.forEach((run) -> requireTrue(run, sighting.status().runs(), sighting.at()));
+			requireOverdueIfLate(sighting);
+		});
+		this.work.forEach(this::requireShown);
+		if (this.job.timing() == JobKind.Timing.CRON) {
+			requireNoGaps();
+		}
+		requireRecovery();
+	}
+
+	private void requireTrue(PastRun entry, List<PastRun> history, Instant seenAt) {
+		String shown = this.job.job() + " for " + Deployment.time(entry.dueAt()) + " is shown as " + entry.outcome();
+		List<Execution> ended = this.work.stream().filter((each) -> !each.endedAt().isAfter(seenAt)).toList();
+		Predicate<Execution> own = (each) -> each.dueAt().equals(entry.dueAt())
+				&& (this.job.hasItems() || each.instance().name().equals(entry.instance()));
+		switch (entry.outcome()) {
+			case SUCCEEDED -> {
+				Violation.unless(
+						ended.stream()
+							.anyMatch(own.and(Execution::hasSucceeded)
+								.and((each) -> each.what().equals(this.job.lastOfCall()))),
+						seenAt, "I14: %s, but no call of the method has succeeded", shown);
+				this.job.steps()
+					.forEach((step) -> Violation.unless(hasSucceeded(step, entry.dueAt(), ended), seenAt,
+							"I14: %s, but %s has not succeeded", shown, step));
+			}
+			case FAILED -> Violation.unless(
+					ended.stream()
+						.filter(own.or((each) -> this.job.hasItems() && each.dueAt().isAfter(entry.dueAt())))
+						.anyMatch((each) -> !each.hasSucceeded() || each.hasLostLease()),
+					seenAt, "Untrue: %s (%s), but nothing has failed", shown, entry.error());
+			case CUT_SHORT -> Violation.unless(this.chronicle.isAnyDisturbed(entry.startedAt().minusSeconds(1), seenAt),
+					seenAt, "Untrue: %s, but no instance was disturbed", shown);
+			case SKIPPED -> {
+				boolean hasRun = ended.stream()
+					.anyMatch((each) -> each.dueAt().equals(entry.dueAt()) && !this.chronicle.isCutShort(each)
+							&& !this.chronicle.hasCrashed(each.startedAt(), seenAt));
+				boolean hasEntry = history.stream()
+					.anyMatch((other) -> other != entry && other.dueAt().equals(entry.dueAt()));
+				Violation.unless(!this.job.catchesUp() && !hasRun && !hasEntry, seenAt,
+						"Untrue: %s, but it has run or should be caught up", shown);
+			}
+			default -> {
+			}
+		}
+	}
+
+	/**
+	 * An item that was late may have run for a later round, but not to hide a failure.
+	 */
+	private boolean hasSucceeded(String step, Instant round, List<Execution> ended) {
+		List<Execution> candidates = ended.stream()
+			.filter((each) -> each.what().equals(step) && !each.dueAt().isBefore(round))
+			.toList();
+		List<Execution> own = candidates.stream().filter((each) -> each.dueAt().equals(round)).toList();
+		boolean hasFailed = own.stream()
+			.anyMatch((each) -> each.hasFailed() && !this.chronicle.isCutShort(each)
+					&& !this.chronicle.hasCrashed(each.startedAt(), this.end));
+		return (hasFailed ? own : candidates).stream().anyMatch(Execution::hasSucceeded);
+	}
+
+	/** Finished work appears in the history, and a failure appears as one. */
+	private void requireShown(Execution execution) {
+		if (this.chronicle.isCutShort(execution) || execution.endedAt().isAfter(this.end.minus(RECOVERED))
+				|| !isWatched(execution)) {
+			return;
+		}
+		List<PastRun.Outcome> shown = this.entries.stream()
+			.filter((entry) -> entry.dueAt().equals(execution.dueAt()))
+			.map(PastRun::outcome)
+			.toList();
+		boolean isShown = this.job.hasItems() ? isShownInRound(execution, shown)
+				: shown.contains(execution.hasFailed() ? PastRun.Outcome.FAILED : PastRun.Outcome.SUCCEEDED)
+						|| isRetried(execution);
+		Violation.unless(isShown, execution.endedAt(), "Hidden: %s has %s, but is shown as %s", execution,
+				execution.end(), shown);
+		if (this.job.hasItems() && execution.hasSucceeded() && execution.what().equals(this.job.lastOfCall())) {
+			requireAllItems(execution, shown);
+		}
+	}
+
+	private boolean isShownInRound(Execution execution, List<PastRun.Outcome> shown) {
+		if (execution.hasFailed() && this.job.steps().contains(execution.what()) && !isRetried(execution)) {
+			return shown.contains(PastRun.Outcome.FAILED) || shown.contains(PastRun.Outcome.CUT_SHORT);
+		}
+		return shown.stream().anyMatch((outcome) -> outcome != PastRun.Outcome.RUNNING);
+	}
+
+	/** The operator may have repeated a failure before anybody has looked. */
+	private boolean isRetried(Execution failed) {
+		return failed.hasFailed() && this.work.stream()
+			.anyMatch((each) -> each.what().equals(failed.what()) && each.dueAt().equals(failed.dueAt())
+					&& each.startedAt().isAfter(failed.startedAt()));
+	}
+
+	/** One item that fails does not keep the others from running. */
+	private void requireAllItems(Execution call, List<PastRun.Outcome> shown) {
+		for (String step : this.job.steps()) {
+			boolean hasRun = this.work.stream()
+				.anyMatch((each) -> each.what().equals(step) && !each.dueAt().isBefore(call.dueAt()));
+			Violation.unless(hasRun || shown.contains(PastRun.Outcome.CUT_SHORT), call.endedAt(),
+					"Lost: %s never ran after %s", step, call);
+		}
+	}
+
+	/** Returns whether the store kept its data until the operator had time to look. */
+	private boolean isWatched(Execution execution) {
+		Instant from = execution.dueAt().minusSeconds(1);
+		if (this.job.hasItems()) {
+			return !this.chronicle.hasCrashed(from, this.end);
+		}
+		return this.chronicle.sightings(this.job)
+			.filter((sighting) -> this.chronicle.isFresh(sighting) && sighting.askedAt().isAfter(execution.endedAt()))
+			.filter((sighting) -> sighting.at().isAfter(execution.instance().endedAt()) || this.chronicle
+				.hadPeace(execution.instance(), execution.endedAt(), sighting.askedAt(), Chronicle.TIME_TO_SAVE))
+			.findFirst()
+			.filter((sighting) -> !this.chronicle.hasCrashed(from, sighting.at()))
+			.isPresent();
+	}
+
+	/** Between two runs of one schedule, each time has run or is shown as skipped. */
+	private void requireNoGaps() {
+		Instant from = this.chronicle.versions.keySet().iterator().next().startedAt().plusSeconds(1);
+		Instant since = from;
+		for (Execution run : this.runs) {
+			if (this.chronicle.isScheduled(run.dueAt()) && run.dueAt().isAfter(from)
+					&& !this.chronicle.isCutShort(run)) {
+				Version version = this.chronicle.versions.get(run.instance());
+				if (this.chronicle.hasOneSchedule(since, run.endedAt())
+						&& !this.chronicle.hasCrashed(since, run.endedAt())) {
+					for (Instant time = version.next(from); time.isBefore(run.dueAt()); time = version.next(time)) {
+						requireAccountedFor(time, run);
+					}
+				}
+				from = run.dueAt();
+				since = run.since();
+			}
+		}
+	}
+
+	private void requireAccountedFor(Instant time, Execution next) {
+		// Like Spring on one instance, a job leaves out the times that pass while it runs
+		boolean hasRun = this.runs.stream()
+			.filter((run) -> run.hasSucceeded() || run.hasFailed())
+			.anyMatch((run) -> run.covers(time)
+					|| (!this.job.hasItems() && !time.isBefore(run.dueAt()) && !time.isAfter(coveredUntil(run))));
+		boolean mayBeLeft = !this.job.catchesUp() || this.job.hasItems();
+		boolean isShown = this.entries.stream()
+			.anyMatch((entry) -> (entry.outcome() == PastRun.Outcome.CUT_SHORT && mayBeLeft
+					&& (entry.dueAt().equals(time) || this.runs.stream()
+						.anyMatch((run) -> run.covers(time) && run.dueAt().equals(entry.dueAt()))))
+					|| (entry.outcome() == PastRun.Outcome.SKIPPED && isInGapFrom(entry.dueAt(), time)));
+		Violation.unless(hasRun || isShown || (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
+				next.startedAt(), "Lost: %s has not run for %s, and nothing shows it", this.job.job(), time);
+	}
+
+	/** Returns the end of a run, by any instance's clock. */
+	private Instant coveredUntil(Execution run) {
+		return (run.end() == null) ? this.end : run.endedAt().plusMillis(25);
+	}
+
+	private boolean isInGapFrom(Instant firstMissed, Instant time) {
+		return !time.isBefore(firstMissed) && this.runs.stream()
+			.noneMatch((run) -> this.chronicle.isScheduled(run.dueAt()) && run.dueAt().isAfter(firstMissed)
+					&& run.dueAt().isBefore(time) && !this.chronicle.isCutShort(run));
+	}
+
+	/** A job whose time has passed without a run must not look healthy. */
+	private void requireOverdueIfLate(Chronicle.Sighting sighting) {
+		Instant at = sighting.askedAt();
+		List<Execution> begun = this.runs.stream().filter((run) -> run.startedAt().isBefore(sighting.at())).toList();
+		if (this.job.timing() != JobKind.Timing.CRON || begun.isEmpty() || !this.chronicle.isFresh(sighting)) {
+			return;
+		}
+		Execution last = Collections.max(begun, Comparator.comparing(Execution::dueAt));
+		Instant due = this.chronicle.versions.get(sighting.instance())
+			.next(Collections.max(List.of(last.dueAt(), this.job.hasItems() ? last.startedAt() : coveredUntil(last))));
+		JobStatus.State state = sighting.status().state();
+		if (due.isBefore(at.minus(OVERDUE)) && this.chronicle.hasOneSchedule(last.since(), sighting.at())
+				&& !this.chronicle.hasCrashed(last.since(), sighting.at())) {
+			Violation.unless(state != JobStatus.State.WAITING && state != JobStatus.State.FAILED, at,
+					"Overdue: %s was due at %s, but %s shows it as %s at %s", this.job.job(), due, sighting.instance(),
+					state, at);
+		}
+	}
+
+	private void requireRecovery() {
+		Instant from = this.end.minus(RECOVERED);
+		Chronicle.Sighting last = this.chronicle.sightings(this.job).reduce((first, second) -> second).orElseThrow();
+		JobStatus status = last.status();
+		Violation.unless(
+				status.runs()
+					.stream()
+					.anyMatch((run) -> run.outcome() == PastRun.Outcome.SUCCEEDED && run.startedAt().isAfter(from)),
+				this.end, "Stuck: %s has not succeeded since %s", this.job.job(), from);
+		Violation.unless(status.state() == JobStatus.State.WAITING || status.state() == JobStatus.State.RUNNING,
+				this.end, "Stuck: %s is still %s", this.job.job(), status.state());
+		status.runs()
+			.forEach(
+					(run) -> Violation.unless(run.outcome() != PastRun.Outcome.RUNNING || run.startedAt().isAfter(from),
+							this.end, "Stuck: %s for %s is still shown as running", this.job.job(), run.dueAt()));
+	}
+
+}

@@ -1,0 +1,97 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the real classes of jobs through random histories. {@code -Djob-histories} sets
+ * the number of histories, and {@code -Dseed} the first one.
+ */
+@Tag("once")
+@Tag("simulation")
+@OpenEnded
+class JobSimulationTests {
+
+	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(4, 40));
+
+	private static final int TRACE_LINES = 100;
+
+	@Test
+	void historiesBreakNothing() {
+		List<Failure> failures = LongStream.range(Cases.seed(), Cases.seed() + HISTORIES)
+			.mapToObj(JobSimulationTests::run)
+			.flatMap(Optional::stream)
+			.toList();
+		if (!failures.isEmpty()) {
+			throw new AssertionError(describe(failures), failures.get(0).error());
+		}
+	}
+
+	@Test
+	void seedReproducesItsHistory() {
+		assertThat(trace(Cases.seed() + 5)).hasSizeGreaterThan(50).isEqualTo(trace(Cases.seed() + 5));
+	}
+
+	private static List<String> trace(long seed) {
+		try (RandomHistory history = new RandomHistory(seed)) {
+			history.run();
+			return List.copyOf(history.deployment().trace());
+		}
+	}
+
+	static Optional<Failure> run(long seed) {
+		try (RandomHistory history = new RandomHistory(seed)) {
+			try {
+				history.run();
+				return Optional.empty();
+			}
+			catch (AssertionError ex) {
+				return Optional.of(new Failure(seed, ex, List.copyOf(history.deployment().trace())));
+			}
+		}
+	}
+
+	private static String describe(List<Failure> failures) {
+		StringBuilder text = new StringBuilder(failures.size() + " of " + HISTORIES + " histories broke a rule:\n");
+		failures.forEach((failure) -> text.append(failure.error().getMessage())
+			.append("\n    again: -Djob-histories=1 -Dseed=")
+			.append(failure.seed())
+			.append("; trace: ")
+			.append(failure.write())
+			.append('\n'));
+		return text.append("What led to the first of these:\n").append(failures.get(0).excerpt()).toString();
+	}
+
+	record Failure(long seed, AssertionError error, List<String> trace) {
+
+		Path write() {
+			try {
+				return Files.write(Path.of("target", "job-simulation-" + this.seed + ".txt"), this.trace);
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		}
+
+		String excerpt() {
+			String until = (this.error instanceof Violation violation) ? Deployment.time(violation.at().plusSeconds(5))
+					: "24";
+			List<String> lines = this.trace.stream().filter((line) -> line.compareTo(until) < 0).toList();
+			return String.join("\n", lines.subList(Math.max(0, lines.size() - TRACE_LINES), lines.size()));
+		}
+
+	}
+
+}

@@ -1,0 +1,350 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.schedule.ItemProgress;
+import io.quorumlock.spring.schedule.JobStatus.State;
+import io.quorumlock.spring.schedule.PastRun.Outcome;
+import io.quorumlock.spring.schedule.ScheduledRuns;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static io.quorumlock.spring.schedule.simulation.Deployment.at;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** Tests for jobs that pass items to {@link Jobs#forEach}. */
+class RoundTests extends AbstractScenarioTests {
+
+	@Test
+	void itemsAreSharedAndEachRunsOnce() {
+		this.deployment.setItems(numbers(400));
+		List<Instance> instances = this.deployment.start(4, Tenants.class);
+		this.deployment.runTo("08:11");
+		assertThat(items()).extracting(Execution::what).hasSize(400).doesNotHaveDuplicates();
+		assertThat(items()).allMatch((item) -> item.dueAt().equals(at("08:10")));
+		assertThat(items().stream().collect(Collectors.groupingBy(Execution::instance, Collectors.counting())))
+			.hasSize(4)
+			.allSatisfy((instance, share) -> assertThat(share).isBetween(80L, 120L));
+		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void newInstanceRunsTheItemsForWhichAnotherHasNoTime() {
+		this.deployment.takes((work) -> work.what().startsWith("sync/") ? minutes(2) : Duration.ZERO);
+		this.deployment.start(Tenants.class, "threads=1");
+		this.deployment.runTo("08:10:30");
+		Instance helper = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:11");
+		assertThat(items()).hasSize(3).filteredOn((item) -> item.instance() == helper).hasSize(2);
+	}
+
+	@Test
+	void slowOrFailingItemDelaysOnlyItselfAndItemsComeAndGo() {
+		this.deployment.takes("sync/slow", minutes(25));
+		this.deployment.fails("sync/failing");
+		this.deployment.setItems(List.of("slow", "failing", "a"));
+		Instance instance = this.deployment.start(2, Tenants.class).get(0);
+		this.deployment.runTo("08:21");
+		this.deployment.setItems(List.of("slow", "failing", "b"));
+		this.deployment.takes("sync/slow", seconds(1));
+		this.deployment.runTo("08:36");
+		assertThat(this.deployment.dueTimes("sync/a")).containsExactly(at("08:10"), at("08:20"));
+		assertThat(this.deployment.dueTimes("sync/b")).containsExactly(at("08:30"));
+		assertThat(this.deployment.dueTimes("sync/slow")).containsExactly(at("08:10"), at("08:30"));
+		assertThat(instance.status("sync").runs()).hasSize(3).allSatisfy((round) -> {
+			assertThat(round.outcome()).isEqualTo(Outcome.FAILED);
+			assertThat(round.error()).contains("sync/failing", "IOException: No paper");
+		});
+	}
+
+	@Test
+	void roundsEndAlthoughAnItemTakesLongerThanTheirPeriod() {
+		this.deployment.takes("sync/a", seconds(25));
+		Instance instance = this.deployment.start(2, Tenants.class, "cron=0/10 * * * * *").get(0);
+		this.deployment.runTo("08:03");
+		assertThat(instance.status("sync").sinceSuccess()).isLessThan(minutes(1));
+		List<Execution> runs = this.deployment.executions("sync/a");
+		assertThat(runs).hasSizeGreaterThan(4);
+		for (int i = 1; i < runs.size(); i++) {
+			assertThat(runs.get(i).startedAt()).isAfterOrEqualTo(runs.get(i - 1).endedAt());
+		}
+	}
+
+	@Test
+	void itemWhoseLeaseHasEndedIsTakenOverForTheSameDueTime() {
+		this.deployment.takes("sync/a", minutes(1));
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		Execution begun = this.deployment.runUntilNext("sync/a");
+		this.deployment.runFor(seconds(5));
+		loseLease(begun);
+		this.deployment.runTo("08:15");
+		assertThat(this.deployment.executions("sync/a")).extracting(Execution::run, Execution::instance)
+			.containsExactly(tuple(begun.run(), begun.instance()),
+					tuple(begun.run(), other(instances, begun.instance())));
+		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void itemOfADeadInstanceIsTakenOverByOneThatWasNotAsked() {
+		this.deployment.takes("sync/a", minutes(1));
+		this.deployment.setItems(List.of("a"));
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		instances.get(0).runNow("sync");
+		Execution begun = this.deployment.runUntilNext("sync/a");
+		begun.instance().kill();
+		this.deployment.runTo("08:05");
+		assertThat(this.deployment.executions("sync/a")).extracting(Execution::run, Execution::end)
+			.containsExactly(tuple(begun.run(), Execution.End.KILLED), tuple(begun.run(), Execution.End.SUCCEEDED));
+		assertThat(other(instances, begun.instance()).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void instanceThatWasStalledRunsNoItemForAnEarlierRound() {
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		Execution call = this.deployment.runUntilNext("ids");
+		call.instance().stall(minutes(12));
+		this.deployment.runTo("08:25");
+		assertThat(this.deployment.dueTimes("sync/a")).containsExactly(at("08:10"), at("08:20"));
+		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED, Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void roundOfAClockThatIsFarAheadDoesNotHoldUpTheOthers() {
+		Instance wrong = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:01");
+		wrong.process().setClockAhead(minutes(50));
+		wrong.runNow("sync");
+		this.deployment.runTo("08:02");
+		wrong.kill();
+		this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:21");
+		assertThat(this.deployment.dueTimes("sync/a")).endsWith(at("08:20"));
+	}
+
+	@Test
+	void itemsOfAMethodThatIsCalledByHandRunBeforeItReturns() {
+		this.deployment.fails("sync/a");
+		Instance instance = this.deployment.start(Tenants.class);
+		assertThatExceptionOfType(Work.Failure.class)
+			.isThrownBy(() -> instance.run(instance.bean(Tenants.class)::sync));
+		assertThat(items()).hasSize(3).allMatch((item) -> item.thread().equals("main"));
+		assertThat(instance.status("sync").runs()).isEmpty();
+	}
+
+	@Test
+	void operatorsRoundHasAllPagesAndFailsForAnIllegalId() {
+		this.deployment.setItems(Stream.concat(Stream.of(""), numbers(20).stream()).toList());
+		Instance instance = this.deployment.start(Pages.class);
+		instance.runNow("sync");
+		this.deployment.runTo("08:05");
+		assertThat(items()).hasSize(20);
+		assertThat(instance.outcomes("sync")).containsExactly(Outcome.FAILED);
+		assertThat(latest(instance, "sync").error()).contains("is blank");
+	}
+
+	@Test
+	void roundIsNotOverBetweenTwoPagesAndGoesOnAfterARestart() {
+		this.deployment.setItems(numbers(42));
+		this.deployment.takes("ids", seconds(10));
+		Instance first = this.deployment.start(Pages.class);
+		this.deployment.runTo("08:10:18");
+		assertThat(items()).hasSize(10);
+		assertThat(first.outcomes("sync")).containsExactly(Outcome.RUNNING);
+		first.kill();
+		Instance second = this.deployment.start(Pages.class);
+		this.deployment.runTo("08:15");
+		assertThat(items()).extracting(Execution::what).hasSize(42).doesNotHaveDuplicates();
+		assertThat(second.outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void roundFailsIfTheQueryForItsIdsDoes() {
+		this.deployment.fails("ids");
+		Instance instance = this.deployment.start(2, Tenants.class).get(0);
+		this.deployment.runTo("08:15");
+		assertThat(instance.status("sync").state()).isEqualTo(State.FAILED);
+		assertThat(instance.status("sync").runs()).singleElement().satisfies((round) -> {
+			assertThat(round.dueAt()).isEqualTo(at("08:10"));
+			assertThat(round.error()).contains("Method failed", "IOException: No paper");
+		});
+		assertThat(this.deployment.executions("ids")).hasSizeBetween(1, 2);
+	}
+
+	@Test
+	void anotherInstanceCompletesARoundWhoseQueryHasFailed() {
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		Instance unlucky = this.deployment.runUntilNext("ids").instance();
+		this.deployment.failsIf((work) -> work.what().equals("ids") && work.instance() == unlucky);
+		this.deployment.runTo("08:15");
+		assertThat(items()).hasSize(3);
+		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void twoStepsWithTheSameNameBothRunInTheirOrder() {
+		this.deployment.setItems(numbers(10));
+		Instance instance = this.deployment.start(2, TwoSteps.class).get(0);
+		this.deployment.runTo("08:11");
+		assertThat(items()).extracting(Execution::what).hasSize(20).doesNotHaveDuplicates();
+		assertThat(numbers(10))
+			.allSatisfy((id) -> assertThat(this.deployment.executions("sync/index " + id).get(0).startedAt())
+				.isAfterOrEqualTo(this.deployment.executions("sync/load " + id).get(0).endedAt()));
+		assertThat(instance.outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void laterRoundCoversAnItemOnlyWithAllItsSteps(boolean secondQueryFails) {
+		this.deployment.setItems(List.of("a", "b"));
+		this.deployment.takes((work) -> {
+			boolean isFirstItem = items().size() == 1 && work.what().startsWith("sync/");
+			return isFirstItem ? minutes(11)
+					: (work.what().equals("more") && work.dueAt().equals(at("08:20"))) ? minutes(3) : seconds(1);
+		});
+		this.deployment
+			.failsIf((work) -> secondQueryFails && work.what().equals("more") && work.dueAt().equals(at("08:20")));
+		Instance instance = this.deployment.start(QueryBetweenSteps.class);
+		this.deployment.runTo("08:22");
+		assertThat(instance.outcomes("sync")).containsExactly(Outcome.RUNNING, Outcome.RUNNING);
+		this.deployment.runTo("08:25");
+		assertThat(instance.outcomes("sync")).hasSize(2)
+			.containsOnly(secondQueryFails ? Outcome.FAILED : Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void roundsWhoseItemsAllFailSlowlyHaveFailed() {
+		this.deployment.takes((work) -> work.what().startsWith("sync/") ? seconds(25) : Duration.ZERO);
+		this.deployment.failsIf((work) -> work.what().startsWith("sync/"));
+		Instance instance = this.deployment.start(2, Tenants.class, "cron=0/10 * * * * *").get(0);
+		this.deployment.runTo("08:02");
+		assertThat(instance.outcomes("sync")).contains(Outcome.FAILED).isSubsetOf(Outcome.FAILED, Outcome.RUNNING);
+		assertThat(instance.status("sync").sinceSuccess()).isNull();
+	}
+
+	@Test
+	void ageOfTheLastSuccessCountsFromTheEndOfTheLatestRound() {
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		this.deployment.runTo("08:21");
+		assertThat(instances).allSatisfy((instance) -> assertThat(
+				instance.call(() -> instance.bean(ScheduledRuns.class).status("sync")).sinceSuccess())
+			.isBetween(seconds(55), seconds(60)));
+	}
+
+	@Test
+	void pauseStopsQueuedItemsAlsoOnANewInstance() {
+		this.deployment.setItems(numbers(20));
+		this.deployment.takes((work) -> work.what().startsWith("sync/") ? seconds(10) : Duration.ZERO);
+		List<Instance> instances = this.deployment.start(2, Tenants.class, "threads=1");
+		this.deployment.runTo("08:10:15");
+		instances.get(0).pause("sync");
+		this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:15");
+		assertThat(items()).hasSize(4);
+		instances.get(1).resume("sync");
+		this.deployment.runTo("08:19");
+		assertThat(items()).extracting(Execution::what).hasSize(20).doesNotHaveDuplicates();
+		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void itemThatExceedsItsLongestHoldHasFailed() {
+		this.deployment.takes("sync/a", minutes(2));
+		Instance instance = this.deployment.start(2, Tenants.class, "lock.locks.sync.max-hold=20s").get(0);
+		Execution item = this.deployment.runUntilNext("sync/a");
+		this.deployment.runFor(seconds(21));
+		assertThat(item.lease().isHeld()).isFalse();
+		this.deployment.runTo("08:19");
+		assertThat(instance.outcomes("sync")).containsExactly(Outcome.FAILED);
+		assertThat(latest(instance, "sync").error()).contains("sync/a");
+	}
+
+	@Test
+	void allInstancesShowHowFarTheItemsHaveCome() {
+		this.deployment.setItems(List.of("a", "b", "c", "d", "e"));
+		this.deployment.takes("sync/a", minutes(5));
+		this.deployment.fails("sync/b", "sync/c");
+		List<Instance> instances = this.deployment.start(2, Tenants.class);
+		Execution slow = this.deployment.runUntilNext("sync/a");
+		this.deployment.runTo("08:11");
+		assertThat(instances).allSatisfy((instance) -> {
+			ItemProgress items = instance.status("sync").items();
+			assertThat(List.of(items.total(), items.done(), items.running(), items.failed())).containsExactly(5, 2, 1,
+					2);
+			assertThat(items.failures()).extracting(ItemProgress.Failure::item)
+				.containsExactlyInAnyOrder("sync/b", "sync/c");
+			assertThat(items.oldestRunning().item()).isEqualTo("sync/a");
+			assertThat(items.oldestRunning().instance()).isEqualTo(slow.instance().name());
+			assertThat(items.oldestRunning().since()).isBetween(at("08:10"), slow.startedAt());
+		});
+	}
+
+	@Test
+	void runNowAfterAFailedRoundRepeatsOnlyItsFailedItems() {
+		this.deployment.fails("sync/b");
+		Instance instance = this.deployment.start(2, Tenants.class).get(0);
+		this.deployment.runTo("08:15");
+		this.deployment.fails();
+		instance.runNow("sync");
+		this.deployment.runTo("08:16");
+		assertThat(items()).extracting(Execution::what)
+			.containsExactlyInAnyOrder("sync/a", "sync/b", "sync/b", "sync/c");
+		assertThat(items()).allMatch((item) -> item.dueAt().equals(at("08:10")));
+		assertThat(latest(instance, "sync").outcome()).isEqualTo(Outcome.SUCCEEDED);
+	}
+
+	private List<Execution> items() {
+		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
+	}
+
+	/** Queries and passes its items in pages of ten. */
+	static class Pages extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		void sync() {
+			int from = 0;
+			List<String> page;
+			do {
+				page = this.work.query("ids").stream().skip(from).limit(10).toList();
+				syncPage(page);
+				from += 10;
+			}
+			while (page.size() == 10);
+		}
+
+		private void syncPage(List<String> page) {
+			this.jobs.forEach("sync", page, (id) -> this.work.perform("sync/" + id));
+		}
+
+	}
+
+	static class QueryBetweenSteps extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		void sync() {
+			this.jobs.forEach("sync", this.work.query("ids"), 1, (id) -> this.work.perform("sync/load " + id));
+			this.jobs.forEach("sync", this.work.query("more"), 1, (id) -> this.work.perform("sync/index " + id));
+		}
+
+	}
+
+	static class TwoSteps extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		void sync() {
+			List<String> ids = this.work.query("ids");
+			this.jobs.forEach("sync", ids, (id) -> this.work.perform("sync/load " + id));
+			this.jobs.forEach("sync", ids, (id) -> this.work.perform("sync/index " + id));
+		}
+
+	}
+
+}

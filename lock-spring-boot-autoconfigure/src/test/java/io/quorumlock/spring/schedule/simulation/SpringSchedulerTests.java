@@ -1,0 +1,184 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.util.List;
+
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.schedule.PastRun.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+import static io.quorumlock.spring.schedule.simulation.Deployment.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests that a locked job gets from Spring what it would get without the lock. */
+class SpringSchedulerTests extends AbstractScenarioTests {
+
+	@ParameterizedTest
+	@ValueSource(classes = { Reports.class, ReportsOfLeader.class })
+	void catchUpTakeOverAndOperatorsRunAreTheSchedulers(Class<?> jobs) {
+		this.deployment.fails("report");
+		Instance first = this.deployment.start(jobs);
+		this.deployment.runTo("08:01");
+		first.stop();
+		this.deployment.runTo("08:15");
+		List<Instance> instances = this.deployment.start(2, jobs);
+		this.deployment.runTo("08:19");
+		Instance killed = this.deployment.runUntilNext("report").instance();
+		killed.kill();
+		this.deployment.runTo("08:22");
+		Instance survivor = other(instances, killed);
+		survivor.runNow("report");
+		this.deployment.runTo("08:23");
+		assertThat(this.deployment.executions()).hasSize(4).allSatisfy((run) -> {
+			assertThat(run.thread()).isEqualTo(SimulatedApplication.SCHEDULER);
+			assertThat(run.isDecorated()).isTrue();
+		});
+		assertThat(survivor.errors())
+			.hasSameSizeAs(this.deployment.executions().stream().filter((run) -> run.instance() == survivor).toList())
+			.allMatch(Work.Failure.class::isInstance);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void nothingRunsBeforeTheInitialDelay(boolean locks) {
+		Instance first = this.deployment.start(ReportsAtARate.class, "lock.enabled=" + locks);
+		this.deployment.runTo("08:01");
+		first.stop();
+		this.deployment.runTo("08:30");
+		this.deployment.start(ReportsAtARate.class, "lock.enabled=" + locks, "first=5m");
+		assertThat(this.deployment.runUntilNext("report").startedAt()).isBetween(at("08:35"), at("08:35:01"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void shutdownWaitsForARunIfTheSchedulerDoes(boolean locks) {
+		this.deployment.takes("report", seconds(50));
+		Instance instance = this.deployment.start(Reports.class, "lock.enabled=" + locks,
+				"await-termination-seconds=60");
+		Execution run = this.deployment.runUntilNext("report");
+		instance.stop();
+		assertThat(run.end()).isEqualTo(Execution.End.SUCCEEDED);
+		assertThat(instance.endedAt()).isBefore(at("08:10:51"));
+	}
+
+	@Test
+	void shutdownWaitsForRunningItemsAndLeavesTheOthers() {
+		this.deployment.takes("sync/a", seconds(50));
+		this.deployment.takes("sync/b", seconds(50));
+		this.deployment.setItems(List.of("a", "b"));
+		Instance instance = this.deployment.start(Tenants.class, "threads=1", "await-termination-seconds=60");
+		this.deployment.runTo("08:10:02");
+		instance.stop();
+		assertThat(items()).extracting(Execution::end).containsExactly(Execution.End.SUCCEEDED);
+		Instance next = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:15");
+		assertThat(items()).extracting(Execution::what).containsExactlyInAnyOrder("sync/a", "sync/b");
+		assertThat(next.outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void itemsGetTheDecoratorAndTheirFirstFailureReachesTheErrorHandler() {
+		this.deployment.fails("sync/a", "sync/b");
+		Instance instance = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:11");
+		assertThat(items()).hasSize(3).allMatch(Execution::isDecorated);
+		assertThat(instance.errors()).hasSize(1);
+	}
+
+	@Test
+	void oneTimeScheduleBesideACronRunsAfterEachStart() {
+		for (int i = 0; i < 2; i++) {
+			Instance instance = this.deployment.start(AlsoAtStart.class);
+			this.deployment.runFor(minutes(1));
+			instance.stop();
+		}
+		assertThat(this.deployment.executions()).extracting((run) -> run.instance().name())
+			.containsExactly("pod-0", "pod-1");
+	}
+
+	@Test
+	void methodThatIsRegisteredInCodeRunsOnceForEachTickWithoutCatchUp() {
+		List<Instance> instances = this.deployment.start(3, InCode.class);
+		this.deployment.runTo("08:21");
+		instances.forEach(Instance::stop);
+		this.deployment.runTo("08:35");
+		this.deployment.start(InCode.class);
+		this.deployment.runTo("08:41");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"), at("08:20"), at("08:40"));
+	}
+
+	@Test
+	void stoppedContextRunsNothingUntilItIsStartedAgain() {
+		Instance instance = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:05");
+		instance.run(instance.context()::stop);
+		this.deployment.runTo("08:15");
+		assertThat(this.deployment.executions()).isEmpty();
+		instance.run(instance.context()::start);
+		this.deployment.runTo("08:16");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"));
+	}
+
+	@Test
+	void methodWithItemsNeverOverlapsWithItselfOnOneInstance() {
+		this.deployment.takes("ids", minutes(12));
+		Instance instance = this.deployment.start(Tenants.class, "pool-size=3");
+		this.deployment.runTo("08:15");
+		instance.runNow("sync");
+		this.deployment.runTo("08:21");
+		assertThat(this.deployment.executions("ids")).hasSize(1);
+		this.deployment.takes("ids", seconds(1));
+		this.deployment.runTo("08:23");
+		assertThat(this.deployment.executions("ids")).hasSize(2);
+	}
+
+	@Test
+	void catchUpThatWaitsForAThreadIsDroppedAtShutdown() {
+		this.deployment.takes("other", seconds(80));
+		Instance instance = this.deployment.start(OperatorTests.BusyScheduler.class, "await-termination-seconds=60");
+		this.deployment.runTo("08:10:10");
+		instance.stop();
+		assertThat(this.deployment.executions("report")).isEmpty();
+		assertThat(instance.errors()).isEmpty();
+	}
+
+	private List<Execution> items() {
+		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
+	}
+
+	static class AlsoAtStart extends JobBean {
+
+		@Scheduled(initialDelay = 500)
+		@Scheduled(cron = "0 0 1 * * *", zone = "UTC")
+		@DistributedLock("report")
+		void report() {
+			this.work.perform("report");
+		}
+
+	}
+
+	static class InCode extends JobBean implements SchedulingConfigurer {
+
+		@Autowired
+		private ApplicationContext context;
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			registrar.addCronTask(this.context.getBean(InCode.class)::report, "0 0/10 * * * *");
+		}
+
+		@DistributedLock("report")
+		void report() {
+			this.work.perform("report");
+		}
+
+	}
+
+}
