@@ -62,6 +62,9 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		Instant now = host.time().now();
 		this.started = new Run(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
 		watch.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
+		if (due.skipped() != null) {
+			host.ended(watch.job(), PastRun.Outcome.SKIPPED, Duration.ZERO);
+		}
 		// Nobody waits for this, as the end of the run saves the history again
 		save(null, () -> !this.ending.get());
 	}

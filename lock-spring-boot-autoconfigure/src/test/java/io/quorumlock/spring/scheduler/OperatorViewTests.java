@@ -1,12 +1,14 @@
 package io.quorumlock.spring.scheduler;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.schedule.ItemProgress;
@@ -98,6 +100,17 @@ class OperatorViewTests {
 	}
 
 	@Test
+	void skippedTimesAreCountedByTheNextRun() {
+		Instance instance = start(News.class, new Probe());
+		Await.until("it has run", () -> runs("news", "succeeded") > 0);
+		instance.jobs().pause("news", null);
+		Instant later = this.time.now().plusMillis(200);
+		Await.until("it has missed some times", () -> this.time.now().isAfter(later));
+		instance.jobs().resume("news");
+		Await.until("they are counted", () -> runs("news", "skipped") > 0);
+	}
+
+	@Test
 	void jobThatIsRegisteredInCodeGetsMetersAtItsFirstCall() {
 		Instance instance = start(Cleanup.class, new Probe());
 		instance.probe().await("cleanup", 1);
@@ -173,6 +186,16 @@ class OperatorViewTests {
 				this.hasFailed = true;
 				throw new IllegalStateException("Could not send", new IllegalStateException("The disk is full"));
 			}
+		}
+
+	}
+
+	static class News {
+
+		@Scheduled(fixedRate = 50)
+		@DistributedLock(name = "news", onMissed = OnMissed.SKIP)
+		@JobName("news")
+		public void send() {
 		}
 
 	}
