@@ -57,13 +57,14 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 		LeaseRequest request = definition.request(keys.lock());
 		LockSource locked = new LockSource(this.locks.get(), request, keys.formerKeys(), definition, null);
 		boolean isJob = job != null && job.isEnabled();
-		if (!isJob && (definition.permits() > 1 || !ScheduledRuns.isInTaskFromCode())) {
+		if (!isJob && !ScheduledRuns.isInTaskFromCode()) {
 			return locked;
 		}
 		Function<ScheduledCall, LeaseSource> once = (scheduled) -> new LockSource(this.locks.get(),
 				LockDefinition.scheduled(request, scheduled), keys.formerKeys(), definition, null);
+		LockName exclusive = (definition.permits() == 1) ? definition.jobLock().lock() : null;
 		return (job != null && isJob) ? ScheduledSource.of(job, call, this.runs, locked, once)
-				: ScheduledSource.of(this.runs.get().claimFromCode(call, definition.jobLock().lock()), locked, once);
+				: ScheduledSource.of(this.runs.get().claimFromCode(call, exclusive), locked, once);
 	}
 
 	private @Nullable LeaseSource observed(LockDefinition definition, MethodCall call, BlockReports reports) {

@@ -132,12 +132,17 @@ final class ItemQueue implements JobWatch.Rounds {
 		}
 	}
 
-	/** Notes an item that cannot run. */
-	void refuse(ItemRound round, String item, RuntimeException refusal) {
-		ItemRunner.logFailure(this.job, item, refusal);
+	/**
+	 * Notes an item that cannot run, unless an earlier call has done so.
+	 * @param number counts such items within one call of the method
+	 */
+	void refuse(ItemRound round, int number, String item, RuntimeException refusal) {
 		synchronized (this) {
-			round.refuse(item, PastRun.describe(refusal));
+			if (!round.refuse(number, item, PastRun.describe(refusal))) {
+				return;
+			}
 		}
+		ItemRunner.logFailure(this.job, item, refusal);
 		handle(round, refusal);
 	}
 

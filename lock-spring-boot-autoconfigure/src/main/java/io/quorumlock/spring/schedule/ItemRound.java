@@ -135,10 +135,14 @@ final class ItemRound {
 		return (error != null && this.failed == 1) || !isActive();
 	}
 
-	/** Notes an item that cannot run, for example because it cannot be a key. */
-	void refuse(String item, String error) {
+	/** Notes an item that cannot run, and returns whether it is a new one. */
+	boolean refuse(int number, String item, String error) {
+		if (number <= this.refused) {
+			return false;
+		}
 		this.refused++;
 		fail(item, error);
+		return true;
 	}
 
 	private void fail(String item, String error) {

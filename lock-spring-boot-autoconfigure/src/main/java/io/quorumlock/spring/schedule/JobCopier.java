@@ -20,14 +20,38 @@ import io.quorumlock.quorum.lease.QuorumCheckpoint;
  * a text also copies it to the nodes that lack it, so that the store can be moved. No
  * method blocks.
  */
-record JobCopier(JobHost host) {
+final class JobCopier {
 
 	/** Spring's call must not find the lock taken by a copy. */
 	private static final Duration DISTANCE = Duration.ofSeconds(3);
 
+	private final JobState job;
+
+	private final JobHost host;
+
+	private volatile boolean spread;
+
+	JobCopier(JobState job, JobHost host) {
+		this.job = job;
+		this.host = host;
+	}
+
+	/** Copies what has been found missing. If that fails, the next call tries again. */
+	CompletableFuture<?> copyIfNeeded() {
+		if (!this.spread && this.host.store().hasSeveralNodes()) {
+			return spread().thenCompose((done) -> {
+				this.spread = true;
+				this.job.setUncopied(!this.job.view().isEmpty());
+				return copyIfNeeded();
+			});
+		}
+		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
+				: copy().exceptionally((failure) -> false).thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
+	}
+
 	/** Reads the texts that are saved with the job's second locks as their holder. */
-	CompletableFuture<?> spread(JobState job) {
-		List<String> keys = job.keys().control();
+	private CompletableFuture<?> spread() {
+		List<String> keys = this.job.keys().control();
 		return this.host.store()
 			.locked(keys,
 					(leases) -> JobStore.all(keys,
@@ -39,30 +63,31 @@ record JobCopier(JobHost host) {
 	 * Copies the last run and the history.
 	 * @return completes with {@code false} if that is not possible now
 	 */
-	CompletableFuture<Boolean> copy(JobState job) {
-		if (job.hasItems()) {
-			return this.host.store().locked(job.keys().control(), (leases) -> copy(job, leases));
+	private CompletableFuture<Boolean> copy() {
+		if (this.job.hasItems()) {
+			return this.host.store().locked(this.job.keys().control(), (leases) -> copy(leases));
 		}
-		JobTiming timing = job.timing(job.view());
+		JobTiming timing = this.job.timing(this.job.view());
 		Instant next = timing.next();
-		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE)) && job.pauses().current() == null;
-		LockName lock = job.lock(job.keys().id());
-		if (lock == null || isNear || job.isBusy()) {
+		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE))
+				&& this.job.pauses().current() == null;
+		LockName lock = this.job.lock(this.job.keys().id());
+		if (lock == null || isNear || this.job.isBusy()) {
 			return CompletableFuture.completedFuture(false);
 		}
-		String role = job.declared().role();
+		String role = this.job.declared().role();
 		CompletableFuture<Optional<Lease>> acquired = (role != null)
 				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
-				: this.host.store().tryLock(lock);
-		return acquired.thenCompose((found) -> found
-			.map((lease) -> copy(job, (key) -> lease).whenComplete((done, failure) -> lease.release()))
-			.orElseGet(() -> CompletableFuture.completedFuture(false)));
+				: this.host.store().tryLock(lock, Duration.ZERO);
+		return acquired.thenCompose(
+				(found) -> found.map((lease) -> copy((key) -> lease).whenComplete((done, failure) -> lease.release()))
+					.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
-	private CompletableFuture<Boolean> copy(JobState job, Function<String, Lease> leases) {
-		List<String> keys = job.keys().runs();
-		long version = job.version();
-		BooleanSupplier isUnchanged = () -> job.version() == version && !job.isBusy();
+	private CompletableFuture<Boolean> copy(Function<String, Lease> leases) {
+		List<String> keys = this.job.keys().runs();
+		long version = this.job.version();
+		BooleanSupplier isUnchanged = () -> this.job.version() == version && !this.job.isBusy();
 		return copy(keys, (key) -> leases.apply(key).checkpoint(key), JobView::latestRun, isUnchanged)
 			.thenCombine(copy(keys, (key) -> leases.apply(key).checkpoint(RunHistory.key(key)), JobView::latestHistory,
 					isUnchanged), Boolean::logicalAnd);

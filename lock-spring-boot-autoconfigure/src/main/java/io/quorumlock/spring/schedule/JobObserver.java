@@ -2,10 +2,12 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Claim;
@@ -31,19 +33,14 @@ record JobObserver(JobStore store) {
 		if (lock == null) {
 			return CompletableFuture.completedFuture(JobView.EMPTY);
 		}
-		String id = job.keys().runs().get(0);
-		AtomicReference<@Nullable String> underId = new AtomicReference<>();
-		Supplier<CompletableFuture<JobView>> read = () -> JobView.read(job.keys().runs(),
-				(key, text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text)
-					.whenComplete((saved, failure) -> {
-						if (failure == null && text.equals(id)) {
-							underId.set(saved.map(Checkpoint.Saved::text).orElse(null));
-						}
-					}));
+		Map<String, Checkpoint.Saved> texts = new ConcurrentHashMap<>();
+		Supplier<CompletableFuture<JobView>> read = () -> JobView.read(job.keys().runs(), (key,
+				text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text).thenApply((saved) -> {
+					saved.ifPresent((found) -> texts.put(text, found));
+					return saved;
+				}));
 		return read.get().thenCompose((view) -> {
-			if (view.last() != null && !view.last().run().text().equals(underId.get())) {
-				job.setUncopied(true);
-			}
+			compare(job, view, texts);
 			if (job.hasItems() || !view.history().isRunning()) {
 				return CompletableFuture.completedFuture(view);
 			}
@@ -57,6 +54,25 @@ record JobObserver(JobStore store) {
 								.thenApply(
 										(again) -> again.history().equals(view.history()) ? again.settled() : again));
 		});
+	}
+
+	/** Notes what follows from the texts of a view, given by their keys. */
+	private void compare(JobState job, JobView view, Map<String, Checkpoint.Saved> texts) {
+		Checkpoint.Saved underId = texts.get(job.keys().runs().get(0));
+		Run.Last last = view.last();
+		if (last != null && (underId == null || !underId.text().equals(last.run().text()))) {
+			job.setUncopied(true);
+		}
+		job.keys()
+			.runs()
+			.stream()
+			.flatMap((key) -> Stream.ofNullable(texts.get(RunHistory.key(key))))
+			.map(Checkpoint.Saved::age)
+			.min(Duration::compareTo)
+			.filter((age) -> view.history().isRunning())
+			.map((age) -> Duration.between(view.history().runs().get(0).startedAt(),
+					this.store.time().now().minus(age)))
+			.ifPresent(job::setClockLead);
 	}
 
 	private static boolean hasLeft(PastRun run, OwnerReport report) {
@@ -75,12 +91,14 @@ record JobObserver(JobStore store) {
 	/**
 	 * Describes a job from what this instance has last seen.
 	 * @param slot the job's schedule in Spring, or {@code null} if it has none here
+	 * @param isExpected whether the job can be overdue even without a slot
 	 */
-	JobStatus status(JobState job, @Nullable TaskSlot slot) {
+	JobStatus status(JobState job, @Nullable TaskSlot slot, boolean isExpected) {
 		JobView view = job.view();
 		JobTiming timing = job.timing(view);
 		JobPause pause = job.pauses().current();
-		Duration overdue = (pause == null && slot != null) ? timing.overdue(slot.timing().notBefore()) : null;
+		Duration overdue = (pause == null && (slot != null || isExpected))
+				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, job.clockLead()) : null;
 		Run.Last last = view.last();
 		Instant next = (last != null || job.job().zone() != null) ? timing.next() : null;
 		if (job.method() == null && slot != null && slot.planned() != null) {

@@ -2,6 +2,8 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
@@ -37,6 +39,8 @@ final class JobState {
 
 	/** Whether the runs may be missing under the job's id, or on some nodes. */
 	private volatile boolean uncopied;
+
+	private volatile Duration clockLead = Duration.ZERO;
 
 	/** Whether a call asks for the lease, or has it. */
 	private boolean busy;
@@ -107,6 +111,10 @@ final class JobState {
 		return (this.method != null) ? this.register.reassert() : CompletableFuture.completedFuture(null);
 	}
 
+	CompletableFuture<Boolean> isRecovering() {
+		return (this.method != null) ? this.register.isRecovering() : CompletableFuture.completedFuture(false);
+	}
+
 	JobKeys keys() {
 		return this.keys;
 	}
@@ -130,6 +138,15 @@ final class JobState {
 
 	void setUncopied(boolean uncopied) {
 		this.uncopied = uncopied;
+	}
+
+	/** Returns by how much this clock is ahead of the one that began the latest run. */
+	Duration clockLead() {
+		return this.clockLead;
+	}
+
+	void setClockLead(Duration lead) {
+		this.clockLead = lead.isNegative() ? Duration.ZERO : Collections.min(List.of(lead, Schedule.LARGEST_SKEW));
 	}
 
 	@Nullable RoundProgress progress() {

@@ -82,10 +82,10 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 		});
 	}
 
-	/** Takes a lock if it is free at once. */
-	CompletableFuture<Optional<Lease>> tryLock(LockName lock) {
+	/** Takes a lock if it is free within a time. */
+	CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait) {
 		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		Objects.requireNonNull(this.engine.get()).acquire(LeaseRequest.of(lock), Duration.ZERO, 0, result::complete);
+		Objects.requireNonNull(this.engine.get()).acquire(LeaseRequest.of(lock), wait, 0, result::complete);
 		return result.thenApply((outcome) -> (outcome instanceof AcquireResult.Acquired acquired)
 				? Optional.of(acquired.lease()) : Optional.empty());
 	}
@@ -112,6 +112,10 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
 		found.queryOwner(lock, owner::complete);
 		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
+	}
+
+	CompletableFuture<Boolean> isFree(LockName lock) {
+		return owner(lock).thenApply((owner) -> owner.filter((report) -> report.holder() == null).isPresent());
 	}
 
 	/** Starts a request for each of some values, and collects the answers. */

@@ -86,20 +86,14 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 		if (repeat != null) {
 			return repeat;
 		}
-		Run.Last last = this.view.last();
-		Instant due = this.now;
-		if (this.hasItems && last != null && !last.run().dueAt().isAfter(due.plus(Schedule.LARGEST_SKEW))) {
-			// Items do not run for a round that is older than their last one
-			due = Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
-		}
+		Instant due = afterLastRound(this.now);
 		return new DueRun(run(due, missedBefore(due)), false, null);
 	}
 
 	/** Returns the run that repeats the latest one if that has failed, or else null. */
 	@Nullable DueRun afterFailure() {
 		PastRun latest = this.view.latestRun();
-		boolean hasFailed = latest != null && latest.outcome() == PastRun.Outcome.FAILED && latest.hasEnded();
-		return (latest != null && hasFailed) ? again(latest) : null;
+		return (latest != null && latest.outcome() == PastRun.Outcome.FAILED) ? again(latest) : null;
 	}
 
 	private DueRun again(PastRun former) {
@@ -148,7 +142,23 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 						: skipped;
 			}
 		}
-		return (due != null) ? new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : skipped) : null;
+		if (due == null) {
+			return null;
+		}
+		due = afterLastRound(due);
+		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : skipped);
+	}
+
+	/**
+	 * Items do not run for a round that is older than their last one, so a round follows
+	 * the last one even if this instance's clock is behind.
+	 */
+	private Instant afterLastRound(Instant due) {
+		Run.Last last = this.view.last();
+		if (!this.hasItems || last == null || last.run().dueAt().isAfter(this.now.plus(Schedule.LARGEST_SKEW))) {
+			return due;
+		}
+		return Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
 	}
 
 	/** A time whose run was cut short has an entry of its own, and was not skipped. */
@@ -213,8 +223,9 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 	 * run in progress is late when it has outlasted the following scheduled time and
 	 * twice the longest run in the history.
 	 * @param notBefore the end of the initial delay on this instance
+	 * @param clockLead by how much this instance's clock is ahead of the running one's
 	 */
-	@Nullable Duration overdue(Instant notBefore) {
+	@Nullable Duration overdue(Instant notBefore, Duration clockLead) {
 		List<Instant> limits = new ArrayList<>();
 		List<PastRun> runs = this.view.history().runs();
 		Duration longest = runs.stream()
@@ -224,8 +235,8 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 		List<PastRun> running = runs.stream().filter((run) -> isRunning(run, this.hasItems)).toList();
 		for (PastRun run : running) {
 			Stream.ofNullable(earliest((schedule) -> schedule.following(run)))
-				.forEach((next) -> limits
-					.add(Collections.max(List.of(next, run.startedAt().plus(longest.multipliedBy(2))))));
+				.forEach((next) -> limits.add(
+						Collections.max(List.of(next, run.startedAt().plus(longest.multipliedBy(2)))).plus(clockLead)));
 		}
 		if ((running.isEmpty() || this.hasItems) && this.view.newerFormat().isEmpty()) {
 			Stream.ofNullable(next()).forEach(limits::add);

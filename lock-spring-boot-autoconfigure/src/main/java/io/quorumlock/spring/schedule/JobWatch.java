@@ -2,18 +2,15 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
-import io.micrometer.core.instrument.Timer;
-import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.scheduler.CallReason;
 import io.quorumlock.spring.scheduler.TaskSlot;
-import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +31,13 @@ final class JobWatch {
 	/** The interval for a job that is due elsewhere, or whose rounds others may open. */
 	private static final Duration ATTENTIVE = Duration.ofSeconds(3);
 
-	/** The interval while this instance waits for a holder, a resume or the store. */
+	/** The interval while this instance waits for a call, a resume or the store. */
 	private static final Duration WAITING = Duration.ofSeconds(1);
 
 	private static final Duration FIRST_RETRY = Duration.ofMillis(50);
 
-	private static final Duration REASSERT_INTERVAL = Duration.ofMinutes(5);
+	/** How long the watch waits for a lock that is taken before it looks again. */
+	private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
 
 	private final JobState job;
 
@@ -47,24 +45,14 @@ final class JobWatch {
 
 	private final JobObserver observer;
 
+	private final JobCopier copier;
+
+	private final LookTimer timer;
+
 	private volatile Rounds rounds = Rounds.NONE;
 
 	/** The slot of a job that was registered in code. */
 	private volatile @Nullable TaskSlot slotInCode;
-
-	private Timers.@Nullable Timer timer;
-
-	/** When the timer fires. */
-	private long lookAt;
-
-	private boolean begun;
-
-	private boolean closed;
-
-	/** Whether a look is under way, and how soon after it somebody wants the next. */
-	private boolean looking;
-
-	private @Nullable Duration wanted;
 
 	/** Whether a call has come in vain since the job was last seen not to be due. */
 	private boolean refused;
@@ -83,23 +71,12 @@ final class JobWatch {
 	/** Whether an operator has asked for a run while the application was stopped. */
 	private boolean requested;
 
-	/** Only one look at a time uses this field and the following ones. */
-	private @Nullable Claim holder;
-
-	private long refreshedAt;
-
-	/** Whether the look has read more than the holder. */
-	private boolean refreshed;
-
-	private long reassertedAt;
-
-	private boolean spread;
-
 	JobWatch(JobState job, JobHost host) {
 		this.job = job;
 		this.host = host;
 		this.observer = new JobObserver(host.store());
-		this.reassertedAt = host.time().nanos();
+		this.copier = new JobCopier(job, host);
+		this.timer = new LookTimer(host.time(), this::look);
 	}
 
 	JobState job() {
@@ -110,7 +87,7 @@ final class JobWatch {
 		this.rounds = joined;
 	}
 
-	void calledFrom(TaskSlot slot) {
+	void calledFrom(@Nullable TaskSlot slot) {
 		this.slotInCode = slot;
 	}
 
@@ -125,7 +102,9 @@ final class JobWatch {
 	}
 
 	JobStatus status() {
-		return this.observer.status(this.job, slot());
+		// A bean that is lazy, or whose scope was refreshed, has no slot but is expected
+		boolean isExpected = this.job.method() != null && BootLine.isScheduling(this.host.beans());
+		return this.observer.status(this.job, slot(), isExpected);
 	}
 
 	/** Returns the status with what the store has now, as far as it answers. */
@@ -135,11 +114,10 @@ final class JobWatch {
 
 	/** Begins to watch, unless that has been done. */
 	void begin() {
+		if (!this.timer.start()) {
+			return;
+		}
 		synchronized (this) {
-			if (this.begun) {
-				return;
-			}
-			this.begun = true;
 			// Without a lock to look at, only a call can tell whether a run was missed
 			this.refused |= isBlind();
 		}
@@ -151,7 +129,7 @@ final class JobWatch {
 	}
 
 	void lookSoon() {
-		lookIn(Duration.ZERO);
+		this.timer.lookIn(Duration.ZERO);
 	}
 
 	/** Notes that a call could not tell whether the job is due, or came too early. */
@@ -163,7 +141,7 @@ final class JobWatch {
 			pause = this.retry;
 			this.retry = shorter(pause.multipliedBy(2), WAITING);
 		}
-		lookIn(pause);
+		this.timer.lookIn(pause);
 	}
 
 	/** Notes that a call has decided whether the job is due. */
@@ -178,7 +156,7 @@ final class JobWatch {
 
 	/** Sets the timer by what is known, without asking the store. */
 	void plan() {
-		lookIn(untilNextLook(this.job.timing(this.job.view()), false));
+		this.timer.lookIn(untilNextLook(this.job.timing(this.job.view()), false));
 	}
 
 	/** Hands an operator's run to the scheduler, from a thread of ours. */
@@ -215,143 +193,69 @@ final class JobWatch {
 		lookSoon();
 	}
 
-	synchronized void close() {
-		this.closed = true;
-		if (this.timer != null) {
-			this.timer.cancel();
-		}
+	void close() {
+		this.timer.close();
 	}
 
-	private synchronized void lookIn(Duration delay) {
-		if (!this.begun || this.closed) {
-			return;
+	/** Looks at the store, and returns the time until the next look. */
+	private CompletableFuture<Duration> look() {
+		if (this.host.isEnding()) {
+			return CompletableFuture.completedFuture(IDLE);
 		}
-		if (this.looking) {
-			this.wanted = (this.wanted != null) ? shorter(this.wanted, delay) : delay;
-			return;
-		}
-		long at = this.host.time().nanos() + delay.toNanos();
-		if (this.timer != null) {
-			if (this.lookAt - at <= 0) {
-				return;
-			}
-			this.timer.cancel();
-		}
-		this.lookAt = at;
-		this.timer = this.host.time().schedule(delay, this::look);
-	}
-
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void look() {
-		synchronized (this) {
-			if (this.looking || this.closed || this.host.isEnding()) {
-				return;
-			}
-			this.looking = true;
-			this.timer = null;
-		}
-		Claim former = this.holder;
 		// The scheduler's decorator must not run on a thread of the store
-		JobStore.attempt(() -> read(former))
-			.whenComplete((done, failure) -> this.host.time().schedule(Duration.ZERO, () -> end(former, failure)));
-	}
-
-	/** While the same holder has the lock, there is nothing else to ask often. */
-	private CompletableFuture<?> read(@Nullable Claim former) {
-		long now = this.host.time().nanos();
-		Duration interval = this.job.view().history().isRunning() ? IDLE : ATTENTIVE;
-		boolean isFresh = former != null && now - this.refreshedAt < interval.toNanos();
-		this.refreshed = false;
-		return (isFresh ? readHolder() : CompletableFuture.completedFuture(null)).thenCompose((asked) -> {
-			if (isFresh && Objects.equals(former, this.holder)) {
-				return CompletableFuture.completedFuture(null);
-			}
-			this.holder = null;
-			this.refreshedAt = now;
-			this.refreshed = true;
-			return CompletableFuture.allOf(this.observer.refresh(this.job), register(now))
-				.thenCompose((done) -> copy())
-				.thenCompose((done) -> isWanted() ? readHolder() : CompletableFuture.completedFuture(null));
-		});
-	}
-
-	private CompletableFuture<?> register(long now) {
-		if (slot() == null) {
-			return CompletableFuture.completedFuture(null);
-		}
-		if (now - this.reassertedAt < REASSERT_INTERVAL.toNanos()) {
-			return this.job.register();
-		}
-		this.reassertedAt = now;
-		return this.job.reassert();
-	}
-
-	private CompletableFuture<?> copy() {
-		JobCopier copier = new JobCopier(this.host);
-		if (!this.spread && this.host.store().hasSeveralNodes()) {
-			return copier.spread(this.job).thenCompose((done) -> {
-				this.spread = true;
-				this.job.setUncopied(!this.job.view().isEmpty());
-				return copy();
-			});
-		}
-		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
-				: copier.copy(this.job).handle((isCopied, failure) -> {
-					this.job.setUncopied(failure != null || !isCopied);
-					return failure;
-				});
-	}
-
-	private CompletableFuture<Void> readHolder() {
-		LockName lock = this.job.declared().role() == null && !this.job.hasItems() ? this.job.lock("") : null;
-		return (lock == null) ? CompletableFuture.completedFuture(null)
-				: this.host.store()
-					.owner(lock)
-					.thenAccept((owner) -> this.holder = owner.map(OwnerReport::holder).orElse(null));
-	}
-
-	private void end(@Nullable Claim former, @Nullable Throwable failure) {
-		Duration delay = WAITING;
-		try {
-			if (failure != null) {
+		Executor ownThread = (task) -> this.host.time().schedule(Duration.ZERO, task);
+		return CompletableFuture.completedFuture(null)
+			.thenCompose((begun) -> refresh())
+			.thenCompose((done) -> this.copier.copyIfNeeded())
+			.thenCompose((done) -> isWanted() ? awaitLock() : CompletableFuture.completedFuture(false))
+			.thenApplyAsync(this::act, ownThread)
+			.exceptionally((failure) -> {
 				logger.debug("Job {} could not be read from the store", this.job.name(), failure);
-				this.holder = null;
-			}
-			else {
-				delay = act(former);
-			}
+				return WAITING;
+			});
+	}
+
+	private CompletableFuture<?> refresh() {
+		return CompletableFuture.allOf(this.observer.refresh(this.job),
+				(slot() != null) ? this.job.reassert() : CompletableFuture.completedFuture(null));
+	}
+
+	/**
+	 * Completes with whether the lock is free. If it is taken, this waits for its turn
+	 * and gives the lock back, because a lock that is much in use, or that an instance
+	 * retains, is never seen to be free.
+	 */
+	private CompletableFuture<Boolean> awaitLock() {
+		JobStore store = this.host.store();
+		LockName lock = this.job.lock(this.job.keys().id());
+		if (lock == null || isBlind() || this.job.hasItems() || this.job.declared().role() != null) {
+			return CompletableFuture.completedFuture(true);
 		}
-		finally {
-			synchronized (this) {
-				delay = (this.wanted != null) ? shorter(this.wanted, delay) : delay;
-				this.wanted = null;
-				this.looking = false;
-			}
-			lookIn(delay);
-		}
+		return store.isFree(lock)
+			.thenCompose((isFree) -> isFree ? CompletableFuture.completedFuture(true)
+					: store.tryLock(lock, LOCK_WAIT)
+						.thenCompose((found) -> found
+							.map((lease) -> lease.release().thenCompose((done) -> refresh()).thenApply((done) -> true))
+							.orElseGet(() -> CompletableFuture.completedFuture(false))));
 	}
 
 	/** Hands a call over if one is needed, and returns the time until the next look. */
-	private Duration act(@Nullable Claim former) {
+	private Duration act(boolean isLockFree) {
 		this.rounds.proceed();
-		if (!isWanted()) {
-			this.holder = null;
-			JobTiming timing = this.job.timing(this.job.view());
-			Instant next = timing.next();
-			boolean isEarly;
-			synchronized (this) {
-				isEarly = this.refused && next != null && next.isBefore(timing.now().plus(Schedule.TOLERANCE));
-				this.refused = isEarly || (this.refused && isBlind());
+		if (isWanted()) {
+			if (isLockFree) {
+				call();
 			}
-			return untilNextLook(timing, isEarly);
+			return isLockFree ? WAITING : FIRST_RETRY;
 		}
-		// A lock that passes from caller to caller, or that an instance retains, is never
-		// seen to be free. Asking for it is worthwhile unless a run has it
-		if (this.holder == null || (former != null && this.refreshed && !this.job.view().history().isRunning())) {
-			this.holder = null;
-			call();
+		JobTiming timing = this.job.timing(this.job.view());
+		Instant next = timing.next();
+		boolean isEarly;
+		synchronized (this) {
+			isEarly = this.refused && next != null && next.isBefore(timing.now().plus(Schedule.TOLERANCE));
+			this.refused = isEarly || (this.refused && isBlind());
 		}
-		return WAITING;
+		return untilNextLook(timing, isEarly);
 	}
 
 	/** Whether this instance should call the method, provided that its lock is free. */

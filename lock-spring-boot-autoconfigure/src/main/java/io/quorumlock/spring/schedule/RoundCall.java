@@ -49,6 +49,8 @@ final class RoundCall {
 	/** The round, or {@code null} if the job is paused or the store has not answered. */
 	private final @Nullable ItemRound round;
 
+	private int refusals;
+
 	/** The actions that each item has been passed with. */
 	private final Map<LockName, List<Action>> passed = new HashMap<>();
 
@@ -76,8 +78,10 @@ final class RoundCall {
 		this.watch.begin();
 		try {
 			JobStore.await(this.job.register());
-			if (JobStore.await(this.job.pauses().refresh()) && reason != CallReason.OPERATOR) {
-				this.watch.decided();
+			if (reason == CallReason.OPERATOR) {
+				JobStore.await(this.job.pauses().refresh());
+			}
+			else if (ScheduledCall.isHeldBack(this.watch)) {
 				return null;
 			}
 			JobView view = JobStore.await(this.host.store().locked(this.job.keys().control(), this::open));
@@ -105,7 +109,8 @@ final class RoundCall {
 			JobTiming timing = this.job.timing(view);
 			DueRun due = ScheduledCall.due(this.watch, timing, this.mark.reason());
 			ScheduledCall.decided(this.watch, timing);
-			if (due == null) {
+			// An operator's run continues a round that a pause has stopped
+			if (due == null || (this.job.pauses().current() != null && view.history().isRunning())) {
 				return CompletableFuture.completedFuture(view);
 			}
 			if (this.mark.reason() == CallReason.CATCH_UP) {
@@ -165,7 +170,7 @@ final class RoundCall {
 
 	void refuse(String item, RuntimeException refusal) {
 		if (this.round != null) {
-			this.queue.refuse(this.round, item, refusal);
+			this.queue.refuse(this.round, ++this.refusals, item, refusal);
 		}
 	}
 

@@ -19,6 +19,17 @@ record ScheduleLog(Entry current, @Nullable Entry former) {
 	/** Stands for the schedule of a job whose cron is disabled. */
 	static final String DISABLED = "off";
 
+	/** Stands in place of the former schedule if the store had lost the log. */
+	private static final String LOST = "lost";
+
+	static ScheduleLog restored(Entry current) {
+		return new ScheduleLog(current, new Entry(LOST, current.since(), false));
+	}
+
+	boolean wasRestored() {
+		return this.former != null && this.former.schedule().equals(LOST);
+	}
+
 	static @Nullable ScheduleLog read(String text) {
 		List<Entry> entries = text.lines().map(Entry::read).takeWhile(Objects::nonNull).toList();
 		return entries.isEmpty() ? null : new ScheduleLog(entries.get(0), (entries.size() > 1) ? entries.get(1) : null);

@@ -26,6 +26,9 @@ final class ScheduleRegister {
 	/** A rolling update is over after this time. */
 	static final Duration ROLLOUT = Duration.ofMinutes(15);
 
+	/** Within this time, the instances that know a pause have restored it. */
+	private static final Duration RECOVERY = Duration.ofSeconds(3);
+
 	static final String KEY = "schedule";
 
 	private final JobStore store;
@@ -78,15 +81,31 @@ final class ScheduleRegister {
 	}
 
 	/**
-	 * Puts this instance's schedule back into force if an instance with a disabled cron
-	 * has started long ago. The job is then only disabled on some instances.
+	 * Tells whether the store has only just come back from a loss of its data. Another
+	 * instance may then still have to restore a pause.
+	 */
+	CompletableFuture<Boolean> isRecovering() {
+		if (!this.store.canBeQueried()) {
+			return CompletableFuture.completedFuture(false);
+		}
+		return this.store.query(LockName.ofJob(this.keys.get().control().get(0)), KEY).thenCompose((saved) -> {
+			ScheduleLog log = log(saved);
+			return saved.isEmpty() ? reassert().thenApply((done) -> true) : CompletableFuture
+				.completedFuture(log != null && log.wasRestored() && saved.get().age().compareTo(RECOVERY) < 0);
+		});
+	}
+
+	/**
+	 * Records the schedule again if the store has lost it, or if an instance with a
+	 * disabled cron has started long ago. The job is then only disabled on some
+	 * instances.
 	 */
 	CompletableFuture<?> reassert() {
 		ScheduleLog.Entry own = known();
 		Instant limit = this.store.time().now().minus(ROLLOUT);
 		return (own == null) ? register() : change((log) -> {
 			if (log == null) {
-				return new ScheduleLog(own, null);
+				return ScheduleLog.restored(own);
 			}
 			return (log.current().schedule().equals(ScheduleLog.DISABLED) && log.current().since().isBefore(limit))
 					? new ScheduleLog(own, null) : log;

@@ -8,19 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.quorumlock.LeaseScope;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.lock.key.KeyText;
+import io.quorumlock.spring.scheduler.TaskCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.Assert;
 
 /** The {@link Jobs} of an application that has locks. */
@@ -37,6 +41,8 @@ public final class ScheduledJobs implements Jobs {
 	private final ApplicationContext context;
 
 	private final Supplier<List<String>> pauseWarnings;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	public ScheduledJobs(ScheduledRuns runs, ItemJobs items, ApplicationContext context,
 			Supplier<List<String>> pauseWarnings) {
@@ -62,15 +68,28 @@ public final class ScheduledJobs implements Jobs {
 		}
 		RoundCall call = this.items.current();
 		if (call != null) {
-			illegal.stream().findFirst().ifPresent((refusal) -> call.refuse(name, refusal));
+			illegal.forEach((refusal) -> call.refuse(name, refusal));
 			call.offer(callSite(), work, action, threads);
 			return;
 		}
+		warnIfScheduledElsewhere(name);
 		if (!illegal.isEmpty()) {
 			throw illegal.get(0);
 		}
 		LockManager locks = this.context.getBean(LockManager.class);
 		UnlockedJobs.runAll(work.entrySet(), (item) -> runLocked(locks, item.getKey(), item.getValue()));
+	}
+
+	/** The scheduler of a child context calls methods without marking them. */
+	private void warnIfScheduledElsewhere(String name) {
+		if (TaskCall.current() == null && LeaseScope.all().isEmpty()
+				&& StackWalker.getInstance()
+					.walk((frames) -> frames
+						.anyMatch((frame) -> frame.getClassName().equals(ScheduledMethodRunnable.class.getName())))
+				&& this.warned.compareAndSet(false, true)) {
+			logger.warn("The items of '{}' run on every instance, because their method is not scheduled by the "
+					+ "application context that has the locks. Move the method's bean into that context", name);
+		}
 	}
 
 	/** Returns a word for the place in the code that has called {@code forEach}. */

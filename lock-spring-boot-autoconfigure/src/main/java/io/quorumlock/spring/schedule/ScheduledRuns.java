@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -79,9 +77,17 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 	/** Spring schedules the methods of a lazy bean once other code has asked for it. */
 	private void warnIfUnscheduled(JobWatch watch) {
 		BeanMethod method = watch.job().method();
-		if (method != null && watch.slot() == null && this.host.beans() instanceof SingletonBeanRegistry singletons
-				&& singletons.containsSingleton(method.bean())
-				&& !this.host.beans().containsBean(ScopedProxyUtils.getTargetBeanName(method.bean()))) {
+		if (method == null || this.host.tap().beansWithTasks().noneMatch(method.bean()::equals)) {
+			return;
+		}
+		if (!watch.job().hasItems() && !this.host.tap().isScheduledThroughProxy(method.bean())) {
+			logger.atWarn()
+				.addKeyValue("job", watch.job().name())
+				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
+						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
+						method);
+		}
+		if (watch.slot() == null) {
 			logger.atWarn()
 				.addKeyValue("job", watch.job().name())
 				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
@@ -154,7 +160,7 @@ public final class ScheduledRuns implements ApplicationListener<ApplicationReady
 
 	/**
 	 * Claims the call of a task that was registered in code for a locked method.
-	 * @param lock the lock, or {@code null} if its key comes from an expression
+	 * @param lock the lock, or {@code null} if it has permits or a key from an expression
 	 * @return the call, or {@code null} if the method runs on every instance
 	 */
 	public @Nullable ScheduledCall claimFromCode(MethodCall call, @Nullable LockName lock) {

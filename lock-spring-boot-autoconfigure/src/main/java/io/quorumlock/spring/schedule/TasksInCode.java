@@ -1,6 +1,9 @@
 package io.quorumlock.spring.schedule;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,8 +35,8 @@ final class TasksInCode {
 
 	private final ScheduledJobReader reader;
 
-	/** The object whose method is the job, by class and method. */
-	private final Map<String, Object> targets = new ConcurrentHashMap<>();
+	/** The tasks that have called each method. */
+	private final Map<String, List<Caller>> callers = new HashMap<>();
 
 	private final Set<String> everywhere = ConcurrentHashMap.newKeySet();
 
@@ -45,31 +48,51 @@ final class TasksInCode {
 
 	/**
 	 * Claims a task's call for a locked method.
-	 * @param lock the lock, or {@code null} if its key comes from an expression
+	 * @param lock the lock, or {@code null} if it has permits or a key from an expression
 	 * @return the call, or {@code null} if the method runs on every instance
 	 */
 	@Nullable ScheduledCall claim(TaskCall mark, MethodCall call, @Nullable LockName lock) {
 		Method method = AopUtils.getMostSpecificMethod(call.method(), call.targetClass());
 		ScheduledJob job = this.reader.inCode(call.targetClass(), method, schedule(mark.slot()));
 		Object target = Objects.requireNonNullElse(call.invocation().getThis(), call.targetClass());
-		// Calls that differ in arguments, keys or objects are different work, and a
-		// skipped call has no result
-		if (lock == null || method.getParameterCount() > 0 || method.getReturnType() != void.class
-				|| this.targets.computeIfAbsent(job.method(), (first) -> target) != target) {
-			if (this.everywhere.add(job.method())) {
-				logger.atWarn()
-					.addKeyValue("job", job.name())
-					.log("A task that was registered in code calls {}, which therefore runs on every instance, one "
-							+ "after the other. To run it once for each tick, let the task call a void method of a "
-							+ "singleton that has @DistributedLock, no parameters and no key", job.method());
-			}
-		}
-		if (lock == null || this.everywhere.contains(job.method())) {
+		// Calls that differ in arguments or keys are different work, and a skipped call
+		// has no result
+		if (lock == null || this.everywhere.contains(job.method()) || method.getParameterCount() > 0
+				|| method.getReturnType() != void.class
+				|| !isOnlyWork(job, new Caller(mark.slot(), target, job.schedules().get(0)))) {
+			runEverywhere(job);
 			return null;
 		}
 		JobWatch watch = this.registry.addFromCode(job, lock);
 		watch.calledFrom(mark.slot());
-		return mark.attachment(watch, ScheduledCall.class, () -> new ScheduledCall(this.host, watch, job, mark));
+		Steps steps = mark.attachment(this, Steps.class, () -> new Steps(new ArrayList<>()));
+		return mark.attachment(watch, ScheduledCall.class,
+				() -> steps.add(new ScheduledCall(this.host, watch, job, mark)));
+	}
+
+	/** Notes a caller, and tells whether no other one may mean different work. */
+	private synchronized boolean isOnlyWork(ScheduledJob job, Caller caller) {
+		List<Caller> known = this.callers.computeIfAbsent(job.method(), (first) -> new ArrayList<>());
+		known.removeIf((other) -> !other.slot().isRepeating()
+				|| (other.slot() == caller.slot() && other.target() == caller.target()));
+		boolean isOnly = known.stream().noneMatch(caller::mayDifferFrom);
+		known.add(caller);
+		return isOnly;
+	}
+
+	private void runEverywhere(ScheduledJob job) {
+		if (!this.everywhere.add(job.method())) {
+			return;
+		}
+		JobWatch former = this.registry.get(job);
+		if (former != null) {
+			former.calledFrom(null);
+		}
+		logger.atWarn()
+			.addKeyValue("job", job.name())
+			.log("A task that was registered in code calls {}, which therefore runs on every instance, one after the "
+					+ "other. To run it once for each tick, let a single task call a void method of a singleton that "
+					+ "has @DistributedLock, and no parameters, key or permits", job.method());
 	}
 
 	private Schedule schedule(TaskSlot slot) {
@@ -79,6 +102,34 @@ final class TasksInCode {
 			case FIXED_DELAY -> new Schedule.Delay(timing.period());
 			case TRIGGER, ONCE -> new Schedule.Tick(slot.firedAt(this.host.time().now()));
 		};
+	}
+
+	/** The latest call of a method by one task. */
+	private record Caller(TaskSlot slot, Object target, Schedule schedule) {
+
+		/**
+		 * Tasks may call the same method for different tenants, for example. Only tasks
+		 * that were written separately, and fire at different times, count as one job.
+		 */
+		boolean mayDifferFrom(Caller other) {
+			return this.target != other.target || this.slot.hasSameCode(other.slot) || this.schedule.isRelative()
+					|| other.schedule.isRelative() || this.schedule.equals(other.schedule);
+		}
+
+	}
+
+	/** The locked methods that a task has called for one tick. */
+	private record Steps(List<ScheduledCall> calls) {
+
+		/** The instance that runs a step also runs the following ones, in their order. */
+		ScheduledCall add(ScheduledCall call) {
+			if (this.calls.stream().anyMatch(ScheduledCall::wasSkipped)) {
+				call.skip();
+			}
+			this.calls.add(call);
+			return call;
+		}
+
 	}
 
 }

@@ -82,6 +82,11 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 		return this.owners.beansWithTasks();
 	}
 
+	/** Whether the tasks of a bean that has been created call a proxy. */
+	public boolean isScheduledThroughProxy(String bean) {
+		return this.owners.isScheduledThroughProxy(bean);
+	}
+
 	/** Returns the repeating schedule of a method whose initial delay ends first. */
 	public Optional<TaskSlot> slot(String bean, Method method) {
 		return this.slots.getOrDefault(bean, List.of())

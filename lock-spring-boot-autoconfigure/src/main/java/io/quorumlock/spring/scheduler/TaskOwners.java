@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -43,7 +44,8 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 
 	private final Map<Class<?>, Set<Method>> methods = new ConcurrentReferenceHashMap<>();
 
-	private final Set<String> beansWithTasks = ConcurrentHashMap.newKeySet();
+	/** Whether Spring has scheduled a proxy, by the name of the bean. */
+	private final Map<String, Boolean> beansWithTasks = new ConcurrentHashMap<>();
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -88,7 +90,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 		}
 		List<TaskOwner> found = (creation != null) ? creation.owners() : ownersOf(bean, name);
 		if (!found.isEmpty()) {
-			this.beansWithTasks.add(name);
+			this.beansWithTasks.put(name, AopUtils.isAopProxy(bean));
 			tasks().forEach((task) -> assign(task, found));
 		}
 		if (creation != null) {
@@ -123,7 +125,11 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 	}
 
 	Stream<String> beansWithTasks() {
-		return this.beansWithTasks.stream();
+		return this.beansWithTasks.keySet().stream();
+	}
+
+	boolean isScheduledThroughProxy(String bean) {
+		return this.beansWithTasks.getOrDefault(bean, false);
 	}
 
 	/**

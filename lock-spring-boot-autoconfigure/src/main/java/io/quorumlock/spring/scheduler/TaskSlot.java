@@ -69,6 +69,18 @@ public final class TaskSlot {
 		return this.timing.kind() != TaskTiming.Kind.ONCE && (scheduled == null || !scheduled.isCancelled());
 	}
 
+	/**
+	 * Whether two tasks are objects of one class, as those are that a loop has
+	 * registered. Spring hides a task, but passes its description on.
+	 */
+	public boolean hasSameCode(TaskSlot other) {
+		return code().equals(other.code());
+	}
+
+	private String code() {
+		return this.task.toString().split("[@\\[]", 2)[0];
+	}
+
 	/** Returns the decorator that the task's scheduler applies to its tasks. */
 	public TaskDecorator decorator() {
 		return this.decorator.get();

@@ -214,7 +214,7 @@ class JobTimingTests {
 		JobView view = isRunning ? view(last, past("10:00:00", null, PastRun.Outcome.RUNNING), before)
 				: view(last, before);
 		assertThat(new JobTiming(job(cron("0 0 * * * *"), OnMissed.RUN), false, view, null, at(now))
-			.overdue(at(notBefore))).isEqualTo(late);
+			.overdue(at(notBefore), Duration.ZERO)).isEqualTo(late);
 	}
 
 	@Test

@@ -122,6 +122,17 @@ class OperatorTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void runIsNotOverdueOnAnInstanceWhoseClockIsAhead() {
+		this.deployment.setLargestSkew(seconds(25));
+		this.deployment.takes("report", seconds(2));
+		List<Instance> instances = this.deployment.start(4, ReportsAtARate.class, "rate=3s");
+		for (int second = 0; second < 60; second++) {
+			this.deployment.runFor(seconds(1));
+			assertThat(instances).allSatisfy((instance) -> assertThat(instance.status("report").overdue()).isNull());
+		}
+	}
+
+	@Test
 	void statusNamesTheScheduleItsZoneAndTheNextTime() {
 		JobStatus status = this.deployment.start(Reports.class, "cron=0 30 9 * * *", "zone=Europe/Berlin")
 			.status("report");

@@ -301,8 +301,57 @@ class RoundTests extends AbstractScenarioTests {
 		assertThat(latest(instance, "sync").outcome()).isEqualTo(Outcome.SUCCEEDED);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void runNowContinuesAPausedRoundWithoutRepeatingFinishedItems(boolean firstFails) {
+		this.deployment.setItems(numbers(10));
+		this.deployment.takes((work) -> work.what().startsWith("sync/") ? seconds(5) : seconds(0));
+		this.deployment.failsIf((work) -> firstFails && items().indexOf(work) == 0);
+		Instance instance = this.deployment.start(Tenants.class, "threads=1");
+		this.deployment.runTo("08:10:17");
+		instance.pause("sync");
+		this.deployment.runTo("08:12");
+		assertThat(items()).hasSize(4);
+		instance.runNow("sync");
+		this.deployment.runTo("08:15");
+		assertThat(items()).allMatch((item) -> item.dueAt().equals(at("08:10")))
+			.filteredOn(Execution::hasSucceeded)
+			.extracting(Execution::what)
+			.hasSize(10)
+			.doesNotHaveDuplicates();
+		assertThat(latest(instance, "sync").outcome()).isEqualTo(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void eachIllegalIdCountsAsAFailedItem() {
+		this.deployment.setItems(List.of("", "a", " ", "b"));
+		Instance instance = this.deployment.start(2, Tenants.class).get(0);
+		this.deployment.runTo("08:11");
+		assertThat(instance.status("sync").items()).extracting("total", "done", "failed").containsExactly(4, 2, 2);
+	}
+
+	@Test
+	void eachRoundRunsItsItemsAlthoughTheClocksDifferByManyPeriods() {
+		this.deployment.setLargestSkew(seconds(25));
+		this.deployment.takes("ids", Duration.ZERO);
+		this.deployment.start(4, Polls.class);
+		this.deployment.runFor(seconds(10));
+		int before = this.deployment.executions("sync/a").size();
+		this.deployment.runFor(seconds(90));
+		assertThat(this.deployment.executions("sync/a").size() - before).isBetween(29, 31);
+	}
+
 	private List<Execution> items() {
 		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
+	}
+
+	static class Polls extends JobBean {
+
+		@Scheduled(fixedRate = 3000)
+		void sync() {
+			this.jobs.forEach("sync", this.work.query("ids"), (id) -> this.work.perform("sync/" + id));
+		}
+
 	}
 
 	/** Queries and passes its items in pages of ten. */

@@ -1,15 +1,19 @@
 package io.quorumlock.spring.schedule.simulation;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.PastRun.Outcome;
+import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -149,6 +153,67 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		assertThat(instance.errors()).isEmpty();
 	}
 
+	@Test
+	void tasksForSeveralTenantsThatCallOneMethodAllRun() {
+		List<Instance> instances = this.deployment.start(2, ForEachTenant.class);
+		this.deployment.runTo("08:21");
+		for (String tenant : List.of("a", "b", "c")) {
+			assertThat(this.deployment.executions(tenant)).as(tenant)
+				.anyMatch((run) -> run.startedAt().isBefore(at("08:11")))
+				.anyMatch((run) -> run.startedAt().isAfter(at("08:19")));
+		}
+		assertThat(instances.get(0).log()).filteredOn((line) -> line.contains("runs on every instance")).hasSize(1);
+	}
+
+	@Test
+	void stepsOfATaskInCodeRunInTheirOrderOnOneInstance() {
+		this.deployment.takes("load", seconds(5));
+		this.deployment.start(3, TwoStepsInCode.class);
+		this.deployment.runTo("08:11");
+		assertThat(this.deployment.executions()).extracting(Execution::what).containsExactly("load", "publish");
+		assertThat(this.deployment.executions().get(1).startedAt()).isAfter(at("08:10:05"));
+	}
+
+	@Test
+	void jobWhoseLockAnotherJobHoldsTakesNoThreadOfTheScheduler() {
+		this.deployment.takes("long", minutes(5));
+		this.deployment.takes("beat", Duration.ZERO);
+		this.deployment.start(LongHolder.class);
+		this.deployment.start(WithHeartbeat.class);
+		this.deployment.runTo("08:13");
+		assertThat(this.deployment.executions("beat")).filteredOn((beat) -> beat.startedAt().isAfter(at("08:11")))
+			.hasSizeBetween(239, 241);
+		this.deployment.runTo("08:14:05");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"));
+	}
+
+	@Test
+	void frequentJobThatRetainsItsLockIsNeverOverdue() {
+		this.deployment.takes("report", Duration.ofMillis(900));
+		List<Instance> instances = this.deployment.start(2, ReportsAtARate.class, "rate=1s",
+				"lock.locks.report.retain=5s");
+		for (int second = 0; second < 60; second++) {
+			this.deployment.runFor(seconds(1));
+			assertThat(instances).allSatisfy(
+					(instance) -> assertThat(instance.bean(ScheduledRuns.class).status("report").overdue()).isNull());
+		}
+	}
+
+	@Test
+	void jobOfABeanThatNobodyCreatesIsOverdue() {
+		Instance instance = this.deployment.start(LazyReports.class);
+		this.deployment.runTo("08:12");
+		assertThat(instance.status("report").state()).isEqualTo(JobStatus.State.OVERDUE);
+		assertThat(instance.log()).noneMatch((line) -> line.contains("No task"));
+	}
+
+	@Test
+	void jobThatSpringSchedulesWithoutItsProxyIsReported() {
+		Instance instance = this.deployment.start(InACycle.class);
+		assertThat(instance.log()).anyMatch((line) -> line.contains("WITHOUT its lock"));
+		assertThat(this.deployment.start(Reports.class).log()).noneMatch((line) -> line.contains("WITHOUT"));
+	}
+
 	private List<Execution> items() {
 		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
 	}
@@ -160,6 +225,86 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		@DistributedLock("report")
 		void report() {
 			this.work.perform("report");
+		}
+
+	}
+
+	@Lazy
+	static class LazyReports extends Reports {
+
+	}
+
+	static class InACycle extends Reports {
+
+		@Autowired
+		InACycle self;
+
+	}
+
+	static class LongHolder extends JobBean {
+
+		@Scheduled(cron = "0 9 8 * * *", zone = "UTC")
+		@DistributedLock("report")
+		void hold() {
+			this.work.perform("long");
+		}
+
+	}
+
+	static class WithHeartbeat extends Reports {
+
+		@Scheduled(fixedDelay = 500)
+		void beat() {
+			this.work.perform("beat");
+		}
+
+	}
+
+	static class ForEachTenant extends JobBean implements SchedulingConfigurer {
+
+		private final ThreadLocal<String> tenant = new ThreadLocal<>();
+
+		@Autowired
+		private ApplicationContext context;
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			ForEachTenant proxy = this.context.getBean(ForEachTenant.class);
+			List.of("a", "b", "c").forEach((name) -> registrar.addCronTask(() -> {
+				this.tenant.set(name);
+				proxy.sync();
+			}, "0 0/10 * * * *"));
+		}
+
+		@DistributedLock("sync")
+		void sync() {
+			this.work.perform(this.tenant.get());
+		}
+
+	}
+
+	static class TwoStepsInCode extends JobBean implements SchedulingConfigurer {
+
+		@Autowired
+		private ApplicationContext context;
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			TwoStepsInCode proxy = this.context.getBean(TwoStepsInCode.class);
+			registrar.addCronTask(() -> {
+				proxy.load();
+				proxy.publish();
+			}, "0 0/10 * * * *");
+		}
+
+		@DistributedLock("load")
+		void load() {
+			this.work.perform("load");
+		}
+
+		@DistributedLock("publish")
+		void publish() {
+			this.work.perform("publish");
 		}
 
 	}

@@ -69,6 +69,19 @@ class StoreFailureTests extends AbstractScenarioTests {
 		assertThat(next.status("report").paused().instance()).isEqualTo("pod-0");
 	}
 
+	@ParameterizedTest
+	@MethodSource("workThatEndsDuringAnOutageIsNotRepeated")
+	void instancesThatHaveNotSeenALostPauseWaitForTheOneThatHas(Class<?> jobs, String job, String work) {
+		List<Instance> instances = this.deployment.start(3, jobs);
+		this.deployment.runTo("08:09:50");
+		instances.get(2).pause(job);
+		this.deployment.store().crash(seconds(5));
+		// It reaches the store one or two seconds after the quarantine has ended
+		instances.get(2).stall(seconds(32));
+		this.deployment.runTo("08:15");
+		assertThat(this.deployment.executions(work)).isEmpty();
+	}
+
 	@Test
 	void laterResumeWinsOverARestoredPause() {
 		List<Instance> instances = this.deployment.start(2, Reports.class);
