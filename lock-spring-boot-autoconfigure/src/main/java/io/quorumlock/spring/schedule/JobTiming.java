@@ -87,7 +87,16 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 			return repeat;
 		}
 		Instant due = afterLastRound(this.now);
-		return new DueRun(run(due, missedBefore(due)), false, null);
+		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : firstSkipped());
+	}
+
+	/** An operator's run counts as the last one, so it has to note what was missed before. */
+	private @Nullable Instant firstSkipped() {
+		Instant first = earliest((schedule) -> {
+			Instant next = (this.view.last() == null && schedule.isRelative()) ? null : next(schedule);
+			return (next != null) ? firstWithoutRun(schedule, next) : null;
+		});
+		return (first != null && first.isBefore(this.now)) ? first : null;
 	}
 
 	/** Returns the run that repeats the latest one if that has failed, or else null. */
