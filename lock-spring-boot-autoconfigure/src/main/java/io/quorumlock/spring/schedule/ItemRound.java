@@ -217,7 +217,7 @@ final class ItemRound {
 		}
 
 		private PastRun applyTo(PastRun run, Instant now) {
-			String error = (this.isComplete && run.hasMethodFailed()) ? null : run.error();
+			String error = run.itemError();
 			if (error == null && !this.failures.isEmpty()) {
 				error = this.failures.get(0).item() + ": " + this.failures.get(0).error();
 			}
@@ -227,8 +227,12 @@ final class ItemRound {
 				return run.ended((endedAt == null || this.hasWorked) ? now : endedAt,
 						(error == null) ? PastRun.Outcome.SUCCEEDED : PastRun.Outcome.FAILED, error);
 			}
-			if (error == null && endedAt == null && this.methodError != null) {
-				error = PastRun.METHOD_FAILED + this.methodError;
+			boolean hasMethodFailed = run.hasMethodFailed() || (endedAt == null && this.methodError != null);
+			if (hasMethodFailed && error != null) {
+				error = PastRun.METHOD_AND_ITEM_FAILED + error;
+			}
+			else if (hasMethodFailed) {
+				error = run.hasMethodFailed() ? run.error() : PastRun.METHOD_FAILED + this.methodError;
 			}
 			return (error != null) ? run.ended(endedAt, PastRun.Outcome.FAILED, error) : run;
 		}

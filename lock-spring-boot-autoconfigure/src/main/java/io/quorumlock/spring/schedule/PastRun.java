@@ -34,6 +34,9 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 	 */
 	static final String METHOD_FAILED = "Method failed: ";
 
+	/** Begins the error of a round in which both the method and an item have failed. */
+	static final String METHOD_AND_ITEM_FAILED = "Method failed, and ";
+
 	/** The room for an exception whose root cause follows. */
 	private static final int MAX_WRAPPER_BYTES = 70;
 
@@ -88,7 +91,16 @@ public record PastRun(Instant dueAt, Instant startedAt, String instance, @Nullab
 	}
 
 	boolean hasMethodFailed() {
-		return this.error != null && this.error.startsWith(METHOD_FAILED);
+		return this.error != null
+				&& (this.error.startsWith(METHOD_FAILED) || this.error.startsWith(METHOD_AND_ITEM_FAILED));
+	}
+
+	/** Returns the error of a round's first failed item, if an item has failed. */
+	@Nullable String itemError() {
+		if (this.error != null && this.error.startsWith(METHOD_AND_ITEM_FAILED)) {
+			return this.error.substring(METHOD_AND_ITEM_FAILED.length());
+		}
+		return hasMethodFailed() ? null : this.error;
 	}
 
 	/** Whether a round has come to its last item, or its method has failed. */
