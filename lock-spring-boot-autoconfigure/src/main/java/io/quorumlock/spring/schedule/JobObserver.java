@@ -106,22 +106,26 @@ record JobObserver(JobStore store) {
 		}
 		RoundProgress progress = job.progress();
 		return new JobStatus(job.name(), job.keys().id(), job.declared().role(), job.job().describe(), job.job().zone(),
-				state(view, pause, overdue), overdue, (last != null) ? last.run().succeeded(view.succeededAt()) : null,
-				next, sinceSuccess(view, timing.now()), pause,
-				(progress != null) ? progress.summary(timing.now()) : null, view.history().runs());
+				state(view, job.hasItems(), pause, overdue), overdue,
+				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
+				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
+				view.history().runs());
 	}
 
-	private static JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {
+	private static JobStatus.State state(JobView view, boolean hasItems, @Nullable JobPause pause,
+			@Nullable Duration overdue) {
 		if (pause != null) {
 			return JobStatus.State.PAUSED;
 		}
 		if (overdue != null) {
 			return JobStatus.State.OVERDUE;
 		}
-		if (view.history().isRunning()) {
+		// A round is open once its run is saved, which comes before its entry in the
+		// history
+		PastRun latest = hasItems ? view.latestRound() : view.latestRun();
+		if (view.history().isRunning() || (latest != null && latest.outcome() == PastRun.Outcome.RUNNING)) {
 			return JobStatus.State.RUNNING;
 		}
-		PastRun latest = view.latestRun();
 		return (latest != null && latest.outcome() == PastRun.Outcome.FAILED) ? JobStatus.State.FAILED
 				: JobStatus.State.WAITING;
 	}

@@ -90,7 +90,9 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : firstSkipped());
 	}
 
-	/** An operator's run counts as the last one, so it has to note what was missed before. */
+	/**
+	 * An operator's run counts as the last one, so it has to note what was missed before.
+	 */
 	private @Nullable Instant firstSkipped() {
 		Instant first = earliest((schedule) -> {
 			Instant next = (this.view.last() == null && schedule.isRelative()) ? null : next(schedule);

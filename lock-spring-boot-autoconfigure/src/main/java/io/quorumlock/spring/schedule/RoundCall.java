@@ -85,7 +85,7 @@ final class RoundCall {
 				return null;
 			}
 			JobView view = JobStore.await(this.host.store().locked(this.job.keys().control(), this::open));
-			PastRun entry = view.newerFormat().isEmpty() ? view.latestRound() : null;
+			PastRun entry = view.newerFormat().isEmpty() ? latestRound(view) : null;
 			// Spring's own calls join a round that is over, as they may bring other items
 			if (entry == null || (reason == CallReason.CATCH_UP && entry.duration() != null)) {
 				return null;
@@ -99,6 +99,30 @@ final class RoundCall {
 			ScheduledCall.refused(this.watch, reason, ex);
 			return null;
 		}
+	}
+
+	/**
+	 * The instance that opened the round may have died before it saved the history, which
+	 * alone says for which missed times the round stands.
+	 */
+	private @Nullable PastRun latestRound(JobView view) {
+		PastRun round = view.latestRound();
+		if (round == null || view.latestRun() != null || view.history().runs().isEmpty()) {
+			return round;
+		}
+		PastRun former = view.history().runs().get(0);
+		Run before = new Run(former.dueAt(), former.startedAt(), former.startedAt(), null, former.instance());
+		return this.job.timing(JobView.EMPTY.with(before))
+			.ofItem(round.dueAt())
+			.missedSince()
+			.map(round::standingFor)
+			.orElse(round);
+	}
+
+	/** A round that the history lacks must not vanish behind the next one. */
+	private RunHistory completeHistory(JobView view) {
+		PastRun round = latestRound(view);
+		return (round != null && view.latestRun() == null) ? view.history().add(round) : view.history();
 	}
 
 	private CompletableFuture<JobView> open(Function<String, Lease> leases) {
@@ -118,7 +142,8 @@ final class RoundCall {
 			}
 			Instant now = startOfRound(view, timing.now());
 			Run opened = new Run(due.run().dueAt(), now, now, view.succeededAt(), this.host.store().instance());
-			JobView changed = (due.isRepeat() ? view : view.with(opened)).with(due.begin(view.history(), opened));
+			JobView changed = (due.isRepeat() ? view : view.with(opened))
+				.with(due.begin(completeHistory(view), opened));
 			// The round exists once its run is saved, and a report adds a missing entry
 			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history()) : ledger.save(opened)
 				.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
