@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Timer;
+import java.util.concurrent.ScheduledExecutorService;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -16,11 +18,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.StreamUtils;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -41,7 +46,7 @@ class ArchitectureTests {
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.withImportOption(new ImportOption.DoNotIncludeJars())
-		.importPackages("io.quorumlock.annotation", "io.quorumlock.spring");
+		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.spring");
 
 	@Test
 	void packagesHaveNoCycles() {
@@ -185,6 +190,42 @@ class ArchitectureTests {
 			.orShould()
 			.dependOnClassesThat()
 			.areAssignableTo(java.util.Random.class));
+	}
+
+	@Test
+	void timeAndRandomnessComeFromTheTimeSource() {
+		check(noClasses().that()
+			.doNotHaveSimpleName("SystemTimeSource")
+			// Its static methods are called outside of any application, as in a unit test
+			.and()
+			.doNotHaveSimpleName("ScheduledRun")
+			// Applications create it with a constructor that has no clock
+			.and()
+			.doNotHaveSimpleName("FencedRedis")
+			// Instances must differ in their ids even if a test gives them the same seed
+			.and()
+			.doNotHaveSimpleName("InstanceId")
+			.should()
+			.callMethod(Ticker.class, "system")
+			.orShould()
+			.callMethod(Entropy.class, "system"));
+	}
+
+	@Test
+	void timersComeFromTheTimeSource() {
+		check(noClasses().that()
+			.doNotHaveSimpleName("SystemTimeSource")
+			// They limit or repeat blocking calls to real servers and listener containers
+			.and()
+			.haveNameNotMatching(".*\\.(NodeInspection|StoreWatch|ControlThread)(\\$.*)?")
+			.should()
+			.callCodeUnitWhere(DescribedPredicate.describe("a timer is created or set", (call) -> {
+				JavaClass owner = call.getTargetOwner();
+				return owner.isAssignableTo(ScheduledExecutorService.class) || owner.isEquivalentTo(Timer.class)
+						|| (owner.isAssignableTo(TaskScheduler.class) && call.getName().equals("<init>")
+								&& owner.getPackageName().endsWith(".concurrent"))
+						|| call.getName().matches("completeOnTimeout|orTimeout|delayedExecutor");
+			})));
 	}
 
 	@Test
