@@ -71,6 +71,13 @@ final class Chronicle {
 			// The library cannot tell this from a failure that the shutdown has caused
 			return true;
 		}
+		// A leader's permit may be given back before it has been told of the loss
+		if (execution.lease().lock().name().startsWith("@role") && instance.revocations()
+			.stream()
+			.anyMatch((at) -> at.isAfter(execution.endedAt()) && isTroubled(instance, execution.endedAt(), at)
+					&& !hadPeace(instance, execution.endedAt(), at, TIME_TO_SAVE))) {
+			return true;
+		}
 		return !instance.isAlive() && !hadPeace(instance, execution.endedAt(), instance.endedAt(), TIME_TO_SAVE)
 				&& (instance.wasKilled() || isTroubled(instance, execution.endedAt(), instance.endedAt()));
 	}

@@ -169,7 +169,18 @@ final class HistoryRules {
 				.hadPeace(execution.instance(), execution.endedAt(), sighting.askedAt(), Chronicle.TIME_TO_SAVE))
 			.findFirst()
 			.filter((sighting) -> !this.chronicle.hasCrashed(from, sighting.at()))
+			.filter((sighting) -> sharesRuns(execution.instance(), sighting.instance()))
 			.isPresent();
+	}
+
+	/**
+	 * A job without an explicit name is a new one if its class and its schedule change.
+	 */
+	private boolean sharesRuns(Instance one, Instance other) {
+		Version first = this.chronicle.versions.get(one);
+		Version second = this.chronicle.versions.get(other);
+		return first.renamed() == second.renamed() || (this.job.timing() == JobKind.Timing.CRON
+				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
 	}
 
 	/** Between two runs of one schedule, each time has run or is shown as skipped. */
@@ -226,7 +237,8 @@ final class HistoryRules {
 		if (this.job.timing() != JobKind.Timing.CRON || begun.isEmpty() || !this.chronicle.isFresh(sighting)) {
 			return;
 		}
-		Execution last = Collections.max(begun, Comparator.comparing(Execution::dueAt));
+		Execution last = Collections.max(begun,
+				Comparator.comparing(Execution::dueAt).thenComparing(Execution::startedAt));
 		Instant due = this.chronicle.versions.get(sighting.instance())
 			.next(Collections.max(List.of(last.dueAt(), this.job.hasItems() ? last.startedAt() : coveredUntil(last))));
 		JobStatus.State state = sighting.status().state();

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 
+import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.PastRun;
@@ -19,6 +20,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.util.ErrorHandler;
@@ -43,6 +45,8 @@ final class Instance {
 
 	private final List<String> log = new ArrayList<>();
 
+	private final List<Instant> revocations = new ArrayList<>();
+
 	private boolean ready;
 
 	private Instant stoppingSince = Instant.MAX;
@@ -60,6 +64,11 @@ final class Instance {
 		this.context.getBeanFactory().registerSingleton("store", deployment.store());
 		this.context.getBeanFactory().registerSingleton("work", new Work(deployment, this));
 		this.context.register(beans.toArray(Class<?>[]::new));
+		this.context.addApplicationListener(ApplicationListener.forPayload((event) -> {
+			if (event instanceof LeadershipRevoked) {
+				this.revocations.add(deployment.now());
+			}
+		}));
 	}
 
 	/** Starts the application as Spring Boot does. Runs on a thread of the instance. */
@@ -189,6 +198,11 @@ final class Instance {
 	/** Returns what was logged at the level INFO or above, with that level in front. */
 	List<String> log() {
 		return this.log;
+	}
+
+	/** Returns the times at which the instance has ceased to be the leader of a role. */
+	List<Instant> revocations() {
+		return this.revocations;
 	}
 
 	boolean isAlive() {

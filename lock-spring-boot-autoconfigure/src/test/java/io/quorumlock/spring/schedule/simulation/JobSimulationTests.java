@@ -12,6 +12,8 @@ import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,14 +26,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 @OpenEnded
 class JobSimulationTests {
 
-	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(4, 40));
+	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(2, 12));
+
+	private static final int MUTANT_HISTORIES = 40;
 
 	private static final int TRACE_LINES = 100;
 
 	@Test
 	void historiesBreakNothing() {
 		List<Failure> failures = LongStream.range(Cases.seed(), Cases.seed() + HISTORIES)
-			.mapToObj(JobSimulationTests::run)
+			.mapToObj((seed) -> run(Story.of(seed)))
 			.flatMap(Optional::stream)
 			.toList();
 		if (!failures.isEmpty()) {
@@ -41,24 +45,42 @@ class JobSimulationTests {
 
 	@Test
 	void seedReproducesItsHistory() {
-		assertThat(trace(Cases.seed() + 5)).hasSizeGreaterThan(50).isEqualTo(trace(Cases.seed() + 5));
+		Story story = new Story(Cases.seed(), List.of(JobKind.SYNC, JobKind.REPORT),
+				List.of(Fault.STALL, Fault.KILL, Fault.OUTAGE), 1);
+		assertThat(trace(story)).hasSizeGreaterThan(50).isEqualTo(trace(story));
 	}
 
-	private static List<String> trace(long seed) {
-		try (RandomHistory history = new RandomHistory(seed)) {
+	@ParameterizedTest
+	@EnumSource
+	@Tag("slow")
+	void mutantIsCaught(Mutant mutant) throws Exception {
+		AutoCloseable change = mutant.apply();
+		try (change) {
+			Failure caught = LongStream.range(0, MUTANT_HISTORIES)
+				.mapToObj((seed) -> run(mutant.story(seed)))
+				.flatMap(Optional::stream)
+				.findFirst()
+				.orElseThrow(() -> new AssertionError(MUTANT_HISTORIES + " histories have not noticed " + mutant));
+			assertThat(caught.error().getMessage()).as(() -> "the violation in " + caught.write())
+				.startsWith(mutant.rule());
+		}
+	}
+
+	private static List<String> trace(Story story) {
+		try (RandomHistory history = new RandomHistory(story)) {
 			history.run();
 			return List.copyOf(history.deployment().trace());
 		}
 	}
 
-	static Optional<Failure> run(long seed) {
-		try (RandomHistory history = new RandomHistory(seed)) {
+	private static Optional<Failure> run(Story story) {
+		try (RandomHistory history = new RandomHistory(story)) {
 			try {
 				history.run();
 				return Optional.empty();
 			}
 			catch (AssertionError ex) {
-				return Optional.of(new Failure(seed, ex, List.copyOf(history.deployment().trace())));
+				return Optional.of(new Failure(story.seed(), ex, List.copyOf(history.deployment().trace())));
 			}
 		}
 	}

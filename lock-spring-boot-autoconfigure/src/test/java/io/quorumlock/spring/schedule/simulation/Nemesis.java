@@ -14,8 +14,7 @@ import io.quorumlock.node.Operation;
 
 /**
  * Starts the instances of a random history, and then does to them what accidents,
- * deployments and operators do. Each history has only some kinds of fault, so that one
- * kind does not always excuse the effects of another.
+ * deployments and operators do.
  */
 final class Nemesis {
 
@@ -42,15 +41,13 @@ final class Nemesis {
 
 	private boolean ended;
 
-	Nemesis(Deployment deployment, Chronicle chronicle, List<JobKind> jobs, int nodes) {
+	Nemesis(Deployment deployment, Chronicle chronicle, List<JobKind> jobs, List<Fault> faults, int nodes) {
 		this.deployment = deployment;
 		this.chronicle = chronicle;
 		this.jobs = jobs;
 		this.nodes = nodes;
 		this.random = deployment.random().split();
-		this.faults = Stream.of(Fault.values())
-			.filter((fault) -> fault == Fault.OUTAGE || this.random.nextDouble() < fault.share)
-			.toList();
+		this.faults = faults;
 		this.properties = List.of("lock.lease-time=" + RandomHistory.LEASE_TIME,
 				"lock.leader.lease-time=" + RandomHistory.LEASE_TIME,
 				"pool-size=" + (this.random.nextBoolean() ? 1 : 3),
@@ -235,20 +232,6 @@ final class Nemesis {
 
 	private Duration between(int fromSeconds, int toSeconds) {
 		return Duration.ofMillis(this.random.nextLong(1000L * fromSeconds, 1000L * toSeconds));
-	}
-
-	private enum Fault {
-
-		KILL(0.5), RESTART(0.4), ALL_DOWN(0.2), STALL(0.5), CUT_OFF(0.4), OUTAGE(1), HANG(0.3), NODE(0.3), CRASH(0.25),
-		PAUSE(0.6), RUN(0.4), RESCHEDULE(0.3), RENAME(0.25);
-
-		/** The share of the histories in which the fault occurs. */
-		private final double share;
-
-		Fault(double share) {
-			this.share = share;
-		}
-
 	}
 
 }

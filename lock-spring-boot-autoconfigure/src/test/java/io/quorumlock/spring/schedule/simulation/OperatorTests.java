@@ -96,6 +96,17 @@ class OperatorTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void runNowDoesNotHideWhatWasSkipped() {
+		Instance instance = this.deployment.start(SkippingReports.class);
+		this.deployment.runTo("08:19");
+		this.deployment.store().goDown(minutes(3));
+		this.deployment.runTo("08:25");
+		instance.runNow("report");
+		this.deployment.runTo("08:26");
+		assertThat(instance.outcomes("report")).containsExactly(Outcome.SUCCEEDED, Outcome.SKIPPED, Outcome.SUCCEEDED);
+	}
+
+	@Test
 	void jobIsOverdueWhileAnotherOneOccupiesTheScheduler() {
 		this.deployment.takes("other", minutes(5));
 		Instance instance = this.deployment.start(BusyScheduler.class);

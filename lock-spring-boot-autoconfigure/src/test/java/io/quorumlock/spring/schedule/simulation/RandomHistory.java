@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockException;
@@ -45,18 +44,11 @@ final class RandomHistory implements AutoCloseable {
 
 	private boolean calm;
 
-	RandomHistory(long seed) {
-		int nodes = (seed % 5 == 0) ? 3 : 1;
-		this.deployment = new Deployment(seed, nodes);
+	RandomHistory(Story story) {
+		this.deployment = new Deployment(story.seed(), story.nodes());
 		this.random = this.deployment.random().split();
-		JobKind[] kinds = JobKind.values();
-		// Any eight seeds in a row have every kind of job
-		this.jobs = IntStream
-			.concat(IntStream.of(Math.floorMod(seed, kinds.length)), this.random.ints(2, 0, kinds.length))
-			.distinct()
-			.mapToObj((index) -> kinds[index])
-			.toList();
-		this.nemesis = new Nemesis(this.deployment, this.chronicle, this.jobs, nodes);
+		this.jobs = story.jobs();
+		this.nemesis = new Nemesis(this.deployment, this.chronicle, this.jobs, story.faults(), story.nodes());
 	}
 
 	/** Runs the history, and throws a {@link Violation} if it breaks a rule. */
@@ -154,10 +146,6 @@ final class RandomHistory implements AutoCloseable {
 
 	Deployment deployment() {
 		return this.deployment;
-	}
-
-	Chronicle chronicle() {
-		return this.chronicle;
 	}
 
 	@Override

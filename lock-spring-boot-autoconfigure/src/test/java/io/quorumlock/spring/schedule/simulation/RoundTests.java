@@ -6,12 +6,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.job.Jobs;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
 import io.quorumlock.spring.schedule.ItemProgress;
 import io.quorumlock.spring.schedule.JobStatus.State;
+import io.quorumlock.spring.schedule.PastRun;
 import io.quorumlock.spring.schedule.PastRun.Outcome;
 import io.quorumlock.spring.schedule.ScheduledRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.scheduling.annotation.Scheduled;
@@ -187,6 +191,43 @@ class RoundTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:15");
 		assertThat(items()).hasSize(3);
 		assertThat(instances.get(0).outcomes("sync")).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void roundShowsAFailedItemBesideAFailedQueryAndCanBeRepeated() {
+		this.deployment.setItems(numbers(15));
+		this.deployment.takes("ids", seconds(5));
+		this.deployment.failsIf((work) -> work.what().equals("sync/3")
+				|| (work.startedAt().isAfter(at("08:10:04")) && work.what().equals("ids")));
+		Instance instance = this.deployment.start(Pages.class);
+		this.deployment.runTo("08:11");
+		assertThat(latest(instance, "sync").error()).contains("Method failed", "sync/3");
+		this.deployment.fails();
+		instance.runNow("sync");
+		this.deployment.runTo("08:12");
+		assertThat(items()).hasSize(16).allMatch((item) -> item.dueAt().equals(at("08:10")));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "08:34:10, SUCCEEDED", "08:46, CUT_SHORT" })
+	void roundWhoseInstanceDiesBeforeSavingTheHistoryIsNotLost(String restart, Outcome outcome) {
+		this.deployment.start(Tenants.class, "cron=0 0/5 * * * *");
+		this.deployment.runTo("08:06");
+		this.deployment.instances().get(0).stop();
+		this.deployment.runTo("08:34");
+		this.deployment.store().observe((name, operation) -> {
+			if (name.equals("pod-1") && operation instanceof Operation.SaveText save
+					&& save.key().startsWith(SavedText.RUNS)) {
+				this.deployment.instances().get(1).kill();
+			}
+		});
+		this.deployment.start(Tenants.class, "cron=0 0/5 * * * *");
+		this.deployment.runTo(restart);
+		Instance next = this.deployment.start(Tenants.class, "cron=0 0/5 * * * *");
+		this.deployment.runFor(minutes(1));
+		assertThat(next.status("sync").runs()).filteredOn((round) -> round.dueAt().equals(at("08:30")))
+			.extracting(PastRun::missedSince, PastRun::outcome)
+			.containsExactly(tuple(at("08:10"), outcome));
 	}
 
 	@Test

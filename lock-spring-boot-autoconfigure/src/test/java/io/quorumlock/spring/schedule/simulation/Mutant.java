@@ -1,0 +1,96 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.lang.reflect.Method;
+import java.util.List;
+
+import io.quorumlock.spring.schedule.ScheduledRuns;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
+import net.bytebuddy.implementation.FixedValue;
+import net.bytebuddy.implementation.Implementation;
+import net.bytebuddy.implementation.StubMethod;
+import net.bytebuddy.matcher.ElementMatchers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A rule of jobs that is left out on purpose, and the rule of the simulation that has to
+ * notice. A mutant replaces the body of one method of the library while it is applied.
+ */
+enum Mutant {
+
+	FAILURE_IS_NOT_NOTED("ScheduledLease.failed", StubMethod.INSTANCE, "I14", JobKind.INVOICES, Fault.HANG),
+
+	ROUND_ENDS_WITH_ITS_CALL("ItemRound.isActive", FixedValue.value(false), "I14", JobKind.SYNC, Fault.HANG),
+
+	SAVE_IS_NOT_REPEATED("JobStore.cause", FixedValue.argument(0), "Twice", JobKind.POLL, Fault.OUTAGE),
+
+	CALLS_MAY_OVERLAP("JobState.begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
+
+	ITEMS_ARE_NOT_DECORATED("RoundCall.decorated", FixedValue.argument(1), "Thread", JobKind.POLL, Fault.HANG),
+
+	MISSED_TIMES_ARE_NOT_NAMED("JobTiming.missedBefore", FixedValue.nullValue(), "Lost", JobKind.INVOICES,
+			Fault.OUTAGE),
+
+	SKIPPED_TIMES_ARE_NOT_SHOWN("JobTiming.firstWithoutRun", FixedValue.nullValue(), "Lost", JobKind.REMINDERS,
+			Fault.OUTAGE),
+
+	NOTHING_IS_OVERDUE("JobTiming.overdue", FixedValue.nullValue(), "Overdue", JobKind.REMINDERS, Fault.OUTAGE),
+
+	SCHEDULE_APPLIES_TO_THE_PAST("ScheduleRegister.inForceSince", FixedValue.nullValue(), "Past", JobKind.INVOICES,
+			Fault.RESCHEDULE),
+
+	JOB_IS_KNOWN_BY_ITS_CLASS("JobState.identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES, Fault.RENAME),
+
+	PAUSE_LETS_QUEUED_ITEMS_RUN("ItemQueue.mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
+
+	LOST_PAUSE_IS_NOT_RESTORED("JobPauses.repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES, Fault.PAUSE,
+			Fault.CRASH, Fault.RESTART);
+
+	private final String method;
+
+	@SuppressWarnings("ImmutableEnumChecker")
+	private final Implementation body;
+
+	private final String rule;
+
+	private final JobKind job;
+
+	@SuppressWarnings("ImmutableEnumChecker")
+	private final List<Fault> faults;
+
+	Mutant(String method, Implementation body, String rule, JobKind job, Fault... faults) {
+		this.method = method;
+		this.body = body;
+		this.rule = rule;
+		this.job = job;
+		this.faults = List.of(faults);
+	}
+
+	/** Returns the first word of the violation that the mutant causes. */
+	String rule() {
+		return this.rule;
+	}
+
+	/** Returns a story with only what it takes to notice the mutant. */
+	Story story(long seed) {
+		return new Story(seed, List.of(this.job), this.faults, 1);
+	}
+
+	/** Changes the library, and returns what changes it back. */
+	AutoCloseable apply() throws ClassNotFoundException {
+		String[] names = this.method.split("\\.", 2);
+		Class<?> type = Class.forName(ScheduledRuns.class.getPackageName() + "." + names[0]);
+		assertThat(type.getDeclaredMethods()).extracting(Method::getName).contains(names[1]);
+		BlockingCalls.install();
+		ClassReloadingStrategy loading = ClassReloadingStrategy.fromInstalledAgent();
+		new ByteBuddy().with(Implementation.Context.Disabled.Factory.INSTANCE)
+			.redefine(type)
+			.method(ElementMatchers.named(names[1]))
+			.intercept(this.body)
+			.make()
+			.load(type.getClassLoader(), loading);
+		return () -> loading.reset(type);
+	}
+
+}

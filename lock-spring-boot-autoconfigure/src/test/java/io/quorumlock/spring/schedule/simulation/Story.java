@@ -1,0 +1,27 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What a random history is made of. Each has only some kinds of fault, so that one kind
+ * does not always excuse the effects of another.
+ */
+record Story(long seed, List<JobKind> jobs, List<Fault> faults, int nodes) {
+
+	/** Chooses everything by the seed. Eight seeds in a row have every kind of job. */
+	static Story of(long seed) {
+		SplittableRandom random = new SplittableRandom(seed).split();
+		JobKind[] kinds = JobKind.values();
+		List<JobKind> jobs = IntStream
+			.concat(IntStream.of(Math.floorMod(seed, kinds.length)), random.ints(2, 0, kinds.length))
+			.distinct()
+			.mapToObj((index) -> kinds[index])
+			.toList();
+		List<Fault> faults = Stream.of(Fault.values()).filter((fault) -> random.nextDouble() < fault.share).toList();
+		return new Story(seed, jobs, faults, (seed % 5 == 0) ? 3 : 1);
+	}
+
+}
