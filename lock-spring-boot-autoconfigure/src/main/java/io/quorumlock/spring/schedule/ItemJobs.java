@@ -28,6 +28,8 @@ import io.quorumlock.spring.scheduler.TaskOwner;
 import io.quorumlock.spring.scheduler.TaskOwners;
 import io.quorumlock.spring.scheduler.TaskTiming;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -45,6 +47,8 @@ import org.springframework.util.ClassUtils;
  */
 public final class ItemJobs implements SmartInitializingSingleton {
 
+	private static final Logger logger = LoggerFactory.getLogger(ItemJobs.class);
+
 	private final ScheduledRuns runs;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -55,6 +59,8 @@ public final class ItemJobs implements SmartInitializingSingleton {
 
 	/** The job of each method, which is empty if it runs all items on every instance. */
 	private final Map<BeanMethod, Optional<ItemJob>> jobs = new ConcurrentHashMap<>();
+
+	private final Set<BeanMethod> checked = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates the jobs.
@@ -120,7 +126,24 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			}
 			watch.lookSoon();
 		});
-		call(job, mark);
+		RoundCall call = call(job, mark);
+		mark.onEnd((failure) -> {
+			if (failure == null && call.hasNoForEach()) {
+				warnIfWithoutForEach(job);
+			}
+		});
+	}
+
+	/** A method may be taken for a job with items only because it has a name. */
+	private void warnIfWithoutForEach(ItemJob job) {
+		BeanMethod method = job.watch().job().method();
+		if (method != null && job.watch().job().job().explicitName() != null && this.checked.add(method)
+				&& !ForEachCalls.isIn(method.method())) {
+			logger.atWarn()
+				.addKeyValue("job", job.watch().job().name())
+				.log("{} has @JobName and no lock, but has returned without calling forEach(). Unless it only had no "
+						+ "items, it runs on every instance and ignores pauses. Add @DistributedLock", method);
+		}
 	}
 
 	/**

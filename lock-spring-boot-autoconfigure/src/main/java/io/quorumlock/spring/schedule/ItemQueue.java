@@ -2,10 +2,8 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,10 +34,10 @@ final class ItemQueue implements JobWatch.Rounds {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
 
-	/**
-	 * An item that another instance has, which may die, is looked at again after this.
-	 */
-	private static final Duration PAUSE = Duration.ofMillis(250);
+	/** An item that another instance has is looked at again after this, at first. */
+	private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+
+	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
 	private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
 
@@ -54,7 +52,7 @@ final class ItemQueue implements JobWatch.Rounds {
 	private final Map<LockName, Item> open = new HashMap<>();
 
 	/** The open items that no thread has now, and that are not postponed. */
-	private final Deque<Item> ready = new ArrayDeque<>();
+	private final ItemLanes<Item> ready = new ItemLanes<>();
 
 	private final List<Item> postponed = new ArrayList<>();
 
@@ -76,9 +74,7 @@ final class ItemQueue implements JobWatch.Rounds {
 
 	private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
-	private int limit;
-
-	private int threads;
+	private Duration lookPause = FIRST_PAUSE;
 
 	private boolean reporting;
 
@@ -156,24 +152,24 @@ final class ItemQueue implements JobWatch.Rounds {
 			Collections.swap(names, i, (int) (entropy.fraction() * (i + 1)));
 		}
 		synchronized (this) {
-			this.limit = mostThreads;
 			for (LockName name : names) {
 				ItemStep step = Objects.requireNonNull(steps.get(name));
 				if (round.add(name, step.id())) {
-					add(round, name, step);
+					add(round, name, step, mostThreads);
 				}
 			}
 		}
 		proceed();
 	}
 
-	private void add(ItemRound round, LockName name, ItemStep step) {
+	private void add(ItemRound round, LockName name, ItemStep step, int limit) {
 		Item item = this.open.get(name);
 		if (item == null) {
 			item = new Item(name, round);
 			this.open.put(name, item);
-			this.ready.add(item);
+			this.ready.items(limit).add(item);
 		}
+		item.limit = limit;
 		if (!item.rounds.contains(round)) {
 			item.rounds.add(round);
 			if (item.rounds.size() > RunHistory.LENGTH) {
@@ -204,20 +200,18 @@ final class ItemQueue implements JobWatch.Rounds {
 
 	@Override
 	public void proceed() {
-		int missing;
+		List<Integer> missing;
 		boolean beginsReporting;
 		synchronized (this) {
-			missing = mayBegin() ? Math.max(0, Math.min(this.limit - this.threads, this.ready.size())) : 0;
-			if (this.threads == 0 && missing > 0) {
+			boolean wasIdle = !this.ready.hasThreads();
+			missing = mayBegin() ? this.ready.addThreads() : List.of();
+			if (wasIdle && !missing.isEmpty()) {
 				this.idle = new CompletableFuture<>();
 			}
-			this.threads += missing;
-			beginsReporting = missing > 0 && !this.reporting;
+			beginsReporting = !missing.isEmpty() && !this.reporting;
 			this.reporting |= beginsReporting;
 		}
-		for (int i = 0; i < missing; i++) {
-			this.host.time().start(ScheduledRuns.THREADS, this::work);
-		}
+		missing.forEach((lane) -> this.host.time().start(ScheduledRuns.THREADS, () -> work(lane)));
 		if (beginsReporting) {
 			this.host.time().schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
 		}
@@ -228,31 +222,34 @@ final class ItemQueue implements JobWatch.Rounds {
 		return !this.host.isStopped() && (pause == null || pause.equals(this.overruled));
 	}
 
-	private void work() {
-		for (Turn turn = next(); turn != null; turn = next()) {
+	private void work(int lane) {
+		for (Turn turn = next(lane); turn != null; turn = next(lane)) {
 			ItemRunner.Result result = run(turn);
 			List<ItemRound> changed = finish(turn, result);
-			Throwable failure = (result != null && result.isSaved()) ? result.failure() : null;
+			Throwable failure = (result != null) ? result.failure() : null;
 			if (failure != null) {
 				handle(turn.round(), failure);
 			}
 			this.reports.report(changed);
+			// The item may have gone back into another lane
+			proceed();
 			// An interrupt was meant for that item, not for the next one
 			Thread.interrupted();
 		}
 	}
 
-	private @Nullable Turn next() {
+	private @Nullable Turn next(int lane) {
 		CompletableFuture<Void> ended;
 		synchronized (this) {
-			Item item = (mayBegin() && this.threads <= this.limit) ? this.ready.poll() : null;
+			Item item = mayBegin() ? this.ready.items(lane).poll() : null;
 			if (item != null) {
 				this.workers.add(Thread.currentThread());
 				return new Turn(item, item.latest, List.copyOf(item.steps), item.latest.stepsOf(item.name),
-						List.copyOf(item.rounds), item.overlong);
+						List.copyOf(item.rounds));
 			}
 			this.workers.remove(Thread.currentThread());
-			ended = (--this.threads == 0) ? this.idle : null;
+			this.ready.removeThread(lane);
+			ended = this.ready.hasThreads() ? null : this.idle;
 		}
 		if (ended != null) {
 			ended.complete(null);
@@ -263,7 +260,7 @@ final class ItemQueue implements JobWatch.Rounds {
 	private ItemRunner.@Nullable Result run(Turn turn) {
 		try {
 			ItemRunner.Result result = this.runner.get()
-				.run(turn.round(), turn.item().name, turn.steps(), turn.overlong(), () -> begins(turn.item()));
+				.run(turn.round(), turn.item().name, turn.steps(), () -> begins(turn.item()));
 			this.job.recordSuccess();
 			return result;
 		}
@@ -291,11 +288,10 @@ final class ItemQueue implements JobWatch.Rounds {
 		Item item = turn.item();
 		this.running.remove(item);
 		if (result == null || !result.isSaved()) {
-			item.overlong = (result != null && result.hasRunHere()) ? result : item.overlong;
 			postpone(item);
 			return List.of();
 		}
-		item.overlong = null;
+		this.lookPause = FIRST_PAUSE;
 		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
 		// An earlier round has steps that the call of this one has not passed, or not yet
 		Predicate<ItemRound> lacksSteps = (round) -> result.error() == null && !turn.round().isListed()
@@ -313,10 +309,10 @@ final class ItemQueue implements JobWatch.Rounds {
 			postpone(item);
 		}
 		else if (item.latest == turn.round()) {
-			this.ready.addFirst(item);
+			this.ready.items(item.limit).addFirst(item);
 		}
 		else {
-			this.ready.addLast(item);
+			this.ready.items(item.limit).addLast(item);
 		}
 		List<ItemRound> changed = new ArrayList<>();
 		for (ItemRound round : covered) {
@@ -330,14 +326,15 @@ final class ItemQueue implements JobWatch.Rounds {
 	private void postpone(Item item) {
 		this.postponed.add(item);
 		if (this.postponed.size() == 1) {
-			this.host.time().schedule(PAUSE, this::lookAgain);
+			this.host.time().schedule(this.lookPause, this::lookAgain);
+			this.lookPause = Collections.min(List.of(this.lookPause.multipliedBy(2), LONGEST_PAUSE));
 		}
 	}
 
 	/** They go first, so that the items of a dead instance do not wait for all others. */
 	private void lookAgain() {
 		synchronized (this) {
-			this.postponed.forEach(this.ready::addFirst);
+			this.postponed.forEach((item) -> this.ready.items(item.limit).addFirst(item));
 			this.postponed.clear();
 		}
 		proceed();
@@ -361,7 +358,7 @@ final class ItemQueue implements JobWatch.Rounds {
 		boolean goesOn;
 		synchronized (this) {
 			round = this.latest;
-			goesOn = !this.host.isEnding() && (this.threads > 0 || !this.postponed.isEmpty());
+			goesOn = !this.host.isEnding() && (this.ready.hasThreads() || !this.postponed.isEmpty());
 			this.reporting = goesOn;
 			round = (round != null && (round.isActive() || !this.open.isEmpty())) ? round : null;
 		}
@@ -412,7 +409,8 @@ final class ItemQueue implements JobWatch.Rounds {
 
 		private ItemRound latest;
 
-		private ItemRunner.@Nullable Result overlong;
+		/** How many such items may run at a time. */
+		private int limit;
 
 		Item(LockName name, ItemRound round) {
 			this.name = name;
@@ -427,8 +425,7 @@ final class ItemQueue implements JobWatch.Rounds {
 	 * @param known the number of steps that the round had for the item at that time
 	 * @param waiting the rounds for which the result counts
 	 */
-	private record Turn(Item item, ItemRound round, List<ItemStep> steps, int known, List<ItemRound> waiting,
-			ItemRunner.@Nullable Result overlong) {
+	private record Turn(Item item, ItemRound round, List<ItemStep> steps, int known, List<ItemRound> waiting) {
 	}
 
 }

@@ -3,24 +3,26 @@ package io.quorumlock.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
-import io.quorumlock.LossCause;
 import io.quorumlock.SharedLease;
 import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,38 +41,52 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	/** The store forgets an item that has gone after this, from the next round on. */
 	private static final Duration RETENTION = Duration.ofDays(7);
 
+	private static final Duration TIME_TO_SAVE = Duration.ofSeconds(1);
+
+	private static final String TOO_LONG = "The item was still running at the end of its max-hold";
+
 	/**
 	 * Runs the steps that are missing. It blocks, and throws if the store does not
 	 * answer.
-	 * @param overlong the error of an earlier run here that has exceeded the maximum
-	 * hold. It is saved as the item's result, because the item would otherwise never end
 	 * @param begins is told when a step begins
 	 * @return the result, or {@code null} if the item has to be looked at again
 	 */
-	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, @Nullable Result overlong, Runnable begins)
-			throws InterruptedException {
+	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable begins) throws InterruptedException {
 		// Most items are run by others, and to look costs less than to lock
 		Result seen = resultOf(read((key) -> this.host.store().query(item, key)), round, steps);
 		if (seen != null) {
 			return seen;
 		}
-		Lease lease = this.locks.tryAcquire(this.requests.apply(item)).orElse(null);
+		LeaseRequest request = this.requests.apply(item);
+		Lease lease = this.locks.tryAcquire(request).orElse(null);
 		if (lease == null) {
 			return null;
 		}
+		Instant deadline = deadline(request);
 		SharedLease shared = new SharedLease(this.locks, lease);
 		try {
 			Optional<Checkpoint.Saved> saved = read((key) -> lease.checkpoint(key).readAsync());
 			seen = resultOf(saved, round, steps);
-			return (seen != null) ? seen : runMissing(round, shared, saved, steps, overlong, begins);
+			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, begins);
 		}
 		finally {
 			shared.leave();
 		}
 	}
 
+	/** Returns when an item that begins now fails, which leaves time to save that. */
+	private @Nullable Instant deadline(LeaseRequest request) {
+		Duration maxHold = (this.locks instanceof QuorumLockManager own) ? own.engine().settings().maxHold(request)
+				: request.maxHold();
+		return (maxHold == null) ? null
+				: this.host.time()
+					.now()
+					.plus(maxHold)
+					.minus(Collections.min(List.of(maxHold.dividedBy(10), TIME_TO_SAVE)));
+	}
+
 	private @Nullable Result runMissing(ItemRound round, SharedLease shared, Optional<Checkpoint.Saved> saved,
-			List<ItemStep> steps, @Nullable Result overlong, Runnable begins) {
+			List<ItemStep> steps, @Nullable Instant deadline, Runnable begins) {
 		Lease lease = shared.lease();
 		ItemRecord former = saved.map((text) -> ItemRecord.parse(text.text())).orElse(null);
 		ItemRecord counted = (former != null) ? countedIn(round, former) : null;
@@ -81,28 +97,33 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			if (isDone(step, done, round)) {
 				continue;
 			}
-			String error = (overlong != null) ? overlong.error() : null;
-			if (error == null) {
-				lease.ensureHeld();
-				begins.run();
-				Throwable failure = execute(step, shared, run);
-				if (!lease.isHeld()) {
-					return afterLoss(lease);
-				}
-				if (failure != null && this.host.isEnding()) {
-					return null;
-				}
-				if (failure != null) {
-					logFailure(this.job, lease.lock().toString(), failure);
-					save(lease, round, startedAt, done, PastRun.describe(failure));
-					return new Result(PastRun.describe(failure), failure, true, true);
-				}
-				done.add(step.id());
+			lease.ensureHeld();
+			begins.run();
+			// Whatever comes first decides the step's result: its end, or the timer
+			AtomicBoolean decided = new AtomicBoolean();
+			CompletableFuture<Void> timeIsUp = new CompletableFuture<>();
+			CompletableFuture<Void> failureSaved = timeIsUp
+				.thenCompose((up) -> save(lease, round, startedAt, done, TOO_LONG));
+			Timers.Timer timer = (deadline == null) ? null : this.host.time()
+				.schedule(Duration.between(this.host.time().now(), deadline), () -> giveUp(lease, decided, timeIsUp));
+			Throwable failure = execute(step, shared, run);
+			if (timer != null) {
+				timer.cancel();
 			}
-			save(lease, round, startedAt, done, error);
-			if (overlong != null) {
-				return new Result(error, overlong.failure(), true, true);
+			if (decided.getAndSet(true)) {
+				JobStore.await(failureSaved);
+				return new Result(TOO_LONG, new IllegalStateException(lease.lock() + ": " + TOO_LONG), true, true);
 			}
+			if (!lease.isHeld() || (failure != null && this.host.isEnding())) {
+				return null;
+			}
+			if (failure != null) {
+				logFailure(this.job, lease.lock().toString(), failure);
+				JobStore.await(save(lease, round, startedAt, done, PastRun.describe(failure)));
+				return new Result(PastRun.describe(failure), failure, true, true);
+			}
+			done.add(step.id());
+			JobStore.await(save(lease, round, startedAt, done, null));
 		}
 		return new Result(null, null, true, true);
 	}
@@ -121,37 +142,36 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		}
 	}
 
-	/** An item that has lost its lease is repeated, unless it has run for too long. */
-	private @Nullable Result afterLoss(Lease lease) {
-		try {
-			lease.ensureHeld();
+	/**
+	 * Saves that an item has failed while its action is still running. Otherwise one
+	 * instance after the other would begin it again.
+	 */
+	private void giveUp(Lease lease, AtomicBoolean decided, CompletableFuture<Void> timeIsUp) {
+		if (!decided.getAndSet(true)) {
+			logger.atError()
+				.addKeyValue("job", this.job.name())
+				.log("Item {} of {} failed. {}", lease.lock(), this.job.name(), TOO_LONG);
+			timeIsUp.complete(null);
 		}
-		catch (LeaseLostException ex) {
-			if (lease instanceof CallerLease held && held.lossCause() == LossCause.HELD_TOO_LONG) {
-				logFailure(this.job, lease.lock().toString(), ex);
-				return new Result(PastRun.describe(ex), ex, true, false);
-			}
-		}
-		return null;
 	}
 
 	static void logFailure(JobState job, String item, Throwable failure) {
 		logger.atError().addKeyValue("job", job.name()).setCause(failure).log("Item {} of {} failed", item, job.name());
 	}
 
-	private void save(Lease lease, ItemRound round, Instant startedAt, List<ItemStep.Id> done, @Nullable String error) {
+	private CompletableFuture<Void> save(Lease lease, ItemRound round, Instant startedAt, List<ItemStep.Id> done,
+			@Nullable String error) {
 		Instant now = this.host.time().now();
 		String instance = PastRun.firstLine(this.host.store().instance(), PastRun.MAX_INSTANCE_BYTES);
 		String text = new ItemRecord(new Run(round.dueAt(), startedAt, now, null, instance), round.entry().startedAt(),
 				List.copyOf(done), error)
 			.text();
 		Duration retention = RETENTION.plus(this.job.job().pauseAfter(now));
-		JobStore.await(
-				RepeatedSave
-					.start(lease, this.host.time(),
-							() -> JobStore.all(this.job.keys().runs(),
-									(key) -> lease.checkpoint(key).saveAsync(text, retention)))
-					.saved());
+		return RepeatedSave
+			.start(lease, this.host.time(),
+					() -> JobStore.all(this.job.keys().runs(),
+							(key) -> lease.checkpoint(key).saveAsync(text, retention)))
+			.saved();
 	}
 
 	private Optional<Checkpoint.Saved> read(Function<String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {

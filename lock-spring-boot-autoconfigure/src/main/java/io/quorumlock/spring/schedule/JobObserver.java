@@ -97,7 +97,7 @@ record JobObserver(JobStore store) {
 		JobView view = job.view();
 		JobTiming timing = job.timing(view);
 		JobPause pause = job.pauses().current();
-		Duration overdue = (pause == null && (slot != null || isExpected))
+		Duration overdue = (pause == null && (slot != null || isExpected) && this.store.canBeQueried())
 				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, job.clockLead()) : null;
 		Run.Last last = view.last();
 		Instant next = (last != null || job.job().zone() != null) ? timing.next() : null;

@@ -51,6 +51,8 @@ final class RoundCall {
 
 	private int refusals;
 
+	private boolean offered;
+
 	/** The actions that each item has been passed with. */
 	private final Map<LockName, List<Action>> passed = new HashMap<>();
 
@@ -165,6 +167,7 @@ final class RoundCall {
 	 * @param action the application's action, from which that work was made
 	 */
 	void offer(String site, Map<LockName, Runnable> work, Object action, int threads) {
+		this.offered = true;
 		ItemRound joined = this.round;
 		if (joined == null) {
 			return;
@@ -191,6 +194,10 @@ final class RoundCall {
 		});
 		this.queue.offer(joined, steps, threads);
 		this.watch.plan();
+	}
+
+	boolean hasNoForEach() {
+		return !this.offered;
 	}
 
 	void refuse(String item, RuntimeException refusal) {

@@ -56,6 +56,8 @@ public final class ScheduledJobs implements Jobs {
 	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {
 		Assert.isTrue(threads > 0, "'threads' must be at least 1");
 		LockName.requireLegal("lock name", name);
+		// A wrong property for this name fails the method, and not each item
+		this.items.request(LockName.of(name));
 		Map<LockName, Runnable> work = new LinkedHashMap<>();
 		List<IllegalArgumentException> illegal = new ArrayList<>();
 		for (T item : items) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
@@ -303,7 +304,10 @@ class RoundTests extends AbstractScenarioTests {
 		Execution item = this.deployment.runUntilNext("sync/a");
 		this.deployment.runFor(seconds(21));
 		assertThat(item.lease().isHeld()).isFalse();
+		this.deployment.runFor(seconds(5));
+		assertThat(latest(instance, "sync").outcome()).as("while it still runs").isEqualTo(Outcome.FAILED);
 		this.deployment.runTo("08:19");
+		assertThat(this.deployment.executions("sync/a")).hasSize(1);
 		assertThat(instance.outcomes("sync")).containsExactly(Outcome.FAILED);
 		assertThat(latest(instance, "sync").error()).contains("sync/a");
 	}
@@ -382,8 +386,52 @@ class RoundTests extends AbstractScenarioTests {
 		assertThat(this.deployment.executions("sync/a").size() - before).isBetween(29, 31);
 	}
 
+	@Test
+	void eachCallKeepsItsOwnNumberOfThreads() {
+		this.deployment.takes((work) -> seconds(1));
+		this.deployment.start(SlowPartner.class);
+		this.deployment.runTo("08:10:02.500");
+		assertThat(this.deployment.executions("partner")).hasSize(3);
+		assertThat(this.deployment.executions("local")).hasSize(16);
+	}
+
+	@Test
+	void wrongPropertyForTheItemsFailsTheRound() {
+		Instance instance = this.deployment.start(Tenants.class, "lock.locks.sync.lease-time=1ms");
+		this.deployment.runTo("08:11");
+		assertThat(latest(instance, "sync").outcome()).isEqualTo(Outcome.FAILED);
+		assertThat(instance.errors()).singleElement().asString().contains("lock.locks.sync.lease-time");
+	}
+
+	@Test
+	void namedMethodWithoutALockOrItemsIsReported() {
+		Instance instance = this.deployment.start(OnlyNamed.class);
+		this.deployment.runTo("08:21");
+		assertThat(instance.log()).filteredOn((line) -> line.contains("Add @DistributedLock")).hasSize(1);
+	}
+
 	private List<Execution> items() {
 		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
+	}
+
+	static class SlowPartner extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		void sync() {
+			this.jobs.forEach("partner", numbers(16), 1, (id) -> this.work.perform("partner"));
+			this.jobs.forEach("local", numbers(16), 16, (id) -> this.work.perform("local"));
+		}
+
+	}
+
+	static class OnlyNamed extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@JobName("report")
+		void report() {
+			this.work.perform("report");
+		}
+
 	}
 
 	static class Polls extends JobBean {
