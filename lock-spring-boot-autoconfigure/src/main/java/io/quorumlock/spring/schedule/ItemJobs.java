@@ -37,7 +37,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -156,8 +155,10 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			return null;
 		}
 		TaskOwner owner = mark.slot().owner();
-		Assert.state(owner != null,
-				"forEach() cannot tell when its items are due. Call it in a plain method that is @Scheduled");
+		if (owner == null) {
+			throw new IllegalStateException(
+					"forEach() cannot tell when its items are due. Call it in a plain method that is @Scheduled");
+		}
 		Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(owner.target()));
 		return hasLock(type, owner.method()) ? null
 				: job(owner.bean(), type, owner.method()).map((job) -> call(job, mark)).orElse(null);
