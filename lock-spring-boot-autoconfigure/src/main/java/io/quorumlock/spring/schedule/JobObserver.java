@@ -100,11 +100,16 @@ record JobObserver(JobStore store) {
 		Duration overdue = (pause == null && (slot != null || isExpected) && this.store.canBeQueried())
 				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, job.clockLead()) : null;
 		Run.Last last = view.last();
-		Instant next = (last != null || job.job().zone() != null) ? timing.next() : null;
+		Instant next = (last != null || job.job().zone() != null) ? timing.nextAfterRunning() : null;
 		if (job.method() == null && slot != null && slot.planned() != null) {
 			next = slot.planned();
 		}
 		RoundProgress progress = job.progress();
+		PastRun round = view.latestRound();
+		if (progress != null && round != null && round.startedAt().isAfter(progress.startedAt())) {
+			// No instance has reported on the latest round yet
+			progress = null;
+		}
 		return new JobStatus(job.name(), job.keys().id(), job.declared().role(), job.job().describe(), job.job().zone(),
 				state(view, job.hasItems(), pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,

@@ -33,6 +33,13 @@ record JobTiming(ScheduledJob job, boolean hasItems, JobView view, @Nullable Ins
 		return earliest(this::next);
 	}
 
+	/** Returns when the job is due next, leaving out the time of a run in progress. */
+	@Nullable Instant nextAfterRunning() {
+		PastRun latest = this.view.latestRun();
+		return (latest != null && !this.hasItems && latest.outcome() == PastRun.Outcome.RUNNING)
+				? earliest((schedule) -> schedule.following(latest)) : next();
+	}
+
 	private @Nullable Instant next(Schedule schedule) {
 		Run.Last last = this.view.last();
 		if (last == null) {

@@ -72,6 +72,7 @@ class OperatorTests extends AbstractScenarioTests {
 		Instance other = other(instances, runner);
 		this.deployment.runFor(seconds(1));
 		assertThat(other.status("report").state()).isEqualTo(State.RUNNING);
+		assertThat(other.status("report").next()).isEqualTo(at("08:20"));
 		other.pause("report");
 		assertThat(this.deployment.now()).as("a pause does not wait for the run").isBefore(at("08:10:02"));
 		this.deployment.runTo("08:12");

@@ -387,6 +387,16 @@ class RoundTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void newRoundDoesNotShowTheProgressOfTheFormerOne() {
+		Instance instance = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:19");
+		assertThat(instance.status("sync").items().done()).isEqualTo(3);
+		this.deployment.takes("ids", seconds(10));
+		this.deployment.runTo("08:20:05");
+		assertThat(instance.status("sync").items()).isNull();
+	}
+
+	@Test
 	void eachCallKeepsItsOwnNumberOfThreads() {
 		this.deployment.takes((work) -> seconds(1));
 		this.deployment.start(SlowPartner.class);
