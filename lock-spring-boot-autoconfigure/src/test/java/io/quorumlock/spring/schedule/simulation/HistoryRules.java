@@ -90,7 +90,7 @@ final class HistoryRules {
 					.anyMatch((each) -> each.dueAt().equals(entry.dueAt()) && !this.chronicle.isCutShort(each)
 							&& !this.chronicle.hasCrashed(each.startedAt(), seenAt));
 				boolean hasEntry = history.stream()
-					.anyMatch((other) -> other != entry && other.dueAt().equals(entry.dueAt()));
+					.anyMatch((other) -> !other.equals(entry) && other.dueAt().equals(entry.dueAt()));
 				Violation.unless(!this.job.catchesUp() && !hasRun && !hasEntry, seenAt,
 						"Untrue: %s, but it has run or should be caught up", shown);
 			}

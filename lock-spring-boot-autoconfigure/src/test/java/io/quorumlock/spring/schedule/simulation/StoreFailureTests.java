@@ -83,6 +83,20 @@ class StoreFailureTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void scheduleThatIsChangedAfterALossOfDataIsNotAppliedToThePast() {
+		Instance former = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:10:30");
+		this.deployment.store().crash(seconds(5));
+		this.deployment.runTo("08:12");
+		former.runNow("report");
+		this.deployment.runTo("08:14");
+		former.stop();
+		this.deployment.start(Reports.class, "cron=0 13 8 * * *");
+		this.deployment.runTo("08:15");
+		assertThat(this.deployment.executions()).hasSize(2);
+	}
+
+	@Test
 	void laterResumeWinsOverARestoredPause() {
 		List<Instance> instances = this.deployment.start(2, Reports.class);
 		instances.get(0).pause("report");
