@@ -276,9 +276,9 @@
 							<execution>
 								<id>default-testCompile</id>
 								<configuration>
-									<!-- Tests pass nulls on purpose -->
+									<!-- Tests pass nulls on purpose. Byte Buddy refers to annotations that it does not bring -->
 									<compilerArgs>
-										<arg>-Xlint:all,-path,-processing,-serial</arg>
+										<arg>-Xlint:all,-classfile,-path,-processing,-serial</arg>
 										<arg>-XDcompilePolicy=simple</arg>
 										<arg>--should-stop=ifError=FLOW</arg>
 										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF ${error-prone.options}</arg>
