@@ -48,10 +48,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	/**
 	 * Runs the steps that are missing. It blocks, and throws if the store does not
 	 * answer.
-	 * @param begins is told when a step begins
+	 * @param whenAStepBegins runs before each step
 	 * @return the result, or {@code null} if the item has to be looked at again
 	 */
-	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable begins) throws InterruptedException {
+	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable whenAStepBegins)
+			throws InterruptedException {
 		// Most items are run by others, and to look costs less than to lock
 		Result seen = resultOf(read((key) -> this.host.store().query(item, key)), round, steps);
 		if (seen != null) {
@@ -67,7 +68,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		try {
 			Optional<Checkpoint.Saved> saved = read((key) -> lease.checkpoint(key).readAsync());
 			seen = resultOf(saved, round, steps);
-			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, begins);
+			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, whenAStepBegins);
 		}
 		finally {
 			shared.leave();

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.micrometer.core.instrument.Timer;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,6 @@ package io.quorumlock.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map.Entry;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

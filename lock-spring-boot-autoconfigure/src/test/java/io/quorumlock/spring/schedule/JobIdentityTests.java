@@ -23,13 +23,12 @@ class JobIdentityTests {
 
 	/** Instances of other versions look for these keys, so they must not change. */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					              |          | shop.Mail.send | shop.Mail.send                | shop.Mail.send
-					              | mail     | mail           | _job_:mail shop.Mail.send     | _job_:mail:c40dc1061d82 shop.Mail.send
-					letters       | mail     | letters        | _job_:letters shop.Mail.send  | _job_:letters shop.Mail.send
-					shop.Old.send |          | shop.Old.send  | shop.Old.send shop.Mail.send  | shop.Old.send shop.Mail.send
-					""")
+	@CsvSource(delimiter = '|', textBlock = """
+			         |      | Mail.send | Mail.send               | Mail.send
+			         | mail | mail      | _job_:mail Mail.send    | _job_:mail:c40dc1061d82 Mail.send
+			letters  | mail | letters   | _job_:letters Mail.send | _job_:letters Mail.send
+			Old.send |      | Old.send  | Old.send Mail.send      | Old.send Mail.send
+			""")
 	void keysOfAJob(String explicitName, String lock, String id, String control, String runs) {
 		assertThat(JobKeys.of(job(explicitName, "0 0 1 * * *", "UTC"), lock))
 			.isEqualTo(new JobKeys(id, List.of(control.split(" ")), List.of(runs.split(" "))));
@@ -88,7 +87,7 @@ class JobIdentityTests {
 	}
 
 	private static ScheduledJob job(String explicitName, String cron, String zone) {
-		return new ScheduledJob("shop.Mail.send", explicitName,
+		return new ScheduledJob("Mail.send", explicitName,
 				List.of(new Schedule.Cron(CronExpression.parse(cron), ZoneId.of(zone))), OnMissed.RUN);
 	}
 
