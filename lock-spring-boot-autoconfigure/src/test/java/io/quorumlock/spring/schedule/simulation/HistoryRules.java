@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -212,11 +213,16 @@ final class HistoryRules {
 		boolean mayBeLeft = !this.job.catchesUp() || this.job.hasItems();
 		boolean isShown = this.entries.stream()
 			.anyMatch((entry) -> (entry.outcome() == PastRun.Outcome.CUT_SHORT && mayBeLeft
-					&& (entry.dueAt().equals(time) || this.runs.stream()
-						.anyMatch((run) -> run.covers(time) && run.dueAt().equals(entry.dueAt()))))
+					&& standsFor(entry, time))
 					|| (entry.outcome() == PastRun.Outcome.SKIPPED && isInGapFrom(entry.dueAt(), time)));
 		Violation.unless(hasRun || isShown || (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
 				next.startedAt(), "Lost: %s has not run for %s, and nothing shows it", this.job.job(), time);
+	}
+
+	/** An instance may die after it has opened a round, and before the method runs. */
+	private boolean standsFor(PastRun entry, Instant time) {
+		Instant since = Objects.requireNonNullElse(entry.missedSince(), entry.dueAt());
+		return !time.isBefore(since) && !time.isAfter(entry.dueAt());
 	}
 
 	/** Returns the end of a run, by any instance's clock. */
