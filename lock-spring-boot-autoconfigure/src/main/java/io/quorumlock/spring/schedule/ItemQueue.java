@@ -316,7 +316,10 @@ final class ItemQueue implements JobWatch.Rounds {
 		}
 		List<ItemRound> changed = new ArrayList<>();
 		for (ItemRound round : covered) {
-			if (round.settle(item.name, lacksSteps.test(round) ? ItemRunner.Result.OVERTAKEN : result)) {
+			// A later run does not stand for a time at which the item has failed
+			boolean isOvertaken = lacksSteps.test(round)
+					|| (round.isRepeat() && turn.round().dueAt().isAfter(round.dueAt()));
+			if (round.settle(item.name, isOvertaken ? ItemRunner.Result.OVERTAKEN : result)) {
 				changed.add(round);
 			}
 		}

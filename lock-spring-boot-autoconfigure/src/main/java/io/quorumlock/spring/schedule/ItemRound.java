@@ -218,10 +218,17 @@ final class ItemRound {
 
 		private PastRun applyTo(PastRun run, Instant now) {
 			String error = run.itemError();
-			if (error == null && !this.failures.isEmpty()) {
-				error = this.failures.get(0).item() + ": " + this.failures.get(0).error();
-			}
 			Duration duration = run.duration();
+			if (error == null) {
+				// If the round has ended, another instance saw the result of an overtaken
+				// item
+				error = this.failures.stream()
+					.filter((failure) -> duration == null
+							|| !failure.error().equals(ItemRunner.Result.OVERTAKEN.error()))
+					.map((failure) -> failure.item() + ": " + failure.error())
+					.findFirst()
+					.orElse(null);
+			}
 			Instant endedAt = (duration != null) ? run.startedAt().plus(duration) : null;
 			if (this.isComplete) {
 				return run.ended((endedAt == null || this.hasWorked) ? now : endedAt,

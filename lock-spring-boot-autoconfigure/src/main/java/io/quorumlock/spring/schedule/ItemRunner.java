@@ -203,6 +203,10 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 
 	/** The later round may have begun the item without having done all its steps. */
 	private Result resultInLaterRound(ItemRecord last, ItemRound round, List<ItemStep> steps) {
+		if (round.isRepeat()) {
+			// The later run does not stand for a time at which the item has failed
+			return Result.OVERTAKEN;
+		}
 		Instant due = last.run().dueAt();
 		PastRun later = this.job.view()
 			.history()
@@ -252,8 +256,8 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		/**
 		 * A later round has taken the item, and has not done all of this round's steps.
 		 */
-		static final Result OVERTAKEN = new Result("A later round has taken the item, and did not finish its steps",
-				null, false, true);
+		static final Result OVERTAKEN = new Result("A later round took the item before this one had finished it", null,
+				false, true);
 
 	}
 

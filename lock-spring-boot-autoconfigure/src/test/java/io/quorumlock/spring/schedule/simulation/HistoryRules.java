@@ -212,8 +212,7 @@ final class HistoryRules {
 					|| (!this.job.hasItems() && !time.isBefore(run.dueAt()) && !time.isAfter(coveredUntil(run))));
 		boolean mayBeLeft = !this.job.catchesUp() || this.job.hasItems();
 		boolean isShown = this.entries.stream()
-			.anyMatch((entry) -> (entry.outcome() == PastRun.Outcome.CUT_SHORT && mayBeLeft
-					&& standsFor(entry, time))
+			.anyMatch((entry) -> (entry.outcome() == PastRun.Outcome.CUT_SHORT && mayBeLeft && standsFor(entry, time))
 					|| (entry.outcome() == PastRun.Outcome.SKIPPED && isInGapFrom(entry.dueAt(), time)));
 		Violation.unless(hasRun || isShown || (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
 				next.startedAt(), "Lost: %s has not run for %s, and nothing shows it", this.job.job(), time);

@@ -397,6 +397,19 @@ class RoundTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void repeatOfAFailedRoundDoesNotSucceedThroughTheNextRound() {
+		this.deployment.fails("sync/a", "sync/b");
+		Instance instance = this.deployment.start(Tenants.class, "threads=1");
+		this.deployment.runTo("08:19:30");
+		this.deployment.fails();
+		this.deployment.takes((work) -> work.what().equals("ids") ? Duration.ZERO : minutes(1));
+		instance.runNow("sync");
+		this.deployment.runTo("08:29");
+		assertThat(items()).filteredOn((item) -> item.dueAt().equals(at("08:10")) && item.hasSucceeded()).hasSize(2);
+		assertThat(instance.outcomes("sync")).containsExactly(Outcome.FAILED, Outcome.FAILED, Outcome.SUCCEEDED);
+	}
+
+	@Test
 	void eachCallKeepsItsOwnNumberOfThreads() {
 		this.deployment.takes((work) -> seconds(1));
 		this.deployment.start(SlowPartner.class);
