@@ -14,6 +14,7 @@ import io.quorumlock.spring.schedule.JobStatus.State;
 import io.quorumlock.spring.schedule.PastRun;
 import io.quorumlock.spring.schedule.PastRun.Outcome;
 import io.quorumlock.spring.schedule.ScheduledRuns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for jobs that pass items to {@link Jobs#forEach}. */
+@Tag("once")
 class RoundTests extends AbstractScenarioTests {
 
 	@Test
