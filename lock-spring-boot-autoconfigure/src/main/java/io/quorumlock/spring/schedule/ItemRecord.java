@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * that version, which never looks at it.
  *
  * @param attempt when the round began, or {@code null} if version 0.3 has saved the run
+ * @param missedSince the first earlier time for which the item's run stands as well
  * @param done the steps that have succeeded
  * @param error the error of the step that has failed, or {@code null}
  */
-record ItemRecord(Run run, @Nullable Instant attempt, List<ItemStep.Id> done, @Nullable String error) {
+record ItemRecord(Run run, @Nullable Instant attempt, @Nullable Instant missedSince, List<ItemStep.Id> done,
+		@Nullable String error) {
 
 	/** The number of steps that an item can have, so that its record is short enough. */
 	static final int MAX_STEPS = 30;
@@ -32,15 +34,17 @@ record ItemRecord(Run run, @Nullable Instant attempt, List<ItemStep.Id> done, @N
 		Run run = Run.parse(lines[0]);
 		ItemRecord parsed = (lines.length < 2) ? null : Words.read(lines[1], (words) -> {
 			Instant attempt = Instant.ofEpochMilli(words.number());
+			Instant missedSince = words.optional().map(Long::parseLong).map(Instant::ofEpochMilli).orElse(null);
 			List<ItemStep.Id> done = words.optional()
 				.stream()
 				.flatMap((steps) -> Stream.of(steps.split(",")))
 				.map(ItemStep.Id::parse)
 				.toList();
 			String error = words.rest();
-			return new ItemRecord(run, attempt, done, error.isEmpty() ? null : error);
+			return new ItemRecord(run, attempt, missedSince, done, error.isEmpty() ? null : error);
 		});
-		return (parsed != null) ? parsed : new ItemRecord(run, null, List.of(ItemStep.Id.OF_FORMER_VERSION), null);
+		return (parsed != null) ? parsed
+				: new ItemRecord(run, null, null, List.of(ItemStep.Id.OF_FORMER_VERSION), null);
 	}
 
 	String text() {
@@ -51,8 +55,10 @@ record ItemRecord(Run run, @Nullable Instant attempt, List<ItemStep.Id> done, @N
 			.skip(Math.max(0, this.done.size() - MAX_STEPS))
 			.map(ItemStep.Id::text)
 			.collect(Collectors.joining(","));
-		return this.run.text() + "\n" + Words.join(this.attempt.toEpochMilli(), steps.isEmpty() ? null : steps,
-				Objects.toString(this.error, ""));
+		return this.run.text() + "\n"
+				+ Words.join(this.attempt.toEpochMilli(),
+						(this.missedSince != null) ? this.missedSince.toEpochMilli() : null,
+						steps.isEmpty() ? null : steps, Objects.toString(this.error, ""));
 	}
 
 	/**
@@ -66,7 +72,7 @@ record ItemRecord(Run run, @Nullable Instant attempt, List<ItemStep.Id> done, @N
 			return (isRepeat && this.run.startedAt().isBefore(round.startedAt())) ? null : this;
 		}
 		return (isRepeat && this.attempt.isBefore(round.startedAt()))
-				? new ItemRecord(this.run, this.attempt, this.done, null) : this;
+				? new ItemRecord(this.run, this.attempt, this.missedSince, this.done, null) : this;
 	}
 
 }

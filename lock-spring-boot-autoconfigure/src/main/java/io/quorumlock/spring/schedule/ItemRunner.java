@@ -104,7 +104,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			AtomicBoolean decided = new AtomicBoolean();
 			CompletableFuture<Void> timeIsUp = new CompletableFuture<>();
 			CompletableFuture<Void> failureSaved = timeIsUp
-				.thenCompose((up) -> save(lease, round, startedAt, done, TOO_LONG));
+				.thenCompose((up) -> save(lease, round, run, startedAt, done, TOO_LONG));
 			Timers.Timer timer = (deadline == null) ? null : this.host.time()
 				.schedule(Duration.between(this.host.time().now(), deadline), () -> giveUp(lease, decided, timeIsUp));
 			Throwable failure = execute(step, shared, run);
@@ -120,11 +120,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			}
 			if (failure != null) {
 				logFailure(this.job, lease.lock().toString(), failure);
-				JobStore.await(save(lease, round, startedAt, done, PastRun.describe(failure)));
+				JobStore.await(save(lease, round, run, startedAt, done, PastRun.describe(failure)));
 				return new Result(PastRun.describe(failure), failure, true, true);
 			}
 			done.add(step.id());
-			JobStore.await(save(lease, round, startedAt, done, null));
+			JobStore.await(save(lease, round, run, startedAt, done, null));
 		}
 		return new Result(null, null, true, true);
 	}
@@ -160,12 +160,12 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		logger.atError().addKeyValue("job", job.name()).setCause(failure).log("Item {} of {} failed", item, job.name());
 	}
 
-	private CompletableFuture<Void> save(Lease lease, ItemRound round, Instant startedAt, List<ItemStep.Id> done,
-			@Nullable String error) {
+	private CompletableFuture<Void> save(Lease lease, ItemRound round, ScheduledRun run, Instant startedAt,
+			List<ItemStep.Id> done, @Nullable String error) {
 		Instant now = this.host.time().now();
 		String instance = PastRun.firstLine(this.host.store().instance(), PastRun.MAX_INSTANCE_BYTES);
 		String text = new ItemRecord(new Run(round.dueAt(), startedAt, now, null, instance), round.entry().startedAt(),
-				List.copyOf(done), error)
+				run.missedSince().orElse(null), List.copyOf(done), error)
 			.text();
 		Duration retention = RETENTION.plus(this.job.job().pauseAfter(now));
 		return RepeatedSave
@@ -235,7 +235,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	/** An item's run stands for all rounds since the item's own last run. */
 	private ScheduledRun scheduledRun(ItemRound round, @Nullable ItemRecord former) {
 		if (former != null && former.run().dueAt().equals(round.dueAt())) {
-			return new ScheduledRun(round.dueAt(), Optional.ofNullable(round.entry().missedSince()));
+			return new ScheduledRun(round.dueAt(), Optional.ofNullable(former.missedSince()));
 		}
 		return this.job.timing((former != null) ? JobView.EMPTY.with(former.run()) : JobView.EMPTY)
 			.ofItem(round.dueAt());

@@ -59,8 +59,9 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 		}
 		CompletableFuture<T> result = acquired
 			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(key))));
-		return result.handle((value, failure) -> all(List.copyOf(held.values()), Lease::release))
-			.thenCompose((released) -> released.thenCompose((done) -> result));
+		return result.handle((value, failure) -> List.copyOf(held.values()))
+			.thenCompose((leases) -> all(leases, Lease::release))
+			.thenCompose((released) -> result);
 	}
 
 	private CompletableFuture<Lease> lock(String key) {

@@ -175,7 +175,7 @@ final class RoundCall {
 		joined.sites().add(site);
 		TaskDecorator decorator = this.mark.slot().decorator();
 		Action added = new Action(site, action);
-		Map<Action, Boolean> sameAsAdded = new IdentityHashMap<>();
+		IdentityHashMap<Action, Boolean> sameAsAdded = new IdentityHashMap<>();
 		Map<LockName, ItemStep> steps = new LinkedHashMap<>();
 		work.forEach((item, task) -> {
 			List<Action> former = this.passed.computeIfAbsent(item, (first) -> new ArrayList<>(1));

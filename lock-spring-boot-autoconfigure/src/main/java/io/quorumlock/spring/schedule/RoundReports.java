@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -110,7 +111,8 @@ final class RoundReports {
 		JobLedger ledger = new JobLedger(this.job.keys().runs(), leases);
 		Lease lease = leases.apply(this.job.keys().control().get(0));
 		Checkpoint progress = lease.checkpoint(RoundProgress.KEY);
-		return ledger.read().thenCombine(progress.readAsync(), (read, savedProgress) -> {
+		CompletionStage<Optional<Checkpoint.Saved>> reading = progress.readAsync();
+		return ledger.read().thenCompose((read) -> reading.thenCompose((savedProgress) -> {
 			List<ItemRound.Report> made = rounds.stream()
 				.map(this.reports)
 				.sorted(Comparator.comparing((report) -> report.entry().startedAt()))
@@ -127,7 +129,7 @@ final class RoundReports {
 						announceEnds(made, view.history(), changedHistory, now);
 					});
 			return CompletableFuture.allOf(noted, save(made, savedProgress, progress));
-		}).thenCompose(Function.identity());
+		}));
 	}
 
 	private CompletableFuture<Void> save(List<ItemRound.Report> made, Optional<Checkpoint.Saved> saved,

@@ -114,7 +114,7 @@ sealed interface Schedule {
 		/** A time that is not a whole second is that of an operator's run. */
 		@Override
 		public boolean mayHaveHad(Instant due) {
-			return due.getNano() != 0 || due.equals(after(due.minusMillis(1)));
+			return !due.equals(due.truncatedTo(ChronoUnit.SECONDS)) || due.equals(after(due.minusMillis(1)));
 		}
 
 		@Override

@@ -37,9 +37,6 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 
 	private static final String CONFIGURER = "lockSchedulingConfigurer";
 
-	private static final Runnable NOTHING = () -> {
-	};
-
 	private final ConfigurableListableBeanFactory beans;
 
 	private final TaskOwners owners;
@@ -136,7 +133,7 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 			// Some schedulers look at the type of a trigger, and only a task without an
 			// annotation needs to be told its times
 			Trigger watched = (slot.owner() != null) ? trigger : (context) -> slot.plan(trigger.nextExecution(context));
-			ScheduledFuture<?> future = this.target.schedule(slot.marked(CallReason.TICK, NOTHING), watched);
+			ScheduledFuture<?> future = this.target.schedule(slot.tick(), watched);
 			slot.scheduledAs(future);
 			return future;
 		}
@@ -172,7 +169,7 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 		}
 
 		private ScheduledFuture<?> start(TaskSlot slot, Function<Runnable, ScheduledFuture<?>> schedule) {
-			ScheduledFuture<?> future = schedule.apply(slot.marked(CallReason.TICK, NOTHING));
+			ScheduledFuture<?> future = schedule.apply(slot.tick());
 			slot.scheduledAs(future);
 			return future;
 		}

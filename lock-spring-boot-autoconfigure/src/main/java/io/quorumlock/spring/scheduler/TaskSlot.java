@@ -114,7 +114,12 @@ public final class TaskSlot {
 	}
 
 	/** Returns the task that the scheduler runs in place of Spring's own. */
-	Runnable marked(CallReason reason, Runnable ended) {
+	Runnable tick() {
+		return marked(CallReason.TICK, () -> {
+		});
+	}
+
+	private Runnable marked(CallReason reason, Runnable ended) {
 		QualifiedTask marked = new QualifiedTask(this.task, () -> {
 			try {
 				// A shutdown cancels Spring's own calls, while ours may still be queued

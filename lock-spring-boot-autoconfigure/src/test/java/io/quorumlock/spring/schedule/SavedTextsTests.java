@@ -80,7 +80,8 @@ class SavedTextsTests {
 				.mapToObj((position) -> new ItemStep.Id(position, "abcdef", this.random.nextInt(position + 1)))
 				.toList();
 			Run run = new Run(NOW, NOW, NOW, null, "i".repeat(PastRun.MAX_INSTANCE_BYTES));
-			ItemRecord item = new ItemRecord(run, NOW, done, this.random.nextBoolean() ? "e" + anyText() : null);
+			ItemRecord item = new ItemRecord(run, NOW, this.random.nextBoolean() ? NOW : null, done,
+					this.random.nextBoolean() ? "e" + anyText() : null);
 			assertThat(ItemRecord.parse(item.text())).isEqualTo(item);
 			assertThat(Run.parse(item.text()).dueAt()).as("as version 0.3 reads it").isEqualTo(NOW);
 			assertThat(item.text().getBytes(StandardCharsets.UTF_8).length).isLessThan(Checkpoint.MAX_BYTES);

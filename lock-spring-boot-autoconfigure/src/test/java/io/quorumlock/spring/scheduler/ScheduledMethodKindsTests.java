@@ -87,7 +87,9 @@ class ScheduledMethodKindsTests {
 		instances.forEach(Instance::close);
 		assertThat(dueTimes(instances, "hourly")).hasSize(1);
 		for (String job : List.of("cron", "trigger", "custom")) {
-			assertThat(dueTimes(instances, job)).as(job).doesNotHaveDuplicates().allMatch((due) -> due.getNano() == 0);
+			assertThat(dueTimes(instances, job)).as(job)
+				.doesNotHaveDuplicates()
+				.allMatch((due) -> due.toEpochMilli() % 1000 == 0);
 		}
 		assertThat(instances).flatMap((instance) -> instance.probe().calls("cron"))
 			.extracting(Probe.Call::surroundings)

@@ -412,6 +412,24 @@ class RoundTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void repeatedItemStandsForTheSameTimesAsItsFailedRun() {
+		Instance first = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:11");
+		first.stop();
+		this.deployment.runTo("08:35");
+		this.deployment.setItems(List.of("a", "new"));
+		this.deployment.fails("sync/a", "sync/new");
+		Instance next = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:36");
+		next.runNow("sync");
+		this.deployment.runTo("08:37");
+		assertThat(this.deployment.executions("sync/a")).extracting(Execution::since)
+			.containsExactly(at("08:10"), at("08:20"), at("08:20"));
+		assertThat(this.deployment.executions("sync/new")).extracting(Execution::since)
+			.containsExactly(at("08:30"), at("08:30"));
+	}
+
+	@Test
 	void eachCallKeepsItsOwnNumberOfThreads() {
 		this.deployment.takes((work) -> seconds(1));
 		this.deployment.start(SlowPartner.class);
