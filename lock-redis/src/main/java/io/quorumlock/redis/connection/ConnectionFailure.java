@@ -16,6 +16,7 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
@@ -118,6 +119,9 @@ final class ConnectionFailure {
 		if (cause instanceof CredentialException) {
 			// The credentials provider knows that this message is shown
 			return new NodeProblem(Kind.CREDENTIALS, String.valueOf(cause.getMessage()));
+		}
+		if (cause instanceof SslHandshakeTimeoutException) {
+			return NodeProblem.silent(SILENT);
 		}
 		if (cause instanceof SSLException) {
 			return new NodeProblem(Kind.TLS, "TLS handshake failed");
