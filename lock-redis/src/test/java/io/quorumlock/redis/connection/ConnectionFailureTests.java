@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionException;
 
 import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,13 @@ class ConnectionFailureTests {
 	private static final String LOGGER = ConnectionFailureTests.class.getName();
 
 	private final FailureLog failures = new FailureLog("redis-1", LoggerFactory.getLogger(LOGGER));
+
+	@Test
+	void handshakeThatTimesOutPointsToAServerWithoutTls() {
+		Throwable timeout = new RedisConnectionException("Unable to connect",
+				new SslHandshakeTimeoutException("handshake timed out"));
+		assertThat(ConnectionFailure.problem(timeout, true).reason()).contains("may not support TLS");
+	}
 
 	@Test
 	void bugIsLoggedAndNotBlamedOnTheConnection() {
