@@ -1,0 +1,211 @@
+package io.quorumlock.mongodb;
+
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import javax.net.ssl.SSLHandshakeException;
+
+import com.mongodb.MongoBulkWriteException;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoConfigurationException;
+import com.mongodb.MongoConnectionPoolClearedException;
+import com.mongodb.MongoIncompatibleDriverException;
+import com.mongodb.MongoSecurityException;
+import com.mongodb.MongoServerException;
+import com.mongodb.MongoServerUnavailableException;
+import com.mongodb.MongoSocketException;
+import com.mongodb.MongoSocketOpenException;
+import com.mongodb.MongoTimeoutException;
+import com.mongodb.bulk.WriteConcernError;
+import com.mongodb.connection.ClusterDescription;
+import com.mongodb.connection.ServerDescription;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.records.RecordStoreException;
+
+/**
+ * Explains why MongoDB cannot be used. It never shows a message of the driver or the
+ * server, which may contain a user name, a URI or a stored text.
+ */
+final class MongoFailures {
+
+	static final int DUPLICATE_KEY = 11000;
+
+	static final NodeProblem TOO_OLD = new NodeProblem(Kind.UNSUPPORTED,
+			"this version of MongoDB is too old for locks or for the driver; locks need MongoDB 4.4 or later");
+
+	static final NodeProblem SHARDED = new NodeProblem(Kind.UNSUPPORTED,
+			"MongoDB is a sharded cluster or behind a load balancer, where locks have not been tested; "
+					+ "keep the locks on a replica set or a single server");
+
+	static final NodeProblem SECONDARY = new NodeProblem(Kind.REPLICA,
+			"the MongoDB server is not the primary; name all members of the replica set in the URI, "
+					+ "with 'replicaSet' and without 'directConnection'");
+
+	static final NodeProblem CLOSED = NodeProblem.unreachable("the connection to MongoDB is closed");
+
+	private static final NodeProblem NO_PRIMARY = NodeProblem
+		.unreachable("the replica set has no primary that can be reached; an election may be under way, "
+				+ "or a majority of the members may be down");
+
+	private static final int UNAUTHORIZED = 13;
+
+	/** The code of all errors of the free and shared clusters of Atlas. */
+	private static final int ATLAS_ERROR = 8000;
+
+	/** MaxTimeMSExpired and WriteConcernTimeout. */
+	private static final Set<Integer> UNCONFIRMED = Set.of(50, 64);
+
+	/** ShutdownInProgress and InterruptedAtShutdown. */
+	private static final Set<Integer> STOPPING = Set.of(91, 11600);
+
+	/** The codes of a server that has ceased to be the primary. */
+	private static final Set<Integer> STEPPED_DOWN = Set.of(189, 10107, 11602, 13435, 13436);
+
+	private final MongoClientSettings settings;
+
+	private final String database;
+
+	MongoFailures(MongoClientSettings settings, String database) {
+		this.settings = settings;
+		this.database = database;
+	}
+
+	static RecordStoreException exception(NodeProblem problem) {
+		return new RecordStoreException(problem.kind(), problem.reason(), null);
+	}
+
+	/**
+	 * Explains a failed request.
+	 * @param cluster what the driver knows about the servers
+	 */
+	NodeProblem problem(RuntimeException failure, ClusterDescription cluster) {
+		if (failure instanceof MongoSecurityException) {
+			return new NodeProblem(Kind.CREDENTIALS, "MongoDB refused the login; check the user name, the password "
+					+ "and the database in which the user is defined ('authSource')");
+		}
+		if (failure instanceof MongoIncompatibleDriverException) {
+			return TOO_OLD;
+		}
+		if (failure instanceof MongoTimeoutException) {
+			return withoutPrimary(cluster);
+		}
+		if (failure instanceof MongoSocketException) {
+			return ofConnection(failure);
+		}
+		if (failure instanceof MongoConnectionPoolClearedException
+				|| failure instanceof MongoServerUnavailableException) {
+			return NodeProblem.unreachable("the connection to MongoDB was lost");
+		}
+		if (failure instanceof MongoServerException answer) {
+			return ofAnswer(answer);
+		}
+		return new NodeProblem(Kind.OTHER, "an unexpected " + failure.getClass().getSimpleName()
+				+ " in the lock library or the MongoDB driver");
+	}
+
+	/** Explains why the driver has found no server to which it could send a request. */
+	NodeProblem withoutPrimary(ClusterDescription cluster) {
+		List<ServerDescription> servers = cluster.getServerDescriptions();
+		if (cluster.getSrvResolutionException() != null) {
+			return NodeProblem.unreachable("the SRV record of the host in the 'mongodb+srv' URI cannot be resolved");
+		}
+		if (servers.isEmpty()) {
+			return otherReplicaSet();
+		}
+		if (servers.stream().anyMatch(ServerDescription::isOk)) {
+			return NO_PRIMARY;
+		}
+		return servers.stream()
+			.map(ServerDescription::getException)
+			.filter(Objects::nonNull)
+			.map(this::ofConnection)
+			.findFirst()
+			.orElseGet(MongoFailures::silent);
+	}
+
+	private static NodeProblem otherReplicaSet() {
+		return new NodeProblem(Kind.REFUSED,
+				"no MongoDB server in the URI belongs to the expected replica set; check 'replicaSet' and the hosts");
+	}
+
+	private static NodeProblem silent() {
+		return NodeProblem.silent("MongoDB did not answer in time");
+	}
+
+	private NodeProblem ofConnection(Throwable failure) {
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof CertificateException) {
+				return new NodeProblem(Kind.TLS, "the certificate of MongoDB is not trusted or does not name its "
+						+ "host; check the trust store or the SSL bundle");
+			}
+		}
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof SSLHandshakeException) {
+				return new NodeProblem(Kind.TLS, "the TLS handshake with MongoDB failed; check that the server "
+						+ "uses TLS, and whether it requires a client certificate");
+			}
+			if (cause instanceof SocketTimeoutException) {
+				return silent();
+			}
+			if (cause instanceof UnknownHostException) {
+				return NodeProblem.unreachable("the host name of a MongoDB server is unknown; the names in the URI "
+						+ "and in the configuration of the replica set must be known on this machine");
+			}
+			if (cause instanceof MongoConfigurationException) {
+				return otherReplicaSet();
+			}
+		}
+		if (failure instanceof MongoSocketOpenException) {
+			return NodeProblem.unreachable("no connection to MongoDB");
+		}
+		// A server that disagrees about TLS closes the connection without a word
+		return NodeProblem.unreachable("MongoDB closed the connection; if that persists, "
+				+ (this.settings.getSslSettings().isEnabled()
+						? "check that the server uses TLS, and whether it requires a client certificate"
+						: "check whether the server requires TLS ('tls=true')"));
+	}
+
+	private NodeProblem ofAnswer(MongoServerException answer) {
+		int code = code(answer);
+		if (code == UNAUTHORIZED && this.settings.getCredential() == null) {
+			return new NodeProblem(Kind.CREDENTIALS, "MongoDB requires a login; set a user name and a password");
+		}
+		if (code == UNAUTHORIZED
+				|| (code == ATLAS_ERROR && String.valueOf(answer.getMessage()).contains("is not allowed"))) {
+			return new NodeProblem(Kind.PERMISSION, "the MongoDB user may not use the collections for locks; "
+					+ "grant it the role 'readWrite' on the database '" + this.database + "'");
+		}
+		if (UNCONFIRMED.contains(code)) {
+			return NodeProblem.silent("a majority of the replica set did not confirm a request in time; "
+					+ "check that the secondaries are running and keep up");
+		}
+		if (STOPPING.contains(code)) {
+			return NodeProblem.unreachable("MongoDB is stopping");
+		}
+		if (STEPPED_DOWN.contains(code)) {
+			return NO_PRIMARY;
+		}
+		String name = answer.getErrorCodeName();
+		return new NodeProblem(Kind.REFUSED, "MongoDB answered with error " + code
+				+ ((name != null && name.matches("\\w+")) ? " (" + name + ")" : ""));
+	}
+
+	private static int code(MongoServerException answer) {
+		if (answer instanceof MongoBulkWriteException bulk) {
+			WriteConcernError unconfirmed = bulk.getWriteConcernError();
+			return bulk.getWriteErrors()
+				.stream()
+				.map((error) -> error.getCode())
+				.filter((code) -> code != DUPLICATE_KEY)
+				.findFirst()
+				.orElse((unconfirmed != null) ? unconfirmed.getCode() : DUPLICATE_KEY);
+		}
+		return answer.getCode();
+	}
+
+}

@@ -1,0 +1,285 @@
+package io.quorumlock.mongodb;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import com.mongodb.ClientSessionOptions;
+import com.mongodb.MongoBulkWriteException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ServerAddress;
+import com.mongodb.WriteConcern;
+import com.mongodb.bulk.BulkWriteError;
+import com.mongodb.bulk.BulkWriteResult;
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoCursor;
+import com.mongodb.client.model.BulkWriteOptions;
+import com.mongodb.client.model.DeleteOneModel;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.InsertOneModel;
+import com.mongodb.client.model.ReplaceOneModel;
+import com.mongodb.client.model.ReplaceOptions;
+import com.mongodb.client.model.WriteModel;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Page;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
+import org.bson.BsonArray;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.bson.conversions.Bson;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The collection of the records, as one causally consistent session sees it. A document
+ * has the key in {@code _id}, the version in {@code v} and the text in {@code t}.
+ * <p>
+ * Reads and writes ask for a majority, so an election takes nothing back. A former
+ * primary may not know yet that it was replaced. It cannot confirm a write, and the
+ * session keeps it from showing less than this client has already seen.
+ * <p>
+ * An instance lasts until a request fails. Not thread-safe.
+ */
+final class RecordCollection {
+
+	private static final int PAGE = 500;
+
+	/** Far less than it takes to drop a collection and to restore it. */
+	private static final long ORIGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+	private static final Bson WITH_TIME = BsonDocument.parse("{v: 1, t: 1, now: '$$NOW'}");
+
+	private static final Bson ASCENDING = BsonDocument.parse("{_id: 1}");
+
+	/** A query is no snapshot, so it must come to the mark last. */
+	private static final Bson MARK_LAST = BsonDocument.parse("{_id: -1}");
+
+	private static final BsonDocument ABSENT = new BsonDocument("$exists", BsonBoolean.FALSE);
+
+	private final String writer = Entropy.system().id();
+
+	private final OwnClient client;
+
+	private final MongoCollection<BsonDocument> records;
+
+	private final ClientSession session;
+
+	/** The limit for the server, which can thus answer before the client gives up. */
+	private final long serverMillis;
+
+	/** The address of a server that is not a member of a replica set. */
+	private @Nullable ServerAddress singleServer;
+
+	private String processAtStart = "";
+
+	private long writes;
+
+	private String origin = "";
+
+	private long originAskedAt;
+
+	RecordCollection(OwnClient client, String name, int timeoutMillis) {
+		this.client = client;
+		this.serverMillis = timeoutMillis * 9L / 10;
+		this.records = client.database()
+			.getCollection(name, BsonDocument.class)
+			.withReadConcern(ReadConcern.MAJORITY)
+			.withWriteConcern(
+					WriteConcern.MAJORITY.withJournal(true).withWTimeout(this.serverMillis, TimeUnit.MILLISECONDS));
+		this.session = client.driver().startSession(ClientSessionOptions.builder().causallyConsistent(true).build());
+	}
+
+	/**
+	 * Begins the session. Only the real primary can answer a linearizable read, so the
+	 * session begins after everything that earlier sessions have seen. It does not take
+	 * over their times, which a restored replica set might never reach.
+	 */
+	void begin(boolean isReplicaSet) {
+		try (MongoCursor<BsonDocument> cursor = this.records
+			.withReadConcern(isReplicaSet ? ReadConcern.LINEARIZABLE : ReadConcern.MAJORITY)
+			.find(this.session, Filters.eq("_id", RecordStore.MARK))
+			.maxTime(this.serverMillis, TimeUnit.MILLISECONDS)
+			.cursor()) {
+			this.singleServer = isReplicaSet ? null : cursor.getServerAddress();
+			this.processAtStart = this.client.processOfPrimary(cursor.getServerAddress());
+		}
+		askForOrigin();
+	}
+
+	Reading read(List<String> keys) {
+		BsonArray ids = new BsonArray(keys.size());
+		keys.forEach((key) -> ids.add(new BsonString(key)));
+		Map<String, Stored> found = new HashMap<>();
+		Clock clock = null;
+		try (MongoCursor<BsonDocument> cursor = this.records
+			.find(this.session, new BsonDocument("_id", new BsonDocument("$in", ids)))
+			.projection(WITH_TIME)
+			.sort(MARK_LAST)
+			.batchSize(keys.size() + 1)
+			.cursor()) {
+			String process = this.client.processOfPrimary(cursor.getServerAddress());
+			while (cursor.hasNext()) {
+				BsonDocument document = cursor.next();
+				found.put(key(document), stored(document));
+				clock = new Clock(process, document.getDateTime("now").getValue() * 1000);
+			}
+		}
+		if (!found.containsKey(RecordStore.MARK)) {
+			this.origin = "";
+		}
+		else if (this.origin.isEmpty() || Ticker.system().nanos() - this.originAskedAt > ORIGIN_NANOS) {
+			askForOrigin();
+		}
+		return new Reading(found, this.origin, clock);
+	}
+
+	/** Reads the UUID of the collection, which a restore from a dump changes. */
+	private void askForOrigin() {
+		String name = this.records.getNamespace().getCollectionName();
+		this.originAskedAt = Ticker.system().nanos();
+		BsonDocument found = this.client.database()
+			.listCollections(this.session, BsonDocument.class)
+			.filter(Filters.eq("name", name))
+			.first();
+		if (found == null) {
+			this.origin = "";
+			return;
+		}
+		BsonDocument options = found.getDocument("options");
+		// A collation can make different keys equal, and a cap deletes records
+		if (!"collection".equals(found.getString("type").getValue()) || options.containsKey("collation")
+				|| options.getBoolean("capped", BsonBoolean.FALSE).getValue()) {
+			throw MongoFailures.exception(new NodeProblem(NodeProblem.Kind.REFUSED, "the collection '" + name
+					+ "' is capped, has a collation or is a view; drop it, or choose another collection for locks"));
+		}
+		this.origin = HexFormat.of().formatHex(found.getDocument("info").getBinary("uuid").getData());
+	}
+
+	Written write(List<Write> all, List<String> thenRead) {
+		checkSameProcess();
+		String version = this.writer + ++this.writes;
+		// Inserts and replacements are different commands, each with its own wait for
+		// the journal. An insert can join the replacements as an upsert
+		boolean asUpsert = all.stream().anyMatch(RecordCollection::replaces);
+		Set<Integer> duplicates = Set.of();
+		BulkWriteResult result;
+		try {
+			result = this.records.bulkWrite(this.session,
+					all.stream().map((each) -> model(each, version, asUpsert)).toList(),
+					new BulkWriteOptions().ordered(false));
+		}
+		catch (MongoBulkWriteException ex) {
+			if (ex.getWriteConcernError() != null
+					|| ex.getWriteErrors().stream().anyMatch((error) -> error.getCode() != MongoFailures.DUPLICATE_KEY)) {
+				throw ex;
+			}
+			result = ex.getWriteResult();
+			duplicates = ex.getWriteErrors().stream().map(BulkWriteError::getIndex).collect(Collectors.toSet());
+		}
+		// The answer names the failed inserts, but only counts the other writes
+		boolean allReplaced = result.getMatchedCount() == all.stream().filter(RecordCollection::replaces).count();
+		boolean allDeleted = result.getDeletedCount() == all.stream().filter((each) -> each.text() == null).count();
+		Map<String, String> versions = new HashMap<>();
+		for (int i = 0; i < all.size(); i++) {
+			Write write = all.get(i);
+			if ((write.text() == null) ? allDeleted : (replaces(write) ? allReplaced : !duplicates.contains(i))) {
+				versions.put(write.key(), (write.text() != null) ? version : "");
+			}
+			if (write.key().equals(RecordStore.MARK)) {
+				this.origin = "";
+			}
+		}
+		return (allReplaced || result.getMatchedCount() == 0) ? new Written(versions, null)
+				: findOutWhich(all, version, versions, thenRead);
+	}
+
+	/**
+	 * A single server shows writes that its journal does not have yet. After a restart,
+	 * no write may rest on what was read before it.
+	 */
+	private void checkSameProcess() {
+		ServerAddress server = this.singleServer;
+		if (server != null && !this.client.processOfPrimary(server).equals(this.processAtStart)) {
+			throw MongoFailures.exception(NodeProblem.unreachable("the connection to MongoDB was lost"));
+		}
+	}
+
+	private Written findOutWhich(List<Write> all, String version, Map<String, String> versions, List<String> thenRead) {
+		Set<String> keys = new LinkedHashSet<>();
+		all.stream().map(Write::key).filter((key) -> !versions.containsKey(key)).forEach(keys::add);
+		keys.addAll(thenRead);
+		Reading reading = read(new ArrayList<>(keys));
+		reading.records().forEach((key, stored) -> {
+			if (stored.version().equals(version)) {
+				versions.put(key, version);
+			}
+		});
+		return new Written(versions, thenRead.isEmpty() ? null : reading);
+	}
+
+	private static boolean replaces(Write write) {
+		return write.version() != null && write.text() != null;
+	}
+
+	private static WriteModel<BsonDocument> model(Write write, String newVersion, boolean asUpsert) {
+		BsonString key = new BsonString(write.key());
+		String version = write.version();
+		String text = write.text();
+		BsonDocument unchanged = new BsonDocument("_id", key).append("v",
+				(version != null) ? new BsonString(version) : ABSENT);
+		if (text == null) {
+			return new DeleteOneModel<>(unchanged);
+		}
+		BsonDocument document = new BsonDocument("_id", key).append("v", new BsonString(newVersion))
+			.append("t", new BsonString(text));
+		if (version != null) {
+			// An upsert would bring a deleted session back to life
+			return new ReplaceOneModel<>(unchanged, document);
+		}
+		return asUpsert ? new ReplaceOneModel<>(unchanged, document, new ReplaceOptions().upsert(true))
+				: new InsertOneModel<>(document);
+	}
+
+	Page list(String prefix, String after) {
+		int last = prefix.length() - 1;
+		String end = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+		Map<String, Stored> found = new LinkedHashMap<>();
+		this.records
+			.find(this.session,
+					Filters.and(Filters.gte("_id", prefix), Filters.gt("_id", after), Filters.lt("_id", end)))
+			.sort(ASCENDING)
+			.limit(PAGE)
+			.batchSize(PAGE + 1)
+			.forEach((document) -> found.put(key(document), stored(document)));
+		return new Page(found, found.size() == PAGE);
+	}
+
+	private static String key(BsonDocument document) {
+		return document.getString("_id").getValue();
+	}
+
+	private static Stored stored(BsonDocument document) {
+		return new Stored(document.getString("v").getValue(), document.getString("t").getValue());
+	}
+
+	/** Returns the session to the driver, which takes no request. */
+	void close() {
+		this.session.close();
+	}
+
+}
