@@ -1,0 +1,138 @@
+package io.quorumlock.etcd;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+import io.quorumlock.records.RecordStoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to one member of the cluster, and logs in whenever the member asks for
+ * it. The methods block, and several threads may call them at once.
+ */
+final class EtcdMember {
+
+	private static final Duration SCHEME_CHECK_TIMEOUT = Duration.ofSeconds(2);
+
+	private final URI uri;
+
+	private final EtcdSettings settings;
+
+	private final Transport transport;
+
+	/** Each member lets its tokens expire by itself, so each gets a token of its own. */
+	private volatile @Nullable String token;
+
+	private volatile boolean hasResponded;
+
+	EtcdMember(URI uri, EtcdSettings settings, Transport transport) {
+		this.uri = uri;
+		this.settings = settings;
+		this.transport = transport;
+	}
+
+	URI uri() {
+		return this.uri;
+	}
+
+	/**
+	 * Sends a request and returns the answer. A request that is refused for its token has
+	 * had no effect, so even a write can be sent again after a login.
+	 */
+	Answer call(String path, String body) throws InterruptedException {
+		HttpResponse<String> response = post(path, body, this.token, null);
+		String username = this.settings.username();
+		String password = this.settings.password();
+		if (response.statusCode() != 200 && EtcdProblems.needsLogin(response.body()) && username != null
+				&& password != null) {
+			String renewed = login(username, password);
+			this.token = renewed;
+			response = post(path, body, renewed, null);
+		}
+		return answer(response);
+	}
+
+	/** Passes on the lines of a watch until the member ends it. */
+	void watch(String body, Predicate<String> lines) throws InterruptedException {
+		requireSuccess(post("watch", body, this.token, lines));
+	}
+
+	private @Nullable String login(String username, String password) throws InterruptedException {
+		HttpResponse<String> response = post("auth/authenticate", Requests.login(username, password), null, null);
+		if (response.statusCode() != 200 && response.body().contains("authentication is not enabled")) {
+			return null;
+		}
+		String issued = answer(response).body().get("token").text();
+		if (issued.isEmpty() || !issued.chars().allMatch((each) -> each > ' ' && each <= '~')) {
+			throw EtcdProblems.malformed(null);
+		}
+		return issued;
+	}
+
+	private Answer answer(HttpResponse<String> response) {
+		requireSuccess(response);
+		try {
+			return Answer.of(response.body(), response.headers().firstValue("Date").orElse(""));
+		}
+		catch (IllegalArgumentException ex) {
+			throw EtcdProblems.malformed(ex);
+		}
+	}
+
+	private void requireSuccess(HttpResponse<String> response) {
+		if (response.statusCode() != 200) {
+			throw EtcdProblems.refusal(this.uri, response.statusCode(), response.body(), this.settings.prefix());
+		}
+	}
+
+	private HttpResponse<String> post(String path, String body, @Nullable String authorization,
+			@Nullable Predicate<String> lines) throws InterruptedException {
+		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
+			.timeout(this.settings.timeout())
+			.header("Content-Type", "application/json")
+			// Makes a member without a leader refuse requests and end watches
+			.header("Grpc-Metadata-Hasleader", "true")
+			.POST(HttpRequest.BodyPublishers.ofString(body));
+		if (authorization != null) {
+			request.header("Authorization", authorization);
+		}
+		try {
+			HttpResponse<String> response = this.transport.send(request.build(), lines);
+			this.hasResponded = true;
+			return response;
+		}
+		catch (IOException ex) {
+			throw explain(ex);
+		}
+	}
+
+	private RecordStoreException explain(IOException failure) throws InterruptedException {
+		boolean isClear = this.hasResponded || failure instanceof ConnectException
+				|| failure instanceof HttpTimeoutException || EtcdProblems.comesFromTls(failure);
+		return (!isClear && speaksOtherScheme()) ? EtcdProblems.otherScheme(this.uri)
+				: EtcdProblems.noResponse(this.uri, failure, this.settings.timeout());
+	}
+
+	/**
+	 * Returns whether only one side uses TLS. etcd then just closes the connection, as a
+	 * member does that is going down. The question carries no password and no token.
+	 */
+	private boolean speaksOtherScheme() throws InterruptedException {
+		boolean isSecure = EtcdProblems.isSecure(this.uri);
+		URI version = URI.create((isSecure ? "http://" : "https://") + this.uri.getRawAuthority() + "/version");
+		try {
+			HttpRequest request = HttpRequest.newBuilder(version).timeout(SCHEME_CHECK_TIMEOUT).build();
+			return this.transport.send(request, null).statusCode() == 200;
+		}
+		catch (IOException ex) {
+			return !isSecure && EtcdProblems.comesFromTls(ex);
+		}
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.quorumlock.etcd;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.quorumlock.records.RecordStore;
+
+/**
+ * One watch of the messages and the mark, on one member.
+ * <p>
+ * A watch on a frozen member, or on a connection that a firewall has dropped, looks like
+ * a watch without messages. After each quiet period, this class therefore asks the member
+ * for the latest message. The watch ends if the member does not answer, or if that
+ * message has not arrived by the end of the next period.
+ */
+final class EtcdWatch {
+
+	private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
+
+	/** The most lines that may wait for the listener before the watch is given up. */
+	private static final int MAX_BACKLOG = 10_000;
+
+	/** Stands for the end in the queue. No line of a response contains a line break. */
+	private static final String END = "\n";
+
+	private final EtcdCluster cluster;
+
+	private final EtcdMember member;
+
+	private final Requests requests;
+
+	private final long quietNanos;
+
+	private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+	private boolean hasStarted;
+
+	/** The revision up to which all changes have arrived. */
+	private long received;
+
+	EtcdWatch(EtcdCluster cluster, Requests requests, Duration timeout) {
+		this.cluster = cluster;
+		this.member = cluster.current();
+		this.requests = requests;
+		this.quietNanos = Math.min(QUIET_PERIOD.toNanos(), timeout.toNanos());
+	}
+
+	/** Passes on the messages until the watch ends or the mark is deleted. */
+	void run(Runnable started, Consumer<String> listener) {
+		// The probe also renews the token, which a watch needs only at its start
+		this.received = probe().revision();
+		String request = this.requests.watch(this.received + 1);
+		Future<?> stream = this.cluster.transport().start(() -> {
+			try {
+				this.member.watch(request, (line) -> this.lines.size() < MAX_BACKLOG && this.lines.add(line));
+				return true;
+			}
+			finally {
+				end();
+			}
+		});
+		try {
+			follow(started, listener);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			stream.cancel(true);
+		}
+	}
+
+	private void follow(Runnable started, Consumer<String> listener) throws InterruptedException {
+		long expected = 0;
+		while (true) {
+			String line = this.lines.poll(this.quietNanos, TimeUnit.NANOSECONDS);
+			if (line == null && this.received >= expected) {
+				List<Json> latest = probe().body().get("kvs").items();
+				expected = latest.isEmpty() ? 0 : latest.get(0).get("mod_revision").number();
+			}
+			else if (line == null || END.equals(line) || !handle(line, started, listener)) {
+				return;
+			}
+		}
+	}
+
+	/** Handles one line of the response, and returns whether the watch goes on. */
+	private boolean handle(String line, Runnable started, Consumer<String> listener) {
+		if (line.isBlank()) {
+			return true;
+		}
+		Json result = JsonReader.read(line).get("result");
+		if (!result.exists() || result.get("canceled").isTrue()) {
+			// The member has lost its leader, or has compacted changes that it had not
+			// yet sent
+			return false;
+		}
+		if (!this.hasStarted) {
+			this.hasStarted = true;
+			started.run();
+		}
+		for (Json event : result.get("events").items()) {
+			Json pair = event.get("kv");
+			this.received = pair.get("mod_revision").number();
+			String key = this.requests.keyOf(pair);
+			if ("DELETE".equals(event.get("type").text())) {
+				if (RecordStore.MARK.equals(key)) {
+					return false;
+				}
+			}
+			else if (Requests.MESSAGES.equals(key)) {
+				listener.accept(Requests.decode(pair.get("value")));
+			}
+		}
+		return true;
+	}
+
+	private Answer probe() {
+		return this.cluster.call(this.member, "kv/range", this.requests.probe());
+	}
+
+	/** Ends the watch if the cluster has moved to another member. */
+	void endIfMoved() {
+		if (!this.member.equals(this.cluster.current())) {
+			end();
+		}
+	}
+
+	private void end() {
+		this.lines.add(END);
+	}
+
+}
