@@ -128,7 +128,7 @@ final class Stores implements AutoCloseable {
 	}
 
 	private void startEtcd() throws IOException {
-		EtcdServer server = new EtcdServer(this.directory.resolve("etcd"));
+		EtcdServer server = EtcdServer.startIn(this.directory.resolve("etcd"));
 		this.ends.push(server::close);
 		route(Store.ETCD, "http://127.0.0.1:%d", server.port());
 		on(Fault.RESTART, server::restart);

@@ -41,7 +41,7 @@ final class DistantStore implements AutoCloseable {
 				addDatabase(server.url());
 			}
 			case ETCD -> {
-				EtcdServer server = new EtcdServer(Files.createTempDirectory(Overloads.directory(), "etcd"));
+				EtcdServer server = EtcdServer.startIn(Files.createTempDirectory(Overloads.directory(), "etcd"));
 				this.ends.push(server::close);
 				add("http://127.0.0.1:" + server.port());
 			}
