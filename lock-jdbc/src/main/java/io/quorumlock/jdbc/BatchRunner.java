@@ -7,10 +7,10 @@ import java.util.List;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
-import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.node.worker.Request;
 import io.quorumlock.time.Ticker;
 import org.slf4j.event.Level;
 

@@ -11,6 +11,8 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.node.worker.WorkerNode;
+
 /**
  * Opens connections with a timeout. Most drivers wait forever if a server or a pooler
  * accepts a connection and then does not respond.
@@ -25,7 +27,7 @@ final class ConnectionOpener {
 	/** Opens a connection in auto-commit mode. */
 	static Connection open(DataSource dataSource, Duration readTimeout) throws SQLException {
 		CompletableFuture<Connection> result = new CompletableFuture<>();
-		JdbcLeaseNode.daemon(() -> {
+		WorkerNode.daemon(() -> {
 			try {
 				Connection opened = prepare(dataSource.getConnection(), readTimeout);
 				if (!result.complete(opened)) {

@@ -79,15 +79,6 @@ final class DatabaseFailure {
 	}
 
 	/**
-	 * Explains an exception that neither the database nor the {@code DataSource} has
-	 * caused.
-	 */
-	static NodeProblem unexpected(Throwable failure) {
-		return new NodeProblem(Kind.OTHER, "an unexpected " + failure.getClass().getSimpleName()
-				+ " in the lock library or the driver; the log has its stack trace");
-	}
-
-	/**
 	 * Whether the {@code DataSource} has thrown something other than an SQL exception.
 	 */
 	static boolean isOfDataSource(SQLException failure) {

@@ -13,25 +13,29 @@ import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.Participant;
-import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.jdbc.store.UnknownFormatException;
-import io.quorumlock.jdbc.store.UnusedRows;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.WorkerConnection;
+import io.quorumlock.node.worker.WorkerConnection.Purged;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The connection on which a node runs its operations. Only the {@link Worker} uses it,
+ * The connection on which a node runs its operations. Only the node's worker uses it,
  * except where a method says otherwise.
  */
-final class JdbcConnection implements AutoCloseable {
+final class JdbcConnection implements WorkerConnection {
 
 	/**
 	 * How often a question is tried. On PostgreSQL and H2, this many waits for a row lock
@@ -128,10 +132,6 @@ final class JdbcConnection implements AutoCloseable {
 		this.usedAt = this.ticker.nanos();
 	}
 
-	@Nullable Instances instances() {
-		return this.hasInstances ? this.instances : null;
-	}
-
 	@Nullable TableLocation location() {
 		return this.location;
 	}
@@ -161,7 +161,8 @@ final class JdbcConnection implements AutoCloseable {
 	 * database is merely slow, reconnecting costs a few round trips and fails no
 	 * operation.
 	 */
-	boolean isAlive() throws SQLException {
+	@Override
+	public boolean isAlive() throws SQLException {
 		return !hasRested() || this.connection.isValid(TEST_SECONDS);
 	}
 
@@ -170,7 +171,8 @@ final class JdbcConnection implements AutoCloseable {
 	 * they serve as the test themselves, so that an idle instance needs one round trip. A
 	 * beat may be repeated on the next connection.
 	 */
-	boolean isAlive(List<Request> requests) throws SQLException {
+	@Override
+	public boolean isAlive(List<Request> requests) throws SQLException {
 		if (!hasRested() || requests.isEmpty()
 				|| !requests.stream().map(Request::operation).allMatch(Operation.Beat.class::isInstance)) {
 			return isAlive();
@@ -202,20 +204,45 @@ final class JdbcConnection implements AutoCloseable {
 	 * @throws SQLException if the connection is of no more use; some of the operations
 	 * may have had an effect
 	 */
-	void run(List<Request> requests) throws SQLException {
+	@Override
+	public void run(List<Request> requests) throws SQLException {
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
 		this.usedAt = this.ticker.nanos();
 	}
 
 	/**
+	 * The tables of version 0.2 lack the table of instances, so nobody is found there.
+	 */
+	@Override
+	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
+		if (!this.hasInstances) {
+			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
+		}
+		return answer(() -> {
+			String stored = this.instances.identify(identity);
+			if (own != null) {
+				this.instances.register(self, own);
+			}
+			return new RegisteredPeers(stored, List.copyOf(this.instances.others(self, stored).values()));
+		});
+	}
+
+	@Override
+	public void withdraw(Member self) throws SQLException {
+		if (this.hasInstances) {
+			this.instances.remove(self);
+		}
+	}
+
+	/**
 	 * Runs statements that are not lock operations, and repeats them after a deadlock or
 	 * a lock timeout.
 	 */
-	<T> T answer(Question<T> question) throws SQLException {
+	private <T> T answer(Question<T> question) throws SQLException {
 		for (int tries = 1;; tries++) {
 			try {
-				return question.ask(this);
+				return question.ask();
 			}
 			catch (SQLException ex) {
 				if (tries == MAX_TRIES || !(DatabaseFailure.isRolledBack(ex) || LockedRows.isTimeout(ex))) {
@@ -235,7 +262,8 @@ final class JdbcConnection implements AutoCloseable {
 	 * sessions.
 	 * @param after where the page begins, empty for the first one
 	 */
-	UnusedRows.Purged purge(String after) throws SQLException {
+	@Override
+	public Purged purge(String after) throws SQLException {
 		if (after.isEmpty()) {
 			this.tables.unusedRows().purgeSessions();
 		}
@@ -256,7 +284,8 @@ final class JdbcConnection implements AutoCloseable {
 	/**
 	 * Aborts the connection, even during a statement. Any thread may call this method.
 	 */
-	void abort() {
+	@Override
+	public void abort() {
 		try {
 			this.connection.abort(Runnable::run);
 		}
@@ -266,9 +295,9 @@ final class JdbcConnection implements AutoCloseable {
 	}
 
 	/** Statements that can be repeated. */
-	interface Question<T> {
+	private interface Question<T> {
 
-		T ask(JdbcConnection connection) throws SQLException;
+		T ask() throws SQLException;
 
 	}
 

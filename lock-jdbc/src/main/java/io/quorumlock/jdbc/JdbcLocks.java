@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -57,9 +58,9 @@ public final class JdbcLocks {
 		EngineLoop thread = new EngineLoop();
 		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
 		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
-		NodeSetGuard guard = new NodeSetGuard(JdbcLeaseNode.guardSettings(member, true), thread);
+		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
 		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
-		CallbackPool callbacks = new CallbackPool((task) -> JdbcLeaseNode.daemon(task, "lock-callback"));
+		CallbackPool callbacks = new CallbackPool((task) -> WorkerNode.daemon(task, "lock-callback"));
 		node.start().toCompletableFuture().join();
 		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
 				Entropy.system(), callbacks);

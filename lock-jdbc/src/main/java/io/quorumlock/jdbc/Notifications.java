@@ -19,6 +19,7 @@ import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -83,7 +84,7 @@ final class Notifications {
 		this.dataSource = dataSource;
 		this.readTimeout = readTimeout;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread, JdbcLeaseNode.PAUSES, this::receive);
+		this.reconnect = new Reconnect(thread, WorkerNode.PAUSES, this::receive);
 	}
 
 	/** Adds a channel. On the engine's thread. */
@@ -126,7 +127,7 @@ final class Notifications {
 	private void receive() {
 		if (this.available && !this.receiving && !this.closed && !this.channels.isEmpty()) {
 			this.receiving = true;
-			JdbcLeaseNode.daemon(this::run, "lock-messages").start();
+			WorkerNode.daemon(this::run, "lock-messages").start();
 		}
 	}
 

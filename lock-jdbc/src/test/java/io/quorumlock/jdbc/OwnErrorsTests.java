@@ -55,7 +55,7 @@ class OwnErrorsTests {
 			client.on((node) -> upkeep.get().run());
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
 			assertThat(log.lines())
-				.contains("WARN Failure while removing unused rows (store 'database', occurrence 1)");
+				.contains("WARN Failure while removing unused records (store 'database', occurrence 1)");
 		}
 	}
 

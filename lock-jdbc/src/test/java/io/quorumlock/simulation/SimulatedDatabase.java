@@ -15,7 +15,6 @@ import java.util.function.Function;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
-import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.jdbc.store.StatusTables;
 import io.quorumlock.jdbc.store.StoredName;
 import io.quorumlock.jdbc.store.StoredState;
@@ -29,6 +28,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
+import io.quorumlock.node.worker.Request;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,6 +22,8 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
+import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,7 @@ public class LeaseStore {
 	 * ends, even those that it refuses. With this many names, that takes a few
 	 * milliseconds.
 	 */
-	public static final int MAX_NAMES = 512;
+	public static final int MAX_NAMES = WorkerNode.MAX_OPERATIONS;
 
 	/** The message that announces a new incarnation. */
 	public static final String BORN = "born";

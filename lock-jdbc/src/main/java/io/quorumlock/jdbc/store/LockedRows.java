@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.worker.Request;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,6 +11,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.worker.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of a batch that concern one name and have no answer yet, in order. */

@@ -13,6 +13,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.RollEntry;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.StatusRules;
+import io.quorumlock.node.worker.Request;
 import org.jspecify.annotations.Nullable;
 
 /**

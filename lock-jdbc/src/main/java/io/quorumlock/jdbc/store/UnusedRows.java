@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.node.worker.WorkerConnection.Purged;
+
 /** Removes the rows that are no longer needed. */
 public final class UnusedRows {
 
@@ -55,12 +57,6 @@ public final class UnusedRows {
 			this.tables.change(this.sql.removeUnusedNames, after, last, highestToken);
 		}
 		return new Purged((seen < Statements.PAGE) ? "" : last, unused > Statements.PAGE / 4);
-	}
-
-	/**
-	 * Where the next page begins (empty at the end), and whether many rows were unused.
-	 */
-	public record Purged(String next, boolean hadMany) {
 	}
 
 }

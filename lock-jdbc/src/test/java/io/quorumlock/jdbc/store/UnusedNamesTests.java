@@ -12,6 +12,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.worker.WorkerConnection.Purged;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class UnusedNamesTests {
 			}
 			acquireAndRelease(store, "recent", old + 10_000_000);
 			store.run(List.of(new Operation.Acquire(ANN, 2, "held", old, 1, false)), 1);
-			UnusedRows.Purged page = tables.unusedRows().purgeNames("");
+			Purged page = tables.unusedRows().purgeNames("");
 			assertThat(page.hadMany()).isTrue();
 			assertThat(tables.unusedRows().purgeNames(page.next()).next()).isEmpty();
 			assertThat(names(connection)).containsExactly("", "held", "recent");

@@ -1,15 +1,14 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.jdbc.BatchQueue.Batch;
-import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.worker.BatchQueue.Batch;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;

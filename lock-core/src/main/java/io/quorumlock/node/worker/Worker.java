@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -8,18 +8,24 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread {@code lock-database}. It runs the JDBC statements, because the engine's
- * thread must not block. Between statements, it stands in for the engine's thread.
+ * The thread that sends the requests of a node, because the engine's thread must not
+ * block. Between requests, it stands in for the engine's thread.
  */
 final class Worker {
 
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
 			new LinkedBlockingQueue<>(), this::newThread, new ThreadPoolExecutor.DiscardPolicy());
 
+	private final String name;
+
 	private volatile @Nullable Thread thread;
 
+	Worker(String name) {
+		this.name = name;
+	}
+
 	private Thread newThread(Runnable task) {
-		Thread created = JdbcLeaseNode.daemon(task, "lock-database");
+		Thread created = WorkerNode.daemon(task, this.name);
 		this.thread = created;
 		return created;
 	}

@@ -1,11 +1,11 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
 import java.util.Collections;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.jdbc.BatchQueue.Batch;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.worker.BatchQueue.Batch;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,18 +1,16 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
-import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.quorumlock.jdbc.store.UnusedRows;
-import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.node.worker.WorkerConnection.Purged;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
- * Removes unused rows at regular intervals. The engine's thread starts and stops the
- * timer, and the {@link Worker} runs the statements.
+ * Removes unused names at regular intervals. The engine's thread starts and stops the
+ * timer, and the {@link Worker} runs the requests.
  */
 final class Upkeep {
 
@@ -25,15 +23,16 @@ final class Upkeep {
 
 	private final Worker worker;
 
-	private final Supplier<@Nullable JdbcConnection> connection;
+	private final Supplier<@Nullable WorkerConnection> connection;
 
-	private final FailureLog failures;
+	private final Consumer<Exception> failures;
 
 	private Timers.@Nullable Timer timer;
 
 	private String purgedUntil = "";
 
-	Upkeep(Timers thread, Worker worker, Supplier<@Nullable JdbcConnection> connection, FailureLog failures) {
+	Upkeep(Timers thread, Worker worker, Supplier<@Nullable WorkerConnection> connection,
+			Consumer<Exception> failures) {
 		this.thread = thread;
 		this.worker = worker;
 		this.connection = connection;
@@ -55,21 +54,18 @@ final class Upkeep {
 
 	/** Cleans up one page, and queues the next page behind the waiting operations. */
 	private void purge(int pages) {
-		JdbcConnection current = this.connection.get();
+		WorkerConnection current = this.connection.get();
 		try {
 			if (current != null) {
-				UnusedRows.Purged page = current.purge(this.purgedUntil);
+				Purged page = current.purge(this.purgedUntil);
 				this.purgedUntil = page.next();
 				if (!page.next().isEmpty() && (pages > 1 || page.hadMany())) {
 					this.worker.execute(() -> purge(pages - 1));
 				}
 			}
 		}
-		catch (SQLException ex) {
-			this.failures.failed(Level.WARN, "removing unused rows", ex);
-		}
-		catch (RuntimeException ex) {
-			this.failures.unexpected("removing unused rows", ex);
+		catch (Exception ex) {
+			this.failures.accept(ex);
 		}
 	}
 

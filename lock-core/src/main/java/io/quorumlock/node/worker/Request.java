@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.node.worker;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +9,8 @@ import io.quorumlock.node.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation, and its answer as soon as that is final. If a statement fails in the
- * middle of a batch, only the requests without an answer have to be run again.
+ * An operation, and its answer as soon as that is final. If the store fails in the middle
+ * of a batch, only the requests without an answer have to be run again.
  */
 public final class Request {
 

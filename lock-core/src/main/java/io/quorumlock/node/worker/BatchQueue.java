@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,35 +9,33 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
 
 /**
  * The batches that wait for the single connection of a node. A batch that just misses a
- * statement has to wait for a whole round trip, so the queue delays a statement briefly
- * when it expects more batches. Any thread may add batches, but only one thread takes
- * them.
+ * request has to wait for a whole round trip, so the queue delays a request briefly when
+ * it expects more batches. Any thread may add batches, but only one thread takes them.
  */
 final class BatchQueue {
 
 	/**
 	 * The most operations that are taken at once, unless a single batch has more. They
-	 * are answered together, after a few statements.
+	 * are answered together, after a few requests.
 	 */
-	static final int MAX_TAKEN = LeaseStore.MAX_NAMES;
+	static final int MAX_TAKEN = WorkerNode.MAX_OPERATIONS;
 
 	/** How long a single release waits for an acquire, which often follows at once. */
 	private static final long AFTER_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-	/** How long a single release waits if the database is distant. */
+	/** How long a single release waits if the store is distant. */
 	private static final long AFTER_DISTANT_RELEASE_NANOS = TimeUnit.MICROSECONDS.toNanos(400);
 
 	/**
-	 * The number of acquires in one statement from which their callers are assumed to
-	 * work in loops. Without a delay, such callers would form two groups, each of which
-	 * waits for the round trip of the other.
+	 * The number of acquires in one request from which their callers are assumed to work
+	 * in loops. Without a delay, such callers would form two groups, each of which waits
+	 * for the round trip of the other.
 	 */
 	private static final int CROWD = 8;
 
@@ -64,7 +62,7 @@ final class BatchQueue {
 	/** The fastest answer so far to batches with an acquire, in nanoseconds. */
 	private long shortestTrip = Long.MAX_VALUE;
 
-	/** How many acquires the next statement waits for. */
+	/** How many acquires the next request waits for. */
 	private int expectedAcquires;
 
 	private long answeredAt;
@@ -87,8 +85,8 @@ final class BatchQueue {
 	}
 
 	/**
-	 * Returns how much longer the next statement should wait for more batches. Zero or
-	 * less means that it should run at once.
+	 * Returns how much longer the next request should wait for more batches. Zero or less
+	 * means that it should run at once.
 	 */
 	long nanosToWait() {
 		Batch first = this.waiting.peek();
@@ -132,7 +130,7 @@ final class BatchQueue {
 		return this.isBehind && this.takeIsDue.compareAndSet(false, true);
 	}
 
-	/** Records that the database has answered the batches that were taken last. */
+	/** Records that the store has answered the batches that were taken last. */
 	void answered() {
 		this.answeredAt = this.ticker.nanos();
 		if (this.takenAcquires > 0) {

@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc;
+package io.quorumlock.node.worker;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,21 +6,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
-import io.quorumlock.jdbc.BatchQueue.Batch;
-import io.quorumlock.jdbc.store.Request;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.worker.BatchQueue.Batch;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that the database runs together, and their results.
+ * The batches that the store runs together, and their results.
  * <p>
- * A group with all kinds of operations takes up to about ten statements, but the first
- * statement already grants the free locks. If the database is slow, the batches that are
- * complete are therefore delivered without waiting for the rest. The {@link Worker}
- * answers the requests, and the engine's thread delivers the results.
+ * In a database, a group with all kinds of operations takes up to about ten statements,
+ * but the first statement already grants the free locks. If the store is slow, the
+ * batches that are complete are therefore delivered without waiting for the rest. The
+ * {@link Worker} answers the requests, and the engine's thread delivers the results.
  */
 final class BatchGroup {
 

@@ -1,0 +1,66 @@
+package io.quorumlock.node.worker;
+
+import java.util.List;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection on which a {@link WorkerNode} runs its operations. Its methods may
+ * block. Only the node's worker calls them, except for {@link #abort()}.
+ */
+public interface WorkerConnection {
+
+	/**
+	 * Returns whether the connection can be used. If not, the node replaces it at once.
+	 */
+	boolean isAlive() throws Exception;
+
+	/**
+	 * Returns whether the connection can be used for requests. It may find that out by
+	 * answering requests that can be repeated.
+	 */
+	default boolean isAlive(List<Request> requests) throws Exception {
+		return isAlive();
+	}
+
+	/**
+	 * Answers the requests that are open. Requests for the same name run in their order.
+	 * @throws Exception if the connection is of no more use; some of the operations may
+	 * have had an effect
+	 */
+	void run(List<Request> requests) throws Exception;
+
+	/**
+	 * Reads the node sets of the other instances.
+	 * @param identity the identity that the store gets if it has none
+	 * @param own the node set to register first, or {@code null} to register nothing
+	 */
+	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws Exception;
+
+	/** Removes the registration of an instance. */
+	void withdraw(Member self) throws Exception;
+
+	/**
+	 * Removes what is no longer needed from one page of names.
+	 * @param after where the page begins, or an empty string for the first page
+	 */
+	Purged purge(String after) throws Exception;
+
+	void close();
+
+	/** Ends the connection, even during a request. Any thread may call this method. */
+	void abort();
+
+	/**
+	 * The result of cleaning up one page.
+	 *
+	 * @param next where the next page begins, or an empty string after the last page
+	 * @param hadMany whether many names on the page were unused
+	 */
+	record Purged(String next, boolean hadMany) {
+	}
+
+}
