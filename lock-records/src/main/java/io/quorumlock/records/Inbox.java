@@ -1,0 +1,117 @@
+package io.quorumlock.records;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import io.quorumlock.node.Decision.Message;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.time.Timers;
+import org.slf4j.event.Level;
+
+/**
+ * Receives the messages of a store on the thread {@code lock-messages}, and passes them
+ * to their subscribers on the engine's thread. It listens even without subscribers,
+ * because the end of listening is the first sign that the store was emptied.
+ */
+final class Inbox {
+
+	private final Map<String, Consumer<String>> subscribers = new ConcurrentHashMap<>();
+
+	private final RecordStore store;
+
+	private final Timers thread;
+
+	private final FailureLog failures;
+
+	private final Reconnect reconnect;
+
+	private final Runnable onGap;
+
+	private final BooleanSupplier isConnected;
+
+	/** Whether a thread is listening. Engine thread only. */
+	private boolean isListening;
+
+	/**
+	 * Creates an inbox that does not listen yet.
+	 * @param onGap runs when listening begins and when it ends, on any thread
+	 */
+	Inbox(RecordStore store, Timers thread, FailureLog failures, BooleanSupplier isConnected, Runnable onGap) {
+		this.store = store;
+		this.thread = thread;
+		this.failures = failures;
+		this.isConnected = isConnected;
+		this.onGap = onGap;
+		this.reconnect = new Reconnect(thread, WorkerNode.PAUSES, this::startListening);
+	}
+
+	void subscribe(String channel, Consumer<String> messages) {
+		this.subscribers.put(channel, messages);
+	}
+
+	/** Starts to listen, unless a thread is listening already. Engine thread only. */
+	void start() {
+		this.reconnect.now();
+	}
+
+	/**
+	 * Ends the attempts to listen. Closing the store ends listening. Engine thread only.
+	 */
+	void stop() {
+		this.reconnect.stop();
+	}
+
+	private void startListening() {
+		if (!this.isListening && this.isConnected.getAsBoolean()) {
+			this.isListening = true;
+			WorkerNode.daemon(this::listen, "lock-messages").start();
+		}
+	}
+
+	private void listen() {
+		AtomicBoolean hasStarted = new AtomicBoolean();
+		NodeProblem problem = NodeProblem.unreachable("the connection for messages has ended");
+		try {
+			this.store.listen(() -> {
+				hasStarted.set(true);
+				this.thread.later(this.reconnect::succeeded);
+				this.onGap.run();
+			}, (text) -> MessageTexts.unpack(text).forEach(this::deliver));
+		}
+		catch (RecordStoreException ex) {
+			// Waiting callers ask again by themselves, so only a missing right is news
+			problem = ex.problem();
+			this.failures.failed((problem.kind() == NodeProblem.Kind.PERMISSION) ? Level.WARN : Level.DEBUG,
+					"listening for messages", ex);
+		}
+		catch (RuntimeException ex) {
+			this.failures.unexpected("listening for messages", ex);
+		}
+		if (hasStarted.get()) {
+			this.onGap.run();
+		}
+		listenLater(problem);
+	}
+
+	private void listenLater(NodeProblem problem) {
+		this.thread.later(() -> {
+			this.isListening = false;
+			this.reconnect.later(problem);
+		});
+	}
+
+	/** Passes a message to its subscriber, if there is one. Any thread may call this. */
+	void deliver(Message message) {
+		Consumer<String> subscriber = this.subscribers.get(message.channel());
+		if (subscriber != null) {
+			this.thread.later(() -> this.failures.run("handling a message", () -> subscriber.accept(message.text())));
+		}
+	}
+
+}

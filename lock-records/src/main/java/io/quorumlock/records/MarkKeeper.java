@@ -1,0 +1,208 @@
+package io.quorumlock.records;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.QuarantineCause;
+import io.quorumlock.node.Decision.Message;
+import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the mark in each reading, and begins a new incarnation if the store may have
+ * lost records.
+ */
+final class MarkKeeper {
+
+	/**
+	 * How long an instance waits before it takes a store without a mark for new. Running
+	 * instances notice within this time that the store was emptied, and write a mark with
+	 * a quarantine.
+	 */
+	static final Duration PROBATION = Duration.ofSeconds(2);
+
+	/**
+	 * How long a reading of the mark vouches for writes that follow it. Dropping records
+	 * and restoring them takes far longer.
+	 */
+	static final Duration FRESH = Duration.ofMillis(50);
+
+	/** How far a clock may be behind the mark before it counts as set back. */
+	private static final long CLOCK_SET_MICROS = 1_000_000;
+
+	private final RecordStore store;
+
+	private final NodeRules rules;
+
+	private final Stopwatch stopwatch;
+
+	private final Consumer<Duration> pause;
+
+	private final Consumer<Message> messages;
+
+	/** The last valid mark, or {@code null} if this instance has never seen one. */
+	private @Nullable Epoch last;
+
+	/** Whether nothing has cast doubt on the last mark. */
+	private boolean isTrusted;
+
+	private long askedAtNanos;
+
+	private long answeredAtNanos;
+
+	private boolean hasWaited;
+
+	MarkKeeper(RecordStore store, NodeRules rules, Stopwatch stopwatch, Consumer<Duration> pause,
+			Consumer<Message> messages) {
+		this.store = store;
+		this.rules = rules;
+		this.stopwatch = stopwatch;
+		this.pause = pause;
+		this.messages = messages;
+	}
+
+	/**
+	 * Checks the mark in a reading that has just arrived.
+	 * @param askedAt when the reading was requested
+	 * @return the mark, or {@code null} if it had to be written and must be read again
+	 */
+	@Nullable Epoch check(Reading reading, long askedAt) {
+		this.isTrusted = false;
+		Clock clock = this.stopwatch.clockOf(reading);
+		Stored stored = reading.records().get(RecordStore.MARK);
+		if (stored == null) {
+			replaceMissing(clock);
+			return null;
+		}
+		StoredMark mark = read(stored);
+		Incarnation present = mark.incarnation();
+		QuarantineCause cause = doubt(mark, reading.origin(), clock);
+		if (cause != null) {
+			Incarnation next = this.rules.next(cause, longestLease(present), clock.micros());
+			begin(stored.version(), next.above(present), clock);
+			return null;
+		}
+		Epoch epoch = new Epoch(mark, stored.version(), clock, now(mark, clock));
+		String origin = reading.origin().isEmpty() ? mark.origin() : reading.origin();
+		StoredMark complete = new StoredMark(present, mark.notes(), origin, mark.clock(),
+				present.votes(epoch.nowMicros()));
+		this.last = epoch;
+		if (!complete.equals(mark) || reading.origin().isEmpty()) {
+			write(stored.version(), complete);
+			return null;
+		}
+		this.isTrusted = true;
+		this.askedAtNanos = askedAt;
+		this.answeredAtNanos = this.stopwatch.nanos();
+		return epoch;
+	}
+
+	private static StoredMark read(Stored stored) {
+		try {
+			return StoredMark.of(stored.text());
+		}
+		catch (UnreadableRecordException ex) {
+			throw new RecordStoreException(NodeProblem.Kind.OTHER, ex.reason(), null);
+		}
+	}
+
+	/** Returns why the store may have lost records, or {@code null} if it has not. */
+	private @Nullable QuarantineCause doubt(StoredMark mark, String origin, Clock clock) {
+		Incarnation present = mark.incarnation();
+		Incarnation known = (this.last != null) ? this.last.mark().incarnation() : present;
+		if (mark.clock().equals(clock.name()) && present.startedAt() > clock.micros() + CLOCK_SET_MICROS) {
+			return QuarantineCause.CLOCK_SET;
+		}
+		if (present.cause() == QuarantineCause.NEW && present.startedAt() != known.startedAt()) {
+			// Another instance has taken the store for new, but this one knows better
+			return QuarantineCause.EMPTIED;
+		}
+		if (origin.isEmpty()) {
+			// One quarantine is enough if another instance has noticed the restore first
+			boolean isHandled = present.cause() == QuarantineCause.RESTORED && present.startedAt() > known.startedAt();
+			return isHandled ? null : QuarantineCause.RESTORED;
+		}
+		return (mark.origin().isEmpty() || mark.origin().equals(origin)) ? null : QuarantineCause.RESTORED;
+	}
+
+	/** A restored mark may not know of a longer lease time that was told since. */
+	private long longestLease(Incarnation present) {
+		long known = (this.last != null) ? this.last.mark().incarnation().longestLeaseMillis() : 0;
+		return Math.max(present.longestLeaseMillis(), known);
+	}
+
+	private void replaceMissing(Clock clock) {
+		if (this.last != null || this.store.wasUsed()) {
+			begin(null, this.rules.next(QuarantineCause.EMPTIED, 0, clock.micros()), clock);
+		}
+		else if (this.hasWaited) {
+			begin(null, new Incarnation(clock.micros(), 0, 0, QuarantineCause.NEW), clock);
+		}
+		else {
+			this.pause.accept(PROBATION);
+			this.hasWaited = true;
+		}
+	}
+
+	private void begin(@Nullable String version, Incarnation next, Clock clock) {
+		if (write(version, StoredMark.first(next, clock.name()))) {
+			this.messages.accept(new Message(Incarnation.CHANNEL, "born"));
+		}
+	}
+
+	private boolean write(@Nullable String version, StoredMark mark) {
+		Written written = this.store.write(List.of(new Write(RecordStore.MARK, version, mark.text())), List.of());
+		return !written.versions().isEmpty();
+	}
+
+	/**
+	 * Returns the time on which the rules decide. A clock that is ahead must not end a
+	 * quarantine that another clock has begun, and a clock that is behind must not renew
+	 * it.
+	 */
+	private long now(StoredMark mark, Clock clock) {
+		long start = mark.incarnation().startedAt();
+		long end = mark.incarnation().quarantineEnd();
+		if (!mark.isOpen() && mark.clock().equals(clock.name())) {
+			return clock.micros();
+		}
+		long atLeast = mark.isOpen() ? end
+				: start + this.stopwatch.microsUnchanged(RecordStore.MARK, Long.toString(start));
+		return (atLeast >= end) ? Math.max(clock.micros(), end) : atLeast;
+	}
+
+	/**
+	 * Returns the last mark with an estimate of the time, or {@code null} if the store is
+	 * not known to vote.
+	 */
+	@Nullable Epoch guess() {
+		Epoch epoch = this.last;
+		if (epoch == null || !this.isTrusted || !epoch.mark().isOpen()) {
+			return null;
+		}
+		Clock clock = this.stopwatch.later(epoch.clock(), this.answeredAtNanos);
+		return new Epoch(epoch.mark(), epoch.version(), clock, now(epoch.mark(), clock));
+	}
+
+	/**
+	 * Returns whether the mark was seen so recently that no restore can have followed.
+	 */
+	boolean isFresh() {
+		return this.isTrusted && this.stopwatch.nanos() - this.askedAtNanos < FRESH.toNanos();
+	}
+
+	/** Forgets what may have changed while the store could not be reached. */
+	void distrust() {
+		this.isTrusted = false;
+		this.hasWaited = false;
+	}
+
+}

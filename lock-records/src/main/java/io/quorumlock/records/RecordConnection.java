@@ -1,0 +1,123 @@
+package io.quorumlock.records;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.WorkerConnection;
+import io.quorumlock.node.worker.WorkerConnection.Purged;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time in which a store is open, which ends with its first failure. The store and the
+ * voter outlive it.
+ */
+final class RecordConnection implements WorkerConnection {
+
+	/** The voter rules out late writes itself, so all connections have one number. */
+	private static final long NUMBER = 1;
+
+	private final RecordStore store;
+
+	private final RecordVoter voter;
+
+	private final RecordInstances instances;
+
+	private final Runnable onMessages;
+
+	private boolean hasFailed;
+
+	/**
+	 * Opens the store.
+	 * @param onMessages asks for {@link #publish()} to be called soon
+	 */
+	RecordConnection(RecordStore store, RecordVoter voter, Ticker ticker, Runnable onMessages) {
+		this.store = store;
+		this.voter = voter;
+		this.instances = new RecordInstances(store, ticker);
+		this.onMessages = onMessages;
+		use(voter::open);
+	}
+
+	@Override
+	public boolean isAlive() {
+		return !this.hasFailed;
+	}
+
+	@Override
+	public void run(List<Request> requests) {
+		use(() -> this.voter.run(requests, NUMBER));
+	}
+
+	@Override
+	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) {
+		return ask(() -> this.instances.meet(self, identity, own));
+	}
+
+	@Override
+	public void withdraw(Member self) {
+		if (isAlive()) {
+			// The instance may be shutting down, and its last messages hand over its
+			// locks
+			publish();
+			use(() -> this.instances.leave(self));
+		}
+	}
+
+	@Override
+	public Purged purge(String after) {
+		if (!isAlive()) {
+			return new Purged("", false);
+		}
+		if (after.isEmpty()) {
+			use(this.instances::purge);
+		}
+		return ask(() -> this.voter.purge(after));
+	}
+
+	void sweep() {
+		use(this.voter::sweep);
+	}
+
+	/** Checks whether the store has lost records, and returns its incarnation. */
+	long checkMark() {
+		return ask(this.voter::checkMark);
+	}
+
+	void publish() {
+		use(() -> MessageTexts.pack(this.voter.takeMessages()).forEach(this.store::publish));
+	}
+
+	private void use(Runnable action) {
+		ask(() -> {
+			action.run();
+			return this;
+		});
+	}
+
+	private <T> T ask(Supplier<T> question) {
+		this.hasFailed = true;
+		T result = question.get();
+		this.hasFailed = false;
+		if (this.voter.hasMessages()) {
+			this.onMessages.run();
+		}
+		return result;
+	}
+
+	/** The store stays as it is, because it is opened again or closed by its node. */
+	@Override
+	public void close() {
+		this.hasFailed = true;
+	}
+
+	@Override
+	public void abort() {
+		this.store.close();
+	}
+
+}

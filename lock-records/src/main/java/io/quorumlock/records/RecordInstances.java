@@ -1,0 +1,179 @@
+package io.quorumlock.records;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records in which running instances register their node sets, and the record with
+ * the identity of the store. The methods block, and throw a {@link RecordStoreException}
+ * if the store fails.
+ */
+public final class RecordInstances {
+
+	/** The identity of a store in which no locks have been kept. */
+	private static final String NO_IDENTITY = "0";
+
+	private static final int MAX_TRIES = 5;
+
+	private final RecordStore store;
+
+	private final Ticker ticker;
+
+	/** Creates the registry in a store, which the caller opens and closes. */
+	public RecordInstances(RecordStore store, Ticker ticker) {
+		this.store = store;
+		this.ticker = ticker;
+	}
+
+	/**
+	 * Finds the instances that should share their locks with an instance that may keep
+	 * its own locks in another store. Nothing is written into a store that has never kept
+	 * locks.
+	 * @param own the node set to leave for the other instances, so that an instance that
+	 * knows only this store notices the conflict, or {@code null} to leave nothing
+	 */
+	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) {
+		Reading reading = read(self);
+		String identity = identityIn(reading);
+		if (identity == null) {
+			return new RegisteredPeers(NO_IDENTITY, List.of());
+		}
+		if (own != null && !own.nodes().isEmpty() && !own.nodes().containsKey(identity)) {
+			register(self, own, true, reading);
+		}
+		return new RegisteredPeers(identity,
+				others(self, reading, (id, entry) -> !entry.isElsewhere() && self.mustShareStoreWith(id)));
+	}
+
+	/** Removes the entry of an instance, if it has one. */
+	public void leave(Member self) {
+		Stored stored = read(self).records().get(key(self));
+		if (stored != null) {
+			write(new Write(key(self), stored.version(), null));
+		}
+	}
+
+	/**
+	 * Finds the other instances for an instance that keeps its locks in this store.
+	 * @param proposal the identity that the store gets if it has none
+	 * @param own the node set to register first, or {@code null} to register nothing
+	 */
+	RegisteredPeers meet(Member self, String proposal, @Nullable PeerNodeSet own) {
+		for (int i = 0; i < MAX_TRIES; i++) {
+			Reading reading = read(self);
+			String identity = identityIn(reading);
+			if (identity == null) {
+				write(new Write(Keys.IDENTITY, null, Fields.join(List.of(proposal))));
+			}
+			else if (own == null || register(self, own, false, reading)) {
+				return new RegisteredPeers(identity,
+						others(self, reading, (id, entry) -> !entry.isElsewhere() || self.mustShareStoreWith(id)));
+			}
+		}
+		throw new RecordStoreException(NodeProblem.Kind.OTHER,
+				"this instance could not register; check that nothing else deletes or changes the records", null);
+	}
+
+	/** Deletes the entries of all namespaces that have expired. */
+	void purge() {
+		long now = nowMillis(this.store.read(List.of(RecordStore.MARK)));
+		Records.forEach(this.store, Keys.INSTANCES, (key, stored) -> {
+			Entry entry = Entry.of(stored);
+			if (entry != null && entry.expiresAt() <= now) {
+				write(new Write(key, stored.version(), null));
+			}
+		});
+	}
+
+	private Reading read(Member self) {
+		return this.store.read(List.of(Keys.IDENTITY, key(self), RecordStore.MARK));
+	}
+
+	private static @Nullable String identityIn(Reading reading) {
+		Stored stored = reading.records().get(Keys.IDENTITY);
+		try {
+			return (stored != null) ? Fields.read(stored.text(), "the store's identity", Fields::string) : null;
+		}
+		catch (UnreadableRecordException ex) {
+			throw new RecordStoreException(NodeProblem.Kind.OTHER, ex.reason(), null);
+		}
+	}
+
+	private boolean register(Member self, PeerNodeSet own, boolean isElsewhere, Reading reading) {
+		Stored former = reading.records().get(key(self));
+		// The format of a node set concerns only Redis
+		Entry entry = new Entry(nowMillis(reading) + self.lifetime().toMillis(), isElsewhere,
+				own.inFormat(PeerNodeSet.TODAY).text());
+		return write(new Write(key(self), (former != null) ? former.version() : null, entry.text()));
+	}
+
+	private List<PeerNodeSet> others(Member self, Reading reading, BiPredicate<String, Entry> counts) {
+		String prefix = prefix(self);
+		long now = nowMillis(reading);
+		List<PeerNodeSet> others = new ArrayList<>();
+		Records.forEach(this.store, prefix, (key, stored) -> {
+			String id = key.substring(prefix.length());
+			Entry entry = Entry.of(stored);
+			if (entry != null && entry.expiresAt() > now && !id.equals(self.id()) && counts.test(id, entry)) {
+				PeerNodeSet other = PeerNodeSet.read(id, entry.nodes());
+				others.add(entry.isElsewhere() ? other.foundElsewhere() : other);
+			}
+		});
+		return others;
+	}
+
+	/** An entry lasts for minutes, so any clock of the store is exact enough. */
+	private long nowMillis(Reading reading) {
+		Clock clock = reading.clock();
+		return ((clock != null) ? clock.micros() : this.ticker.wallMicros()) / 1000;
+	}
+
+	private boolean write(Write write) {
+		return !this.store.write(List.of(write), List.of()).versions().isEmpty();
+	}
+
+	private static String prefix(Member member) {
+		return Keys.INSTANCES + member.namespace() + "/";
+	}
+
+	private static String key(Member member) {
+		return prefix(member) + member.id();
+	}
+
+	/**
+	 * The entry of an instance.
+	 *
+	 * @param isElsewhere whether the instance keeps its locks in another store
+	 */
+	private record Entry(long expiresAt, boolean isElsewhere, String nodes) {
+
+		/** Returns {@code null} if the record cannot be read. */
+		static @Nullable Entry of(Stored stored) {
+			try {
+				return Fields.read(stored.text(), "an instance",
+						(in) -> new Entry(in.number(), in.number() == 1, in.string()));
+			}
+			catch (UnreadableRecordException ex) {
+				return null;
+			}
+		}
+
+		String text() {
+			return Fields.join(List.of(this.expiresAt, this.isElsewhere ? 1 : 0, this.nodes));
+		}
+
+	}
+
+}

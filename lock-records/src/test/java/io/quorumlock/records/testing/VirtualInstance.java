@@ -1,0 +1,127 @@
+package io.quorumlock.records.testing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.node.worker.Request;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.records.RecordVoter;
+import io.quorumlock.time.Entropy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An instance that runs operations on a store in virtual time. It does not see the
+ * store's clock, and a test can step in before its next write.
+ */
+public final class VirtualInstance {
+
+	/** Longer than the time for which a reading of the mark vouches for writes. */
+	public static final Duration A_MOMENT = Duration.ofMillis(51);
+
+	private final ManualTicker ticker = new ManualTicker();
+
+	private final RecordVoter voter;
+
+	private Consumer<List<Write>> beforeWrite;
+
+	private int requests;
+
+	/**
+	 * Creates an instance.
+	 * @param restores how often the store counts as having been restored
+	 * @param ahead how far the instance's clock is ahead
+	 */
+	public VirtualInstance(RecordStore store, IntSupplier restores, NodeRules rules, Duration ahead) {
+		this.ticker.advance(ahead);
+		this.voter = new RecordVoter(new Watched(store, restores), rules, this.ticker, Entropy.system(),
+				this.ticker::advance);
+	}
+
+	public RecordVoter voter() {
+		return this.voter;
+	}
+
+	public void advance(Duration time) {
+		this.ticker.advance(time);
+	}
+
+	/** Runs a step once, before the next write is sent. */
+	public void beforeWrite(Consumer<List<Write>> step) {
+		this.beforeWrite = step;
+	}
+
+	/** Returns how many requests were sent since the last call. */
+	public int takeRequests() {
+		int count = this.requests;
+		this.requests = 0;
+		return count;
+	}
+
+	public List<Answer> run(long connection, List<Operation> operations) {
+		List<Request> all = Request.of(operations);
+		this.voter.run(all, connection);
+		return Request.answers(all);
+	}
+
+	public Answer run(Operation operation) {
+		return run(1, List.of(operation)).get(0);
+	}
+
+	public VirtualInstance open(SessionId id, Duration lease) {
+		assertThat(run(new Operation.Open(id, lease.toMillis(), id.reveal(), "replies"))).isEqualTo(new Answer.Ok());
+		return this;
+	}
+
+	/** Asks for the name {@code n}. */
+	public Answer acquire(SessionId id, long token) {
+		return run(new Operation.Acquire(id, 1, "n", token, 1, false));
+	}
+
+	public Answer.VotingStatus status(Duration guard) {
+		return (Answer.VotingStatus) run(new Operation.QueryStatus(guard.toMillis()));
+	}
+
+	private final class Watched extends ForwardingStore {
+
+		private final IntSupplier restores;
+
+		Watched(RecordStore store, IntSupplier restores) {
+			super(store);
+			this.restores = restores;
+		}
+
+		@Override
+		public Reading read(List<String> keys) {
+			VirtualInstance.this.requests++;
+			return inVirtualTime(super.read(keys));
+		}
+
+		private Reading inVirtualTime(Reading found) {
+			return new Reading(found.records(), found.origin() + this.restores.getAsInt(), null);
+		}
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			VirtualInstance.this.requests++;
+			Consumer<List<Write>> step = VirtualInstance.this.beforeWrite;
+			VirtualInstance.this.beforeWrite = null;
+			if (step != null) {
+				step.accept(writes);
+			}
+			Written written = super.write(writes, thenRead);
+			return new Written(written.versions(), (written.after() != null) ? inVirtualTime(written.after()) : null);
+		}
+
+	}
+
+}
