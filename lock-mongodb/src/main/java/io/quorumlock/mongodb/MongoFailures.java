@@ -175,8 +175,7 @@ final class MongoFailures {
 		if (code == UNAUTHORIZED && this.settings.getCredential() == null) {
 			return new NodeProblem(Kind.CREDENTIALS, "MongoDB requires a login; set a user name and a password");
 		}
-		if (code == UNAUTHORIZED
-				|| (code == ATLAS_ERROR && String.valueOf(answer.getMessage()).contains("is not allowed"))) {
+		if (isForbidden(answer)) {
 			return new NodeProblem(Kind.PERMISSION, "the MongoDB user may not use the collections for locks; "
 					+ "grant it the role 'readWrite' on the database '" + this.database + "'");
 		}
@@ -193,6 +192,12 @@ final class MongoFailures {
 		String name = answer.getErrorCodeName();
 		return new NodeProblem(Kind.REFUSED, "MongoDB answered with error " + code
 				+ ((name != null && name.matches("\\w+")) ? " (" + name + ")" : ""));
+	}
+
+	static boolean isForbidden(MongoServerException answer) {
+		int code = code(answer);
+		return code == UNAUTHORIZED
+				|| (code == ATLAS_ERROR && String.valueOf(answer.getMessage()).contains("is not allowed"));
 	}
 
 	private static int code(MongoServerException answer) {

@@ -2,7 +2,6 @@ package io.quorumlock.mongodb;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -110,11 +109,16 @@ final class RecordCollection {
 	 * over their times, which a restored replica set might never reach.
 	 */
 	void begin(boolean isReplicaSet) {
-		try (MongoCursor<BsonDocument> cursor = this.records
-			.withReadConcern(isReplicaSet ? ReadConcern.LINEARIZABLE : ReadConcern.MAJORITY)
-			.find(this.session, Filters.eq("_id", RecordStore.MARK))
-			.maxTime(this.serverMillis, TimeUnit.MILLISECONDS)
-			.cursor()) {
+		MongoCollection<BsonDocument> strict = this.records
+			.withReadConcern(isReplicaSet ? ReadConcern.LINEARIZABLE : ReadConcern.MAJORITY);
+		// MongoDB allows no linearizable read in a causally consistent session
+		try (ClientSession first = this.client.driver()
+			.startSession(ClientSessionOptions.builder().causallyConsistent(false).build());
+				MongoCursor<BsonDocument> cursor = strict.find(first, Filters.eq("_id", RecordStore.MARK))
+					.maxTime(this.serverMillis, TimeUnit.MILLISECONDS)
+					.cursor()) {
+			this.session.advanceClusterTime(first.getClusterTime());
+			this.session.advanceOperationTime(first.getOperationTime());
 			this.singleServer = isReplicaSet ? null : cursor.getServerAddress();
 			this.processAtStart = this.client.processOfPrimary(cursor.getServerAddress());
 		}
@@ -167,7 +171,7 @@ final class RecordCollection {
 			throw MongoFailures.exception(new NodeProblem(NodeProblem.Kind.REFUSED, "the collection '" + name
 					+ "' is capped, has a collation or is a view; drop it, or choose another collection for locks"));
 		}
-		this.origin = HexFormat.of().formatHex(found.getDocument("info").getBinary("uuid").getData());
+		this.origin = found.getDocument("info").getBinary("uuid").asUuid().toString();
 	}
 
 	Written write(List<Write> all, List<String> thenRead) {

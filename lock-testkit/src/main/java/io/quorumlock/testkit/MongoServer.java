@@ -29,7 +29,7 @@ public final class MongoServer implements AutoCloseable {
 
 	private final List<String> command;
 
-	private Process process;
+	private volatile Process process;
 
 	private @Nullable MongoClient client;
 

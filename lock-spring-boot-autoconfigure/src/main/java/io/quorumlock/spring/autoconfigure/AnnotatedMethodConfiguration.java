@@ -123,7 +123,8 @@ class AnnotatedMethodConfiguration {
 
 					@Override
 					public boolean fencesTransactions() {
-						return beanFactory.containsBean("lockTransactionFence");
+						return beanFactory.containsBean("lockTransactionFence")
+								|| beanFactory.containsBean("lockMongoTransactionFence");
 					}
 
 					@Override

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
@@ -20,8 +21,9 @@ import org.springframework.transaction.TransactionExecutionListener;
 class TransactionConfiguration {
 
 	@Bean
-	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence) {
-		return new SpringTransaction(properties.transaction(), fence::getIfAvailable);
+	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
+			ObjectProvider<FurtherFence> furtherFence) {
+		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable);
 	}
 
 	@Bean

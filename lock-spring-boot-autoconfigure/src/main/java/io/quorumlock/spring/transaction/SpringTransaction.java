@@ -25,10 +25,14 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
+	private final Supplier<@Nullable FurtherFence> furtherFence;
+
 	/** Creates the link to the transactions of all calling threads. */
-	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence) {
+	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
+			Supplier<@Nullable FurtherFence> furtherFence) {
 		this.policy = policy;
 		this.fence = fence;
+		this.furtherFence = furtherFence;
 	}
 
 	@Override
@@ -72,9 +76,16 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	private void enter(SharedLease lease) {
-		TransactionFence found = (this.policy == WithinTransaction.IMMEDIATE) ? null : this.fence.get();
+		if (this.policy == WithinTransaction.IMMEDIATE) {
+			return;
+		}
+		TransactionFence found = this.fence.get();
 		if (found != null) {
 			found.join(lease.lease());
+		}
+		FurtherFence further = this.furtherFence.get();
+		if (further != null) {
+			further.join(lease.lease());
 		}
 	}
 

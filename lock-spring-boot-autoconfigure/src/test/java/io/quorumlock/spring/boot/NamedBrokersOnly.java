@@ -9,8 +9,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Leaves out Spring Boot's auto-configuration for a message broker unless the test has
- * set the broker's address. The clients are on the class path of all tests, so their
+ * Leaves out Spring Boot's auto-configuration for a message broker or MongoDB unless the test has
+ * set the address. The clients are on the class path of all tests, so their
  * health indicators would otherwise connect to whatever listens on a default port.
  */
 class NamedBrokersOnly implements AutoConfigurationImportFilter, EnvironmentAware {
@@ -18,7 +18,7 @@ class NamedBrokersOnly implements AutoConfigurationImportFilter, EnvironmentAwar
 	/** The keys are simple names, which are the same on Spring Boot 3.5 and 4. */
 	private static final Map<String, String> ADDRESS_PROPERTIES = Map.of("KafkaAutoConfiguration",
 			"spring.kafka.bootstrap-servers", "RabbitAutoConfiguration", "spring.rabbitmq.port",
-			"ActiveMQAutoConfiguration", "spring.activemq.broker-url");
+			"ActiveMQAutoConfiguration", "spring.activemq.broker-url", "MongoAutoConfiguration", "spring.mongodb.uri");
 
 	private Environment environment;
 

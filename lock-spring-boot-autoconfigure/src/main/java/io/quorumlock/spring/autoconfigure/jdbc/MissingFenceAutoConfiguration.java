@@ -28,6 +28,8 @@ public final class MissingFenceAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(MissingFenceAutoConfiguration.class);
 
+	private static final String MONGODB = "org.springframework.data.mongodb.MongoTransactionManager";
+
 	private static final String REACTIVE = "org.springframework.transaction.ReactiveTransactionManager";
 
 	@Bean
@@ -45,20 +47,21 @@ public final class MissingFenceAutoConfiguration {
 						+ "to false to accept that");
 			}
 		}
-		else if (wanted && !hasDataSource) {
+		else if (wanted && !hasDataSource && !has(beans, MONGODB)) {
 			logger.warn("'lock.fence-transactions' is true, but no transaction is fenced, because the application has "
-					+ "no DataSource. Reactive transactions cannot be fenced. Compare the fencing token in your "
-					+ "statements, and remove the setting");
+					+ "no DataSource and no MongoTransactionManager. Reactive transactions cannot be fenced. Compare "
+					+ "the fencing token in your statements, and remove the setting");
 		}
-		else if (wanted && hasReactiveTransactions(beans)) {
-			logger.warn("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA. "
-					+ "Reactive transactions are not fenced, so compare the fencing token in their statements");
+		else if (wanted && has(beans, REACTIVE)) {
+			logger.warn("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA, "
+					+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
+					+ "so compare the fencing token in their statements");
 		}
 	}
 
-	private static boolean hasReactiveTransactions(ConfigurableListableBeanFactory beans) {
+	private static boolean has(ConfigurableListableBeanFactory beans, String type) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		return ClassUtils.isPresent(REACTIVE, loader) && has(beans, ClassUtils.resolveClassName(REACTIVE, loader));
+		return ClassUtils.isPresent(type, loader) && has(beans, ClassUtils.resolveClassName(type, loader));
 	}
 
 	private static boolean has(ConfigurableListableBeanFactory beans, Class<?> type) {

@@ -1,0 +1,226 @@
+package io.quorumlock.mongodb;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import com.mongodb.MongoServerException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
+import com.mongodb.WriteConcern;
+import com.mongodb.bulk.BulkWriteResult;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.IndexOptions;
+import com.mongodb.client.model.Indexes;
+import com.mongodb.client.model.UpdateManyModel;
+import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.UpdateOptions;
+import com.mongodb.client.model.Updates;
+import io.quorumlock.time.Ticker;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+import org.bson.conversions.Bson;
+
+/**
+ * Keeps a MongoDB transaction of a former holder from committing after a transaction of a
+ * later holder has begun.
+ * <p>
+ * The fence collection has a document for each lock, with the highest token. A holder
+ * first <em>raises</em> that token outside of its transaction. Such a write waits for an
+ * open transaction that has changed the document. The transaction then <em>enters</em> by
+ * changing the document, on the condition that it still has the holder's token. Reading
+ * the document would protect nothing, because a transaction reads from a snapshot.
+ * <p>
+ * Two transactions that change one document conflict. Each open transaction of a holder,
+ * such as a leader with several threads, therefore has a <em>slot</em>: a document of its
+ * own. A holder writes its slot before it visits all other slots of the lock. So of two
+ * holders, either the later one raises the slot of the former one, or the former one
+ * finds a higher token.
+ * <p>
+ * Thread-safe. The class remembers which slots it has raised, but the documents alone
+ * decide whether a transaction may enter.
+ */
+public final class MongoFence {
+
+	/** The name of the fence collection. */
+	public static final String COLLECTION = "lock_fence";
+
+	/** How long an unused slot is kept: far longer than a pause that a holder survives. */
+	private static final long RETENTION_DAYS = 7;
+
+	/** When a slot is raised again, in case it has expired meanwhile. */
+	private static final long REMEMBER_NANOS = TimeUnit.HOURS.toNanos(1);
+
+	private static final int MAX_REMEMBERED = 1000;
+
+	/** Changes each document that has no higher token, and leaves the others alone. */
+	private static final String RAISE = """
+			{$replaceWith: {$cond: [{$gt: ['$token', {$numberLong: '%1$s'}]}, '$$ROOT',
+			{_id: '$_id', token: {$numberLong: '%1$s'}, usedAt: '$$NOW', uses: {$sum: ['$uses', 1]}}]}}""";
+
+	private static final Bson USE = Updates.combine(Updates.inc("uses", 1), Updates.currentDate("usedAt"));
+
+	private final Ticker ticker;
+
+	/** The holders in this process, beginning with the one that was used longest ago. */
+	private final Map<Holder, Slots> holders = new LinkedHashMap<>(16, 0.75f, true);
+
+	public MongoFence(Ticker ticker) {
+		this.ticker = ticker;
+	}
+
+	/** Returns whether a failure means that the user lacks a right. */
+	public static boolean isForbidden(RuntimeException failure) {
+		return failure instanceof MongoServerException answer && MongoFailures.isForbidden(answer);
+	}
+
+	/** Creates the collection, with the index that removes unused slots. */
+	public void prepare(MongoDatabase database) {
+		try {
+			outside(database).createIndex(Indexes.ascending("usedAt"),
+					new IndexOptions().expireAfter(RETENTION_DAYS, TimeUnit.DAYS));
+		}
+		catch (MongoServerException ex) {
+			if (!MongoFailures.isForbidden(ex)) {
+				throw ex;
+			}
+			// An administrator may have created the index. This write matches nothing
+			outside(database).updateOne(Filters.eq("_id", ""), USE);
+		}
+	}
+
+	private static MongoCollection<BsonDocument> inside(MongoDatabase database) {
+		return database.getCollection(COLLECTION, BsonDocument.class).withReadPreference(ReadPreference.primary());
+	}
+
+	private static MongoCollection<BsonDocument> outside(MongoDatabase database) {
+		return inside(database).withReadConcern(ReadConcern.LOCAL).withWriteConcern(WriteConcern.MAJORITY);
+	}
+
+	/**
+	 * Reserves a slot for one transaction, without a request.
+	 * @param database the name of the transaction's database
+	 * @param name the stored name of the lock
+	 */
+	public synchronized Slot reserve(String database, String name, long token) {
+		Holder holder = new Holder(database, name, token);
+		Slots slots = this.holders.computeIfAbsent(holder, (key) -> new Slots());
+		int number = slots.reserved.nextClearBit(0);
+		slots.reserved.set(number);
+		Iterator<Slots> oldest = this.holders.values().iterator();
+		while (this.holders.size() > MAX_REMEMBERED && oldest.hasNext()) {
+			if (oldest.next().reserved.isEmpty()) {
+				oldest.remove();
+			}
+		}
+		return new Slot(holder, slots, number);
+	}
+
+	/** The stored name and the token of a lease, for one database. */
+	private record Holder(String database, String name, long token) {
+	}
+
+	/** The slots of one holder. The fence's monitor guards them. */
+	private static final class Slots {
+
+		private final BitSet reserved = new BitSet();
+
+		private final Map<Integer, Long> raisedAt = new HashMap<>();
+
+	}
+
+	/** The document of one transaction. One thread at a time uses it. */
+	public final class Slot {
+
+		private final Holder holder;
+
+		private final Slots slots;
+
+		private final int number;
+
+		private Slot(Holder holder, Slots slots, int number) {
+			this.holder = holder;
+			this.slots = slots;
+			this.number = number;
+		}
+
+		/**
+		 * Raises the token before the first statement of a transaction, and waits for the
+		 * open transactions of former holders.
+		 * @param database the database without a session
+		 * @return {@code false} if a later holder has raised the token
+		 */
+		public boolean raise(MongoDatabase database) {
+			long now = MongoFence.this.ticker.nanos();
+			synchronized (MongoFence.this) {
+				Long raisedAt = this.slots.raisedAt.get(this.number);
+				if (raisedAt != null && now - raisedAt < REMEMBER_NANOS) {
+					return true;
+				}
+			}
+			if (!raiseIn(outside(database))) {
+				return false;
+			}
+			synchronized (MongoFence.this) {
+				this.slots.raisedAt.put(this.number, now);
+			}
+			return true;
+		}
+
+		/**
+		 * Enters with a transaction after {@link #raise}.
+		 * @param database the database with the session of the transaction
+		 * @return {@code false} if the slot does not have the token any more
+		 */
+		public boolean enter(MongoDatabase database) {
+			Bson unchanged = Filters.and(Filters.eq("_id", id(this.number)), Filters.eq("token", this.holder.token()));
+			if (inside(database).updateOne(unchanged, USE).getMatchedCount() == 1) {
+				return true;
+			}
+			synchronized (MongoFence.this) {
+				this.slots.raisedAt.remove(this.number);
+			}
+			return false;
+		}
+
+		/**
+		 * Raises the token within a running transaction, whose snapshot would not show a
+		 * write from outside. Instead of waiting, it fails with a write conflict.
+		 * @param database the database with the session of the transaction
+		 * @return {@code false} if a later holder has raised the token
+		 */
+		public boolean join(MongoDatabase database) {
+			return raiseIn(inside(database));
+		}
+
+		private boolean raiseIn(MongoCollection<BsonDocument> fence) {
+			List<BsonDocument> raise = List.of(BsonDocument.parse(RAISE.formatted(this.holder.token())));
+			Bson others = Filters.and(Filters.gte("_id", id(0)), Filters.lte("_id", id(Integer.MAX_VALUE)),
+					Filters.ne("token", this.holder.token()));
+			BulkWriteResult result = fence.bulkWrite(List.of(
+					new UpdateOneModel<>(Filters.eq("_id", id(this.number)), raise, new UpdateOptions().upsert(true)),
+					new UpdateManyModel<>(others, raise)));
+			return result.getMatchedCount() == result.getModifiedCount();
+		}
+
+		private BsonDocument id(int slot) {
+			return new BsonDocument("lock", new BsonString(this.holder.name())).append("slot", new BsonInt32(slot));
+		}
+
+		/** Frees the slot after its transaction has ended. Call this method once. */
+		public void release() {
+			synchronized (MongoFence.this) {
+				this.slots.reserved.clear(this.number);
+			}
+		}
+
+	}
+
+}

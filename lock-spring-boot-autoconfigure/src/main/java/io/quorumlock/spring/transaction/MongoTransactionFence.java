@@ -1,0 +1,295 @@
+package io.quorumlock.spring.transaction;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoDatabase;
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockName;
+import io.quorumlock.mongodb.MongoFence;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.Ordered;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.PermissionDeniedDataAccessException;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
+import org.springframework.data.mongodb.MongoDatabaseUtils;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Fences the transactions of {@code MongoTransactionManager} that run under a lock.
+ * {@link MongoFence} explains the fence collection. This class decides when a transaction
+ * enters it, by the same rules as {@link TransactionFence}: a new transaction enters with
+ * all locks of its thread, and a running transaction with each lock that is taken.
+ * Read-only transactions and locks with several permits do not enter.
+ * <p>
+ * The requests use the application's client, on the thread of the transaction.
+ * Thread-safe.
+ */
+public final class MongoTransactionFence implements FurtherFence {
+
+	private static final Logger logger = LoggerFactory.getLogger(MongoTransactionFence.class);
+
+	/** The open transactions of each thread that may write, including suspended ones. */
+	private final ThreadLocal<List<Transaction>> open = ThreadLocal.withInitial(ArrayList::new);
+
+	/** Whether the transactions are fenced, for each database that has been prepared. */
+	private final Map<Database, Boolean> prepared = new ConcurrentHashMap<>();
+
+	private final MongoFence fence;
+
+	private final Function<LockName, List<String>> names;
+
+	private final TransactionFence.Delay later;
+
+	private final boolean isRequired;
+
+	/**
+	 * Creates a fence for transactions.
+	 * @param names returns the stored names of a lock
+	 * @param later runs tasks after a few seconds
+	 * @param isRequired whether transactions fail if the user may not write to the fence
+	 * collection. Otherwise, they are not fenced, and a warning says so
+	 */
+	public MongoTransactionFence(MongoFence fence, Function<LockName, List<String>> names, TransactionFence.Delay later,
+			boolean isRequired) {
+		this.fence = fence;
+		this.names = names;
+		this.later = later;
+		this.isRequired = isRequired;
+	}
+
+	/**
+	 * Creates the fence collection in the current database of a factory, unless that has
+	 * already happened.
+	 * @return whether the transactions of that database are fenced
+	 */
+	public boolean prepare(MongoDatabaseFactory factory) {
+		MongoDatabase database = factory.getMongoDatabase();
+		Database key = new Database(factory, database.getName());
+		Boolean known = this.prepared.get(key);
+		if (known != null) {
+			return known;
+		}
+		try {
+			this.fence.prepare(database);
+			this.prepared.put(key, true);
+			return true;
+		}
+		catch (MongoException ex) {
+			if (!MongoFence.isForbidden(ex)) {
+				throw ex;
+			}
+			String message = "MongoDB transactions under a lock cannot be fenced, because the user may not write to "
+					+ "the collection '" + MongoFence.COLLECTION + "'. Grant the role 'readWrite' on the database '"
+					+ database.getName() + "'";
+			if (this.isRequired) {
+				throw new PermissionDeniedDataAccessException(message, ex);
+			}
+			if (this.prepared.put(key, false) == null) {
+				logger.warn("{}, and restart the application", message);
+			}
+			return false;
+		}
+	}
+
+	/**
+	 * Fences a transaction that has just begun with all locks of this thread. If that
+	 * fails, so does the commit: if this method threw, nobody would end the transaction.
+	 */
+	public void begin(MongoDatabaseFactory factory, TransactionExecution execution) {
+		if (execution.isReadOnly() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+			return;
+		}
+		Transaction transaction = new Transaction(factory);
+		this.open.get().add(transaction);
+		TransactionSynchronizationManager.registerSynchronization(transaction);
+		List<Lease> leases = LeaseScope.all()
+			.stream()
+			.filter((lease) -> lease != LeaseScope.unlocked() && lease.permits() == 1)
+			.toList();
+		try {
+			if (!leases.isEmpty() && prepare(factory)) {
+				enter(transaction, leases);
+			}
+		}
+		catch (RuntimeException ex) {
+			transaction.refusal = translate(factory, ex);
+		}
+	}
+
+	private void enter(Transaction transaction, List<Lease> leases) {
+		MongoDatabase outside = transaction.factory.getMongoDatabase();
+		List<Entry> entries = leases.stream()
+			.flatMap((lease) -> transaction.reserve(outside.getName(), lease).stream())
+			.toList();
+		// The first statement takes the snapshot, which must show all raised tokens
+		entries.forEach((entry) -> raise(entry, outside));
+		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
+		for (Entry entry : entries) {
+			if (!entry.slot().enter(inside)) {
+				// Throws if a later holder is the reason
+				raise(entry, outside);
+				throw new ConcurrencyFailureException("The token of lock '" + entry.lease().lock()
+						+ "' was removed from the fence collection. Repeat the transaction");
+			}
+		}
+	}
+
+	private void raise(Entry entry, MongoDatabase outside) {
+		Runnable cancel = this.later.run(() -> logger.warn(
+				"A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
+						+ "holder. It goes on when that transaction ends or MongoDB aborts it, by default after 60 "
+						+ "seconds",
+				entry.lease().lock()));
+		try {
+			if (!entry.slot().raise(outside)) {
+				throw lost(entry.lease());
+			}
+		}
+		finally {
+			cancel.run();
+		}
+	}
+
+	/**
+	 * A role is skipped, because the leader's other transactions would have to wait for
+	 * these transactions.
+	 */
+	@Override
+	public void join(Lease lease) {
+		if (LeaseTransactionListener.isCommitting() || lease.lock().isRole() || lease.permits() != 1) {
+			return;
+		}
+		for (Transaction transaction : this.open.get()) {
+			try {
+				if (!transaction.isSuspended() && prepare(transaction.factory)) {
+					join(transaction, lease);
+				}
+			}
+			catch (RuntimeException ex) {
+				transaction.refusal = translate(transaction.factory, ex);
+				throw transaction.refusal;
+			}
+		}
+	}
+
+	private void join(Transaction transaction, Lease lease) {
+		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
+		for (Entry entry : transaction.reserve(inside.getName(), lease)) {
+			if (!entry.slot().join(inside)) {
+				throw lost(lease);
+			}
+			transaction.joined.add(entry.token());
+		}
+	}
+
+	private static LeaseLostException lost(Lease lease) {
+		return new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
+				"has ended, as a later holder has begun a transaction");
+	}
+
+	private static RuntimeException translate(MongoDatabaseFactory factory, RuntimeException failure) {
+		DataAccessException translated = (failure instanceof MongoException)
+				? factory.getExceptionTranslator().translateExceptionIfPossible(failure) : null;
+		return (translated != null) ? translated : failure;
+	}
+
+	private record Database(MongoDatabaseFactory factory, String name) {
+	}
+
+	/** The token of one stored name in one database. */
+	private record Token(String database, String name, long value) {
+	}
+
+	private record Entry(Lease lease, Token token, MongoFence.Slot slot) {
+	}
+
+	/** An open transaction, which frees its slots when it ends. */
+	private final class Transaction implements TransactionSynchronization {
+
+		private final MongoDatabaseFactory factory;
+
+		private final @Nullable Object session;
+
+		private final List<Entry> entries = new ArrayList<>();
+
+		/** The tokens that this transaction has raised, but not yet committed. */
+		private final Set<Token> joined = new HashSet<>();
+
+		private @Nullable RuntimeException refusal;
+
+		Transaction(MongoDatabaseFactory factory) {
+			this.factory = factory;
+			this.session = TransactionSynchronizationManager.getResource(factory);
+		}
+
+		private boolean isSuspended() {
+			return !Objects.equals(this.session, TransactionSynchronizationManager.getResource(this.factory));
+		}
+
+		/**
+		 * Reserves the slots with which this transaction has yet to enter. It needs none
+		 * if a suspended transaction has joined with the same token. That transaction
+		 * keeps other holders out, and would keep this transaction waiting.
+		 */
+		private List<Entry> reserve(String database, Lease lease) {
+			List<Entry> added = new ArrayList<>();
+			for (String name : MongoTransactionFence.this.names.apply(lease.lock())) {
+				Token token = new Token(database, name, lease.fencingToken().value());
+				if (this.entries.stream().noneMatch((entry) -> entry.token().equals(token))
+						&& MongoTransactionFence.this.open.get()
+							.stream()
+							.noneMatch((other) -> other.joined.contains(token))) {
+					Entry entry = new Entry(lease, token,
+							MongoTransactionFence.this.fence.reserve(database, name, token.value()));
+					this.entries.add(entry);
+					added.add(entry);
+				}
+			}
+			return added;
+		}
+
+		/** Comes first, because other callbacks may begin the next transaction. */
+		@Override
+		public int getOrder() {
+			return Ordered.HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void beforeCommit(boolean readOnly) {
+			if (this.refusal != null) {
+				throw this.refusal;
+			}
+		}
+
+		@Override
+		public void afterCommit() {
+			afterCompletion(STATUS_COMMITTED);
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			if (MongoTransactionFence.this.open.get().remove(this)) {
+				this.entries.forEach((entry) -> entry.slot().release());
+			}
+		}
+
+	}
+
+}
