@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import io.quorumlock.docs.Page.Block;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,8 +54,17 @@ class YamlTests {
 	}
 
 	private static void isBound(PropertySource<?> source) {
-		new Binder(ConfigurationPropertySources.from(source)).bind("lock", Bindable.of(LockProperties.class),
-				new NoUnboundElementsBindHandler(BindHandler.DEFAULT));
+		Binder binder = new Binder(ConfigurationPropertySources.from(source));
+		// The handler remembers what it has bound, and the last call reports the rest
+		AtomicBoolean isLast = new AtomicBoolean();
+		BindHandler strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, (each) -> isLast.get());
+		StoreTypes.load(null)
+			.all()
+			.stream()
+			.forEach((type) -> type.properties()
+				.forEach((prefix, group) -> binder.bind(prefix, Bindable.of(group), strict)));
+		isLast.set(true);
+		binder.bind("lock", Bindable.of(LockProperties.class), strict);
 	}
 
 	private static void isKnown(PropertySource<?> source) {

@@ -7,6 +7,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.lock.LockTimes;
 import io.quorumlock.spring.method.DeclaredNames;

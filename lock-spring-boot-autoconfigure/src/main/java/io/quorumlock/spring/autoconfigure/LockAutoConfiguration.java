@@ -1,11 +1,18 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.Comparator;
+
 import io.quorumlock.quorum.LockPolicy;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
 import io.quorumlock.spring.method.DeclaredNames;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -21,17 +28,28 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
-@Import({ LockEventConfiguration.class, LockManagerConfiguration.class, ReplacedLockManager.class,
-		LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class, ListenerConfiguration.class,
-		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
-		DurationUnitCheck.class, EmptyValues.class, FormerProperties.class, UnknownProperties.class,
-		LockExceptionHandler.class })
+@Import({ LockEventConfiguration.class, StoreConfiguration.class, LockManagerConfiguration.class,
+		ReplacedLockManager.class, LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class,
+		ListenerConfiguration.class, TransactionConfiguration.class, ObserveConfiguration.class,
+		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, FormerProperties.class,
+		UnknownProperties.class, LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 
+	/**
+	 * The settings, with the timeouts of the slowest store. Nothing is known about the
+	 * nodes of an application's own {@link LeaseNodes}, so they get the longer timeouts.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
-	LockSettings lockSettings(LockProperties properties, Environment environment) {
-		return new LockSettings(properties, environment);
+	LockSettings lockSettings(LockProperties properties, Environment environment,
+			ConfigurableListableBeanFactory beans) {
+		NodeTimings timings = StoreTypes.load(beans.getBeanClassLoader())
+			.used(beans, environment)
+			.stream()
+			.map(StoreType::timings)
+			.max(Comparator.comparing(NodeTimings::timeout))
+			.orElse(OnStoreNeeded.hasBean(beans, LeaseNodes.class) ? NodeTimings.DATABASE : NodeTimings.MEMORY);
+		return new LockSettings(properties, environment, timings);
 	}
 
 	@Bean

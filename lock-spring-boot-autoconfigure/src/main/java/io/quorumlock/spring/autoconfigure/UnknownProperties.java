@@ -2,8 +2,9 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
+import java.lang.reflect.Type;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.jspecify.annotations.Nullable;
@@ -63,18 +66,17 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		ConfigurableEnvironment environment = beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
 				ConfigurableEnvironment.class);
+		Map<String, Type> root = root(beanFactory.getBeanClassLoader());
 		Set<String> advice = new TreeSet<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource names) {
 				boolean areVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream().filter(LOCK::isAncestorOf).forEach((name) -> {
-					for (Class<?> root : List.of(LockProperties.class, OnlyInConditions.class)) {
-						if (areVariables) {
-							lookAtVariable(root, name, 1, advice);
-						}
-						else {
-							look(root, name, 1, advice);
-						}
+					if (areVariables) {
+						lookAtVariable(root, name, 1, advice);
+					}
+					else {
+						look(root, name, 1, advice);
 					}
 				});
 			}
@@ -88,21 +90,43 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 		}
 	}
 
-	private static void look(Class<?> group, ConfigurationPropertyName name, int at, Set<String> advice) {
+	/** Returns the properties and groups directly below {@code lock}, of all stores. */
+	private static Map<String, Type> root(@Nullable ClassLoader loader) {
+		Map<String, Type> root = members(LockProperties.class);
+		root.putAll(members(OnlyInConditions.class));
+		for (StoreType store : StoreTypes.load(loader).all()) {
+			store.properties()
+				.forEach((prefix, group) -> root.putAll(
+						prefix.equals("lock") ? members(group) : Map.of(prefix.substring("lock.".length()), group)));
+		}
+		return root;
+	}
+
+	/** Returns the types of a record's components, by their dashed names. */
+	private static Map<String, Type> members(Type group) {
+		Map<String, Type> members = new LinkedHashMap<>();
+		for (RecordComponent each : ((Class<?>) group).getRecordComponents()) {
+			members.put(DataObjectPropertyName.toDashedForm(each.getName()), each.getGenericType());
+		}
+		return members;
+	}
+
+	private static void look(Map<String, Type> group, ConfigurationPropertyName name, int at, Set<String> advice) {
 		if (at >= name.getNumberOfElements()) {
 			return;
 		}
-		RecordComponent found = find(group, name.getElement(at, Form.UNIFORM));
+		Type found = find(group, name.getElement(at, Form.UNIFORM));
 		if (found == null) {
 			advise(group, name, at, advice);
 		}
-		else if (found.getType().isRecord()) {
-			look(found.getType(), name, at + 1, advice);
+		else if (found instanceof Class<?> type && type.isRecord()) {
+			look(members(type), name, at + 1, advice);
 		}
-		else if (found.getGenericType() instanceof ParameterizedType map && found.getType() == Map.class) {
-			look((Class<?>) map.getActualTypeArguments()[1], name, at + 2, advice);
+		else if (found instanceof ParameterizedType map && map.getRawType() == Map.class) {
+			look(members(map.getActualTypeArguments()[1]), name, at + 2, advice);
 		}
-		else if (found.getType() == List.class && at + 1 < name.getNumberOfElements() && !name.isNumericIndex(at + 1)) {
+		else if (found instanceof ParameterizedType list && list.getRawType() == List.class
+				&& at + 1 < name.getNumberOfElements() && !name.isNumericIndex(at + 1)) {
 			throw new InvalidLockPropertyException(name.chop(at + 1).toString(), "", "it is a map, and not a list",
 					"Write '- ' before each value, without a name");
 		}
@@ -113,16 +137,17 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	 * distinguish dashes from dots, so it is reported only inside one of this library's
 	 * groups.
 	 */
-	private static void lookAtVariable(Class<?> group, ConfigurationPropertyName name, int at, Set<String> advice) {
+	private static void lookAtVariable(Map<String, Type> group, ConfigurationPropertyName name, int at,
+			Set<String> advice) {
 		StringBuilder words = new StringBuilder();
 		for (int i = at; i < name.getNumberOfElements(); i++) {
-			RecordComponent found = find(group, words.append(name.getElement(i, Form.UNIFORM)).toString());
+			Type found = find(group, words.append(name.getElement(i, Form.UNIFORM)).toString());
 			if (found != null) {
-				if (found.getType().isRecord()) {
-					lookAtVariable(found.getType(), name, i + 1, advice);
+				if (found instanceof Class<?> type && type.isRecord()) {
+					lookAtVariable(members(type), name, i + 1, advice);
 				}
-				else if (found.getGenericType() instanceof ParameterizedType map && found.getType() == Map.class) {
-					lookAtVariable((Class<?>) map.getActualTypeArguments()[1], name, i + 2, advice);
+				else if (found instanceof ParameterizedType map && map.getRawType() == Map.class) {
+					lookAtVariable(members(map.getActualTypeArguments()[1]), name, i + 2, advice);
 				}
 				return;
 			}
@@ -138,14 +163,16 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 		return property.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT);
 	}
 
-	private static @Nullable RecordComponent find(Class<?> group, String uniform) {
-		return Arrays.stream(group.getRecordComponents())
-			.filter((each) -> each.getName().equalsIgnoreCase(uniform))
+	private static @Nullable Type find(Map<String, Type> group, String uniform) {
+		return group.entrySet()
+			.stream()
+			.filter((each) -> each.getKey().replace("-", "").equalsIgnoreCase(uniform))
+			.map(Map.Entry::getValue)
 			.findFirst()
 			.orElse(null);
 	}
 
-	private static void advise(Class<?> group, ConfigurationPropertyName name, int at, Set<String> advice) {
+	private static void advise(Map<String, Type> group, ConfigurationPropertyName name, int at, Set<String> advice) {
 		int last = name.getNumberOfElements() - 1;
 		String parent = name.chop(at).toString();
 		String close = closest(group, name.getElement(at, Form.UNIFORM));
@@ -164,9 +191,9 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 		}
 	}
 
-	private static String closest(Class<?> group, String wrong) {
-		return Arrays.stream(group.getRecordComponents())
-			.map((each) -> DataObjectPropertyName.toDashedForm(each.getName()))
+	private static String closest(Map<String, Type> group, String wrong) {
+		return group.keySet()
+			.stream()
 			.filter((known) -> known.equals(SYNONYMS.get(wrong)) || isClose(wrong, known.replace("-", "")))
 			.min(Comparator.comparingInt((known) -> distance(wrong, known)))
 			.orElse("");

@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.redis.RedisLockProperties;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -25,14 +27,15 @@ class FormerPropertiesTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
+		.withUserConfiguration(OfRedis.class)
 		.withBean(FakeLockManager.class);
 
 	@Test
 	void renamedPropertyWorksUnlessThatOfTodayIsSet() {
 		this.runner.withPropertyValues("lock.allowSentinel=true")
-			.run((context) -> assertThat(context.getBean(LockProperties.class).allowFailover()).isTrue());
+			.run((context) -> assertThat(context.getBean(RedisLockProperties.class).allowFailover()).isTrue());
 		this.runner.withPropertyValues("lock.allow-sentinel=true", "lock.allow-failover=false")
-			.run((context) -> assertThat(context.getBean(LockProperties.class).allowFailover()).isFalse());
+			.run((context) -> assertThat(context.getBean(RedisLockProperties.class).allowFailover()).isFalse());
 	}
 
 	@Test
@@ -82,6 +85,11 @@ class FormerPropertiesTests {
 		}
 		assertThat(renamed).isEqualTo(FormerProperties.RENAMED);
 		assertThat(removed).isEqualTo(FormerProperties.REMOVED);
+	}
+
+	@EnableConfigurationProperties(RedisLockProperties.class)
+	static class OfRedis {
+
 	}
 
 }

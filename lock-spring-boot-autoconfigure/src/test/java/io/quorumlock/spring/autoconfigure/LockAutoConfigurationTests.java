@@ -15,9 +15,11 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.actuate.LeadershipHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.redis.RedisLockProperties;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
@@ -342,6 +344,7 @@ class LockAutoConfigurationTests {
 		this.runner.withPropertyValues("lock.nodes=redis://user:p1anted-secret@localhost:" + this.closedPort)
 			.run((context) -> {
 				assertThat(context.getBean(LockProperties.class).toString()).doesNotContain("p1anted-secret");
+				assertThat(context.getBean(RedisLockProperties.class).toString()).doesNotContain("p1anted-secret");
 				assertThat(context.getBean(LockConnectionDetails.class).toString()).doesNotContain("p1anted-secret");
 			});
 	}

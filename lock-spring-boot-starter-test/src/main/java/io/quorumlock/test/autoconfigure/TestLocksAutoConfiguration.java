@@ -1,12 +1,11 @@
 package io.quorumlock.test.autoconfigure;
 
-import java.util.List;
-
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.test.TestLocks;
@@ -19,6 +18,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link TestLocks}. It runs
@@ -36,8 +36,7 @@ public final class TestLocksAutoConfiguration {
 	@Bean
 	TestLocks testLocks(LockProperties properties, Environment environment, ApplicationEventPublisher publisher,
 			LockPolicy policy) {
-		List<String> configured = properties.nodes();
-		int nodes = (configured != null && !configured.isEmpty()) ? configured.size() : 1;
+		int nodes = Math.max(1, StoreTypes.load(ClassUtils.getDefaultClassLoader()).votes(properties.nodes()));
 		LockSettings settings = new LockSettings(properties, environment);
 		return new TestLocks(settings.quorum(nodes), nodes, settings::role, publisher::publishEvent, policy);
 	}

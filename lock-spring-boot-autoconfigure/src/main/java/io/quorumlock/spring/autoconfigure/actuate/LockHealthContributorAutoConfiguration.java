@@ -1,12 +1,12 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import java.util.Optional;
+
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.health.HealthIndicatorFactoryBean;
 import io.quorumlock.spring.health.LockHealthIndicator;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -28,22 +28,22 @@ public final class LockHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "lockHealthIndicator", "lockHealthContributor" })
 	static FactoryBean<?> lockHealthContributor(ObjectProvider<LockManager> lockManager,
-			ObjectProvider<LockSettings> settings, ConfigurableListableBeanFactory beans) {
+			ConfigurableListableBeanFactory beans) {
 		return new HealthIndicatorFactoryBean(() -> {
-			LockSettings known = settings.getIfAvailable();
-			return new LockHealthIndicator(lockManager.getObject(), (known != null) ? known.failover() : null,
-					() -> conflict(beans));
+			LockManager manager = lockManager.getObject();
+			return new LockHealthIndicator(manager, nodes(beans).map(ConnectedNodes::failover).orElse(null),
+					() -> nodes(beans).map(ConnectedNodes::conflict).orElse(null));
 		});
 	}
 
 	/**
-	 * Returns the conflict with another instance, if any. It looks only at a bean that
-	 * already exists, so that a health check never connects to an unused store.
+	 * Returns the nodes only if their bean already exists, so that a health check never
+	 * connects to an unused store.
 	 */
-	private static @Nullable String conflict(ConfigurableListableBeanFactory beans) {
+	private static Optional<ConnectedNodes> nodes(ConfigurableListableBeanFactory beans) {
 		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
-		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes) ? nodes.conflict()
-				: null;
+		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes) ? Optional.of(nodes)
+				: Optional.empty();
 	}
 
 }

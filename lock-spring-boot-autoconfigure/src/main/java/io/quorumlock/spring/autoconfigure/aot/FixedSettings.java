@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.jdbc.StoreKind;
+import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -52,10 +52,13 @@ final class FixedSettings {
 
 	private final Binder binder;
 
+	private final StoreTypes types;
+
 	FixedSettings(ConfigurableListableBeanFactory beans, Environment environment) {
 		this.beans = beans;
 		this.environment = environment;
 		this.binder = Binder.get(environment);
+		this.types = StoreTypes.load(beans.getBeanClassLoader());
 	}
 
 	/**
@@ -71,21 +74,20 @@ final class FixedSettings {
 	}
 
 	/**
-	 * Returns the effect of each property on the beans that were built. If no database
-	 * could be chosen at build time, the beans are those for Redis, whose servers can
-	 * then be listed at run time.
+	 * Returns the effect of each property on the beans that were built. If no store could
+	 * be chosen at build time, the beans are those for Redis, whose servers can then be
+	 * listed at run time.
 	 */
 	Map<String, String> built() {
-		return effects(
-				has(this.beans, DatabaseNode.class) ? StoreKind.of(this.beans, this.environment) : StoreKind.REDIS);
+		return effects(this.types.used(this.beans, this.environment));
 	}
 
 	/** Returns the effect that each property asks for at run time. */
 	Map<String, String> wanted() {
-		return effects(StoreKind.of(this.beans, this.environment));
+		return effects(this.types.wanted(this.beans, this.environment));
 	}
 
-	private Map<String, String> effects(StoreKind kind) {
+	private Map<String, String> effects(List<StoreType> stores) {
 		Map<String, String> effects = new LinkedHashMap<>();
 		boolean isEnabled = !Boolean.FALSE.equals(flag(ENABLED));
 		effects.put(ENABLED, isEnabled ? "running with locks" : "running without locks");
@@ -94,14 +96,15 @@ final class FixedSettings {
 		}
 		boolean hasStore = has(this.beans, ConnectedNodes.class);
 		if (hasStore) {
-			effects.put(NODES, kind.description());
+			effects.put(NODES, StoreTypes.describe(stores));
 		}
-		if (StoreKind.hasDataSource(this.beans)) {
+		if (DatabaseStoreType.hasDataSource(this.beans)) {
+			boolean databaseVotes = hasStore && stores.stream().anyMatch(DatabaseStoreType.class::isInstance);
 			boolean hasUrl = !text(URL).isEmpty();
-			if (hasStore && kind != StoreKind.REDIS) {
+			if (databaseVotes) {
 				effects.put(URL, hasUrl ? "locks in the database of that URL" : "locks in its DataSource");
 			}
-			effects.put(FENCE, fence(hasStore && kind == StoreKind.DATABASE && !hasUrl));
+			effects.put(FENCE, fence(databaseVotes && stores.size() == 1 && !hasUrl));
 		}
 		effects.put(MODE, text(MODE).equals("observe") ? "observing locks" : "enforcing locks");
 		effects.put(SHEDLOCK,
@@ -121,10 +124,9 @@ final class FixedSettings {
 	/** Returns the value of a property, without the secrets that a URL may contain. */
 	String shown(String property) {
 		if (property.equals(NODES)) {
-			return this.binder.bind(NODES, Bindable.listOf(String.class))
-				.orElseGet(List::of)
+			return this.types.entries(StoreTypes.nodes(this.environment))
 				.stream()
-				.map((node) -> node.equals(DatabaseNode.NAME) ? node : "redis://…")
+				.map((entry) -> entry.type().example())
 				.collect(Collectors.joining(","));
 		}
 		return (property.equals(URL) && !text(URL).isEmpty()) ? "jdbc:…" : text(property);

@@ -4,7 +4,6 @@ import java.util.function.BooleanSupplier;
 
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 
 /** Translates the properties into the settings of a node that is a database. */
@@ -13,7 +12,7 @@ final class DatabaseSettings {
 	private DatabaseSettings() {
 	}
 
-	static JdbcNodeSettings of(LockProperties.Jdbc properties, LockSettings settings, BooleanSupplier isEmbedded) {
+	static JdbcNodeSettings of(JdbcLockProperties properties, LockSettings settings, BooleanSupplier isEmbedded) {
 		boolean create = switch (properties.initializeSchema()) {
 			case ALWAYS -> true;
 			case EMBEDDED -> isEmbedded.getAsBoolean();
@@ -27,7 +26,7 @@ final class DatabaseSettings {
 	}
 
 	/** Returns the table prefix, after checking that it is safe to put into SQL. */
-	static String prefix(LockProperties.Jdbc properties) {
+	static String prefix(JdbcLockProperties properties) {
 		try {
 			return JdbcNodeSettings.defaults().withTables(properties.tablePrefix(), false).tablePrefix();
 		}

@@ -3,7 +3,6 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -19,13 +18,13 @@ record JdbcUrl(String url, Map<String, String> properties) {
 	static final String PROPERTY = "lock.jdbc.url";
 
 	/** Returns the value of {@code lock.jdbc.url}, or {@code null} if it is not set. */
-	static @Nullable JdbcUrl of(LockProperties.Jdbc properties) {
+	static @Nullable JdbcUrl of(JdbcLockProperties properties) {
 		String url = properties.url();
 		return StringUtils.hasText(url) ? new JdbcUrl(url.strip(), Map.of()).withLogin(properties) : null;
 	}
 
 	/** Adds the user and the password of {@code lock.jdbc}, as far as they are set. */
-	JdbcUrl withLogin(LockProperties.Jdbc login) {
+	JdbcUrl withLogin(JdbcLockProperties login) {
 		Map<String, String> all = new HashMap<>(this.properties);
 		if (StringUtils.hasLength(login.username())) {
 			all.put("user", login.username());

@@ -10,7 +10,6 @@ import java.util.Locale;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
 
@@ -29,11 +28,11 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration
 @ConditionalOnClass(Flyway.class)
-@EnableConfigurationProperties(LockProperties.class)
+@EnableConfigurationProperties(JdbcLockProperties.class)
 public final class LockFlywayAutoConfiguration {
 
 	@Bean
-	static BeanPostProcessor lockTablesFlywayBaseline(ObjectProvider<LockProperties> properties) {
+	static BeanPostProcessor lockTablesFlywayBaseline(ObjectProvider<JdbcLockProperties> properties) {
 		return new BeanPostProcessor() {
 
 			@Override
@@ -41,7 +40,7 @@ public final class LockFlywayAutoConfiguration {
 				if (bean instanceof Flyway flyway && !flyway.getConfiguration().isBaselineOnMigrate()) {
 					Configuration settings = flyway.getConfiguration();
 					if (settings.getDataSource() != null
-							&& hasOnlyLocks(settings.getDataSource(), properties.getObject().jdbc().tablePrefix())) {
+							&& hasOnlyLocks(settings.getDataSource(), properties.getObject().tablePrefix())) {
 						// A baseline below the first migration lets all migrations run
 						return Flyway.configure(settings.getClassLoader())
 							.configuration(settings)

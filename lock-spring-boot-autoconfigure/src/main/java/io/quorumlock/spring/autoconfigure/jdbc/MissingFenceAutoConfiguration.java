@@ -3,7 +3,6 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +14,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -41,7 +41,8 @@ public final class MissingFenceAutoConfiguration {
 		Boolean wanted = properties.fenceTransactions();
 		boolean hasDataSource = !new DataSourceBeans(beans).isEmpty();
 		if (wanted == null) {
-			if (hasDataSource && JdbcUrl.of(properties.jdbc()) != null && has(beans, DatabaseNode.class)) {
+			if (hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
+					&& has(beans, DatabaseNode.class)) {
 				logger.warn("Transactions under a lock are not fenced, because 'lock.jdbc.url' may name another "
 						+ "database than the DataSource does. Set 'lock.fence-transactions' to true to fence them, or "
 						+ "to false to accept that");

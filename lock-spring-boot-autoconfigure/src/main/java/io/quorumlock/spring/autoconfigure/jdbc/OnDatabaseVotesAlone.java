@@ -2,6 +2,8 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import java.util.List;
 
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
+
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -13,7 +15,7 @@ class OnDatabaseVotesAlone extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		List<String> nodes = StoreKind.nodes(context.getEnvironment());
+		List<String> nodes = StoreTypes.nodes(context.getEnvironment());
 		int others = (nodes != null) ? nodes.size() - 1 : 0;
 		return new ConditionOutcome(others == 0,
 				ConditionMessage.forCondition("Locks in the database").because(others + " other nodes vote"));

@@ -6,9 +6,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,14 +27,14 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration
 @ConditionalOnClass(JdbcLeaseNode.class)
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
-@EnableConfigurationProperties(LockProperties.class)
+@EnableConfigurationProperties(JdbcLockProperties.class)
 @Lazy
 public final class OtherDatabaseAutoConfiguration {
 
 	@Bean
 	@ConditionalOnClass(name = { OnLockDataSource.BUILDER, OnLockDataSource.SPRING_JDBC })
 	OtherStore.Finder lockOtherDatabases(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
-			LockProperties properties) {
+			JdbcLockProperties properties) {
 		return () -> {
 			DatabaseNode database = node.getIfAvailable();
 			DataSource voting = (database instanceof ApplicationDatabase own) ? own.dataSource() : null;
@@ -45,7 +43,7 @@ public final class OtherDatabaseAutoConfiguration {
 				.stream()
 				.filter((bean) -> !bean.getValue().equals(voting))
 				.<OtherStore>map((bean) -> new OtherDatabase(bean.getKey(), bean.getValue(),
-						DatabaseSettings.prefix(properties.jdbc()), database != null))
+						DatabaseSettings.prefix(properties), database != null))
 				.toList();
 		};
 	}
@@ -57,17 +55,17 @@ public final class OtherDatabaseAutoConfiguration {
 	 */
 	@Bean
 	OtherStore.Finder lockOtherDatabasesByUrl(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
-			LockProperties properties) {
+			JdbcLockProperties properties) {
 		return () -> {
 			DatabaseNode database = node.getIfAvailable();
-			JdbcUrl configured = JdbcUrl.of(properties.jdbc());
+			JdbcUrl configured = JdbcUrl.of(properties);
 			if (database instanceof UrlDatabase && configured == null) {
 				return List.of();
 			}
 			JdbcUrl other = (configured != null && database == null) ? configured : r2dbc(beans);
 			DataSource dataSource = (other != null) ? DriverDataSource.find(other, beans.getBeanClassLoader()) : null;
 			return (dataSource != null) ? List.of(new OtherDatabase(String.valueOf(other), dataSource,
-					DatabaseSettings.prefix(properties.jdbc()), database != null)) : List.of();
+					DatabaseSettings.prefix(properties), database != null)) : List.of();
 		};
 	}
 

@@ -14,7 +14,6 @@ import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
@@ -31,6 +30,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -48,6 +48,7 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @Conditional({ OnTransactionsFenced.class, OnAnyDataSource.class })
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
+@EnableConfigurationProperties(JdbcLockProperties.class)
 public final class TransactionFenceAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionFenceAutoConfiguration.class);
@@ -59,8 +60,8 @@ public final class TransactionFenceAutoConfiguration {
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	@Bean
-	Fence lockFence(LockProperties properties) {
-		return new Fence(properties.jdbc().tablePrefix());
+	Fence lockFence(JdbcLockProperties properties) {
+		return new Fence(properties.tablePrefix());
 	}
 
 	@Bean

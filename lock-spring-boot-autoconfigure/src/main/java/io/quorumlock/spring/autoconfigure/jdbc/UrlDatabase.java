@@ -1,17 +1,15 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
-import io.quorumlock.node.set.NodeSetGuard;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
+import io.quorumlock.spring.autoconfigure.node.StoreChoice;
+import io.quorumlock.spring.autoconfigure.node.StoreContext;
 import io.quorumlock.spring.autoconfigure.node.SupportedStores;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.time.Ticker;
-import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,18 +26,18 @@ final class UrlDatabase implements DatabaseNode {
 
 	private final JdbcNodeSettings settings;
 
-	private final Ticker ticker;
+	private final StoreChoice choice;
 
-	UrlDatabase(JdbcUrl target, @Nullable ClassLoader classLoader, LockProperties properties, LockSettings settings,
-			Ticker ticker) {
+	UrlDatabase(JdbcUrl target, @Nullable ClassLoader classLoader, JdbcLockProperties properties, LockSettings settings,
+			StoreChoice choice) {
 		DriverDataSource found = DriverDataSource.find(target, classLoader);
 		if (found == null) {
 			requireWellFormed(target, classLoader);
-			throw withoutDriver(target, JdbcUrl.of(properties.jdbc()) != null);
+			throw withoutDriver(target, JdbcUrl.of(properties) != null);
 		}
 		this.dataSource = found;
-		this.settings = DatabaseSettings.of(properties.jdbc(), settings, () -> target.url().startsWith("jdbc:h2:mem:"));
-		this.ticker = ticker;
+		this.settings = DatabaseSettings.of(properties, settings, () -> target.url().startsWith("jdbc:h2:mem:"));
+		this.choice = choice;
 	}
 
 	/**
@@ -75,11 +73,16 @@ final class UrlDatabase implements DatabaseNode {
 	}
 
 	@Override
-	public Connection connect(NodeSetGuard guard, Timers timers) {
+	public StoreChoice choice() {
+		return this.choice;
+	}
+
+	@Override
+	public Connection connect(StoreContext context) {
 		JdbcLeaseNode node = new JdbcLeaseNode(this.dataSource.target().address(NAME), this.dataSource, this.settings,
-				guard, this.ticker, timers);
+				context.guard(), context.ticker(), context.timers());
 		node.start().toCompletableFuture().join();
-		return new Connection(node, "", node::close);
+		return new Connection(List.of(node), "", node::close);
 	}
 
 }

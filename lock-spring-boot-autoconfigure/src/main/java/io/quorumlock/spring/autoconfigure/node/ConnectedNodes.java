@@ -1,18 +1,26 @@
 package io.quorumlock.spring.autoconfigure.node;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -20,65 +28,110 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotationAwareOrderComparator;
+import org.springframework.core.env.Environment;
+
 /**
- * The nodes of the application's store, after they have been told to connect. A node is
- * one database or Redis server. This bean checks the nodes at startup, and closes them
+ * The nodes of the application's store, after they have been told to connect. A node is a
+ * server or cluster with one vote. This bean checks the nodes at startup, and closes them
  * when the application context closes.
  */
 public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectedNodes.class);
 
-	private final List<LeaseNode> nodes;
+	private final List<LeaseNode> nodes = new ArrayList<>();
+
+	/** The type of each node, by the name of the node. */
+	private final Map<String, StoreType> types = new HashMap<>();
+
+	/** The connections, the most recent first. */
+	private final Deque<Store.Connection> connections = new ArrayDeque<>();
+
+	private final List<Store> stores;
 
 	private final QuorumSettings settings;
 
-	private final Timers timers;
-
 	private final Duration maxClockSkew;
-
-	private final NodeSetGuard guard;
 
 	private final StoreWatch watch;
 
-	private final Runnable close;
+	private final StoreContext context;
 
-	private final Ticker ticker;
-
-	public ConnectedNodes(List<? extends LeaseNode> nodes, QuorumSettings settings, Timers timers,
-			Duration maxClockSkew, NodeSetGuard guard, StoreWatch watch, Ticker ticker, Runnable close) {
-		this.nodes = List.copyOf(nodes);
-		this.settings = settings;
-		this.timers = timers;
-		this.maxClockSkew = maxClockSkew;
-		this.guard = guard;
-		this.watch = watch;
-		this.close = close;
-		this.ticker = ticker;
+	private ConnectedNodes(List<Store> stores, Supplier<Stream<OtherStore.Finder>> others, LockProperties properties,
+			LockSettings settings, Ticker ticker) {
+		int votes = stores.stream().mapToInt(Store::votes).sum();
+		boolean isStarted = stores.stream().anyMatch(Store::isStartedForApplication);
+		this.stores = stores;
+		this.settings = settings.quorum(votes, isStarted);
+		this.maxClockSkew = settings.maxClockSkew();
+		Member member = settings.member(this.settings);
+		NodeSetGuardSettings guard = stores.get(0).guardSettings(member, settings.refusesConflicts());
+		if (votes > 1) {
+			guard = NodeSetGuardSettings.of(member, guard.format(), this.settings.quorum(),
+					settings.refusesConflicts());
+		}
+		this.watch = new StoreWatch(isStarted ? Stream.empty() : others.get(), properties, settings, this.settings,
+				ticker);
+		this.context = new StoreContext(this.watch.inform(guard), ticker);
 	}
 
 	/**
-	 * Logs where the locks are kept, and checks whether the store can be used. Depending
-	 * on the problem and the mode, an unusable store is reported with a warning, or the
+	 * Connects to the {@link Store} beans, logs where the locks are kept, and checks
+	 * whether the store can be used. Depending on the problem and on
+	 * {@code lock.startup-check}, an unusable store is reported with a warning, or the
 	 * nodes are closed and an exception is thrown.
-	 * @param remarks see {@link DatabaseNode.Connection#remarks()}
 	 */
-	public ConnectedNodes checked(StartupCheck mode, StoreChoice choice, String remarks) {
-		String names = String.join(", ", this.nodes.stream().map(LeaseNode::name).toList());
-		logger.info("Locks: {}, because {}{}. Namespace: {}", names, choice.reason(), remarks,
-				this.settings.namespace());
-		try {
-			if (choice.isImplicit()) {
-				this.watch.requireSameStore(this.guard, (choice == StoreChoice.REDIS) ? names : DatabaseNode.NAME);
+	public static ConnectedNodes connect(ConfigurableListableBeanFactory beans, Environment environment,
+			LockProperties properties, LockSettings settings, Ticker ticker) {
+		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
+		List<StoreType> used = known.used(beans, environment);
+		for (StoreType type : known.listed(properties.nodes())) {
+			if (!used.contains(type)) {
+				throw type.missing();
 			}
-			this.watch.start(this.guard, this.timers);
-			new QuorumCheck(mode).report(this);
-			return this;
+		}
+		Map<Store, StoreType> types = new LinkedHashMap<>();
+		used.forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
+		List<Store> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
+		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(OtherStore.Finder.class)::stream,
+				properties, settings, ticker);
+		try {
+			stores.forEach((store) -> nodes.add(store, Objects.requireNonNull(types.get(store))));
+			nodes.check(properties.startupCheck(), known, used.get(0));
+			return nodes;
 		}
 		catch (RuntimeException ex) {
-			close();
+			nodes.close();
 			throw ex;
 		}
+	}
+
+	private void add(Store store, StoreType type) {
+		Store.Connection connection = store.connect(this.context);
+		this.connections.push(connection);
+		this.nodes.addAll(connection.nodes());
+		connection.nodes().forEach((node) -> this.types.put(node.name(), type));
+	}
+
+	private void check(StartupCheck mode, StoreTypes known, StoreType first) {
+		StoreChoice choice = this.stores.get(0).choice();
+		String names = this.nodes.stream().map(LeaseNode::name).collect(Collectors.joining(", "));
+		String remarks = this.connections.stream().map(Store.Connection::remarks).collect(Collectors.joining());
+		logger.info("Locks: {}, because {}{}. Namespace: {}", names, choice.reason(), remarks,
+				this.settings.namespace());
+		if (choice.isImplicit()) {
+			this.watch.requireSameStore(this.context.guard(),
+					Objects.requireNonNullElse(first.entryOf(names), first.example()), known);
+		}
+		this.watch.start(this.context.guard(), timers());
+		new QuorumCheck(mode).report(this);
+	}
+
+	/** Returns what a failover may do to locks, or {@code null} if no store says so. */
+	public @Nullable String failover() {
+		return this.stores.stream().map(Store::failover).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	/**
@@ -86,7 +139,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	 * conflict with another instance is known.
 	 */
 	public @Nullable String conflict() {
-		return this.guard.conflict();
+		return this.context.guard().conflict();
 	}
 
 	@Override
@@ -94,19 +147,19 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		List<String> warnings = new ArrayList<>();
 		this.nodes.forEach((node) -> node.losesTextsIn()
 			.ifPresent((event) -> warnings.add(node.name() + " may lose the pause in " + event)));
-		List<String> older = this.guard.olderInstances();
+		List<String> older = this.context.guard().olderInstances();
 		if (!older.isEmpty()) {
 			warnings.add("Instances of version 0.2 know no pause, and still run the job: " + String.join(", ", older));
 		}
-		else if (this.guard.nodeSet().nodes().values().stream().allMatch(DatabaseNode.NAME::equals)) {
-			warnings.add("Instances of version 0.2 know no pause; a database does not show whether any are left");
+		else {
+			this.stores.forEach((store) -> warnings.addAll(store.pauseWarnings(this.context.guard())));
 		}
 		return warnings;
 	}
 
 	@Override
 	public List<LeaseNode> nodes() {
-		return this.nodes;
+		return List.copyOf(this.nodes);
 	}
 
 	@Override
@@ -116,23 +169,17 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	@Override
 	public Timers timers() {
-		return this.timers;
+		return this.context.timers();
 	}
 
-	/**
-	 * Returns the names of the nodes that are databases. They are recognized by their
-	 * package, because the application may lack the JDBC module.
-	 */
-	Set<String> databases() {
-		return this.nodes.stream()
-			.filter((node) -> node.getClass().getName().startsWith("io.quorumlock.jdbc."))
-			.map(LeaseNode::name)
-			.collect(Collectors.toSet());
+	/** Returns the type of each node, by the name of the node. */
+	Map<String, StoreType> types() {
+		return this.types;
 	}
 
 	/** Asks all nodes, and returns the problem of each unusable node by its name. */
 	Map<String, NodeProblem> problems() {
-		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), this.timers, this.ticker)
+		return new NodeInspection(this.maxClockSkew, this.settings.restartGuard(), timers(), this.context.ticker())
 			.problems(this.nodes);
 	}
 
@@ -143,7 +190,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	 */
 	Map<String, NodeProblem> problemsAfter(Duration pause) {
 		CompletableFuture<Void> over = new CompletableFuture<>();
-		this.timers.schedule(pause.toNanos(), () -> over.complete(null));
+		timers().schedule(pause.toNanos(), () -> over.complete(null));
 		over.join();
 		return problems();
 	}
@@ -151,7 +198,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	@Override
 	public void close() {
 		this.watch.close();
-		this.close.run();
+		this.connections.forEach((connection) -> connection.close().run());
+		this.context.close();
 	}
 
 }

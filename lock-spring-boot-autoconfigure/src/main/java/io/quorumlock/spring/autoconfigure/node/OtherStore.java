@@ -13,9 +13,9 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * A database or Redis server to which the application has a connection, and in which
- * other instances might keep the same locks. {@link StoreWatch} searches these stores to
- * detect instances that have chosen a different store.
+ * A store to which the application has a connection, and in which other instances might
+ * keep the same locks. {@link StoreWatch} searches these stores to detect instances that
+ * have chosen a different store.
  */
 public interface OtherStore {
 

@@ -51,11 +51,11 @@ record QuorumCheck(StartupCheck mode) {
 		}
 		boolean needsScript = problems.values().stream().anyMatch((problem) -> problem.script() != null);
 		if (this.mode == StartupCheck.FAIL || needsScript) {
-			throw new UnusableNodesException(count, quorum, problems, nodes.databases());
+			throw new UnusableNodesException(count, quorum, problems, nodes.types());
 		}
 		if (!isUndecided(count, quorum, problems)) {
 			logger.warn("{}. The application starts, but calls that need a lock fail until the store is usable",
-					UnusableNodesException.message(count, quorum, problems, nodes.databases()));
+					UnusableNodesException.message(count, quorum, problems, nodes.types()));
 		}
 	}
 

@@ -1,38 +1,20 @@
 package io.quorumlock.spring.autoconfigure.node;
 
-/** The reason why a store was chosen, as the "Locks:" line at startup gives it. */
-public enum StoreChoice {
+/**
+ * The reason why a store was chosen.
+ *
+ * @param reason the words after "because" in the "Locks:" line at startup
+ * @param isImplicit whether the library has chosen the store by itself. Such a choice
+ * fails the startup if other instances use a different store
+ */
+public record StoreChoice(String reason, boolean isImplicit) {
 
-	LISTED("'lock.nodes' says so"),
+	/** The store is listed in {@code lock.nodes}. */
+	public static final StoreChoice LISTED = new StoreChoice("'lock.nodes' says so", false);
 
-	CONNECTION_DETAILS("a bean with connection details says so"),
-
-	REDIS("that is the Redis of the application. To keep them elsewhere, set 'lock.nodes'; the value "
-			+ "'datasource' stands for the application's database"),
-
-	DATABASE("the application has a DataSource and no Redis. To keep them elsewhere, set 'lock.nodes'"),
-
-	JDBC_URL("'lock.jdbc.url' says so"),
-
-	R2DBC("that is the R2DBC database of the application, which has no Redis. To keep them elsewhere, set "
-			+ "'lock.nodes' or 'lock.jdbc.url'");
-
-	private final String reason;
-
-	StoreChoice(String reason) {
-		this.reason = reason;
-	}
-
-	/**
-	 * Returns whether the store was chosen without {@code lock.nodes} or a bean with
-	 * connection details.
-	 */
-	boolean isImplicit() {
-		return this != LISTED && this != CONNECTION_DETAILS;
-	}
-
-	String reason() {
-		return this.reason;
+	/** Returns a choice that the library has made by itself. */
+	public static StoreChoice implicit(String reason) {
+		return new StoreChoice(reason, true);
 	}
 
 }

@@ -74,7 +74,7 @@ public final class StoreWatch implements AutoCloseable {
 	private final Ticker ticker;
 
 	/** Runs the first search, and waits for it for at most {@link #TIMEOUT}. */
-	public StoreWatch(Stream<OtherStore.Finder> finders, LockProperties properties, LockSettings settings,
+	StoreWatch(Stream<OtherStore.Finder> finders, LockProperties properties, LockSettings settings,
 			QuorumSettings quorum, Ticker ticker) {
 		this.properties = properties;
 		this.ticker = ticker;
@@ -100,7 +100,7 @@ public final class StoreWatch implements AutoCloseable {
 	 * applications may be unrelated. The same holds if {@code lock.nodes} is set and
 	 * {@code lock.node-set-conflict} is {@code warn}.
 	 */
-	public NodeSetGuardSettings inform(NodeSetGuardSettings guard) {
+	NodeSetGuardSettings inform(NodeSetGuardSettings guard) {
 		boolean isAccepted = this.properties.nodes() != null
 				&& this.properties.nodeSetConflict() == NodeSetConflict.WARN;
 		return guard.withOtherStores(() -> this.stores.stream()
@@ -114,27 +114,23 @@ public final class StoreWatch implements AutoCloseable {
 	 * the store of other instances. A rolling update then stops while the old instances
 	 * are still serving.
 	 */
-	void requireSameStore(NodeSetGuard guard, String own) {
+	void requireSameStore(NodeSetGuard guard, String own, StoreTypes types) {
 		PeerNodeSet other = guard.obstacle();
 		if (other == null || !this.isNamed || !(other.elsewhere() || other.quorum() > 1)) {
 			return;
 		}
-		List<String> theirs = other.nodes().values().stream().map(StoreWatch::uri).sorted().toList();
+		List<String> theirs = other.nodes().values().stream().map(types::entryOf).sorted().toList();
 		String stay = String.join(",", theirs);
-		String remedy = stay.equals(uri(own))
+		String remedy = stay.equals(own)
 				? "Let both instances use the same server and the same database; see @LockDataSource"
-				: "To keep them there, set 'lock.nodes=" + stay + "'" + (theirs.contains(uri(own)) ? ""
-						: ". To move them, first roll out 'lock.nodes=" + stay + "," + uri(own) + "'");
+				: "To keep them there, set 'lock.nodes=" + stay + "'" + (theirs.contains(own) ? ""
+						: ". To move them, first roll out 'lock.nodes=" + stay + "," + own + "'");
 		throw InvalidLockPropertyException.notSet("lock.nodes",
 				"instance " + other.instance() + " keeps the same locks in '" + stay
-						+ "' and this one would keep them in '" + uri(own) + "', so that both could hold the same lock",
+						+ "' and this one would keep them in '" + own + "', so that both could hold the same lock",
 				remedy + ". Add to each URI the password that it needs. The page 'Upgrading and changing the store' "
 						+ "of the reference has all steps. If the other instance is the one that uses the wrong "
 						+ "store, stop it. An instance that was killed stays registered for up to three minutes");
-	}
-
-	private static String uri(String node) {
-		return node.equals(DatabaseNode.NAME) ? node : "redis://" + node;
 	}
 
 	/** Starts the repeated search. Called once the nodes are connected. */

@@ -65,7 +65,7 @@ public final class UnsupportedStoreCheck implements SmartInitializingSingleton {
 			return;
 		}
 		if (Stream.of(this.beans.getBeanDefinitionNames()).anyMatch(this::needsLocks)) {
-			throw new UnusableNodesException(count, quorum, unsupported, nodes.databases());
+			throw new UnusableNodesException(count, quorum, unsupported, nodes.types());
 		}
 		logger.warn("No lock can ever be granted, because the database is not supported. The application starts "
 				+ "because no bean is known to need a lock. {}", SupportedStores.ADVICE);

@@ -2,7 +2,6 @@ package io.quorumlock.spring.autoconfigure.node;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.quorumlock.node.NodeProblem;
@@ -21,27 +20,28 @@ class UnusableNodesException extends RuntimeException {
 	/** The problem of each unusable node, by the name of the node. */
 	final transient Map<String, NodeProblem> problems;
 
-	/** The names of the nodes that are databases. All other nodes are Redis servers. */
-	final transient Set<String> databases;
+	/** The type of each node, by the name of the node. */
+	final transient Map<String, StoreType> types;
 
-	UnusableNodesException(int nodes, int needed, Map<String, NodeProblem> problems, Set<String> databases) {
-		super(message(nodes, needed, problems, databases));
-		this.summary = summary(nodes, needed, problems, databases);
+	UnusableNodesException(int nodes, int needed, Map<String, NodeProblem> problems, Map<String, StoreType> types) {
+		super(message(nodes, needed, problems, types));
+		this.summary = summary(nodes, needed, problems, types);
 		this.problems = new LinkedHashMap<>(problems);
-		this.databases = Set.copyOf(databases);
+		this.types = Map.copyOf(types);
 	}
 
-	static String message(int nodes, int needed, Map<String, NodeProblem> problems, Set<String> databases) {
+	static String message(int nodes, int needed, Map<String, NodeProblem> problems, Map<String, StoreType> types) {
 		String reasons = problems.entrySet()
 			.stream()
 			.map((entry) -> entry.getKey() + " (" + entry.getValue().reason() + ")")
 			.collect(Collectors.joining(", "));
-		return summary(nodes, needed, problems, databases) + ((nodes == 1) ? ": " : ". Unusable: ") + reasons;
+		return summary(nodes, needed, problems, types) + ((nodes == 1) ? ": " : ". Unusable: ") + reasons;
 	}
 
-	private static String summary(int nodes, int needed, Map<String, NodeProblem> problems, Set<String> databases) {
+	private static String summary(int nodes, int needed, Map<String, NodeProblem> problems,
+			Map<String, StoreType> types) {
 		if (nodes == 1) {
-			return (databases.isEmpty() ? "The Redis server" : "The database") + " cannot be used for locks";
+			return types.values().iterator().next().subject() + " cannot be used for locks";
 		}
 		int usable = nodes - problems.size();
 		return "Locks need " + needed + " of the store's " + nodes + " servers, but "

@@ -1,6 +1,7 @@
 /**
- * Checks the store when the application starts, whether it is a database, Redis or both.
- * Internal: may change in any version.
+ * Chooses the stores, connects to them and checks them when the application starts. Each
+ * kind of store joins through {@code StoreType} and {@code Store}. Internal: may change
+ * in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.node;

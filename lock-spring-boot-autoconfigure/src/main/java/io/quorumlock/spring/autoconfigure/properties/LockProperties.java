@@ -26,21 +26,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * not set, the library uses the database of 'lock.jdbc.url'. Without that property, it
  * uses the Redis of 'spring.data.redis' if the application has Spring Data Redis, and
  * otherwise the application's database.
- * @param username User name for the Redis servers in 'lock.nodes' whose URI contains no
- * credentials. Requires 'lock.password'. If not set, the default user of Redis is used.
- * @param password Password for the Redis servers in 'lock.nodes' whose URI contains no
- * credentials. If not set, no password is sent to these servers.
- * @param ssl TLS for the Redis servers in 'lock.nodes'.
- * @param allowFailover Whether to accept a Redis that can fail over to a replica. Enable
- * it for a managed service with replicas, for Sentinel and for Redis Cluster. A failover
- * can lose locks, so that two instances hold the same lock for a while; see
- * 'lock.replicas'.
- * @param replicas Number of Redis replicas that must confirm a lock before it is granted.
- * Set it to the number of all replicas, so that a failover loses no lock. No lock is
- * granted or renewed while fewer replicas are available.
- * @param parts Number of hash slots of a Redis Cluster over which the locks are spread by
- * their names. Raise it if one shard cannot handle all locks. All instances must use the
- * same value.
  * @param startupCheck What to do if the store cannot grant locks when the application
  * starts, for example because it is down. Unless the value is 'none', missing tables or
  * missing grants on them stop the application in any case.
@@ -121,14 +106,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clockDrift Safety margin for clocks that run at different rates.
  * @param retry Pauses between the attempts to acquire a lock that is taken.
  * @param audit Where audit events are kept.
- * @param jdbc Settings for keeping locks in a database.
  * @param leader Settings for leader election.
  * @param shedlock Settings for migrating from ShedLock.
  */
 @ConfigurationProperties("lock")
 public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable List<String> nodes,
-		@Nullable String username, @Nullable String password, @DefaultValue Ssl ssl,
-		@DefaultValue("false") boolean allowFailover, @DefaultValue("0") int replicas, @DefaultValue("1") int parts,
 		@DefaultValue("warn") StartupCheck startupCheck, @Nullable Integer quorum, @Nullable String namespace,
 		@Nullable String instanceId, @DefaultValue("30s") Duration leaseTime, @DefaultValue("5s") Duration waitTime,
 		@Nullable Duration maxHold, @Nullable Duration storeTimeout, @Nullable Duration nodeTimeout,
@@ -138,7 +120,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		@Nullable Boolean fenceTransactions, @DefaultValue("false") boolean confirmRelease,
 		@DefaultValue("true") boolean formerArrayKeys, @DefaultValue("enforce") LockMode mode,
 		@DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks, @DefaultValue ClockDrift clockDrift,
-		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Jdbc jdbc, @DefaultValue Leader leader,
+		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Leader leader,
 		@DefaultValue Shedlock shedlock) {
 
 	/**
@@ -147,7 +129,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 */
 	public static final int DEFAULT_ADVISOR_ORDER = Integer.MAX_VALUE - 100;
 
-	/** Leaves out the password and the servers, whose URIs may contain passwords. */
+	/** Leaves out the servers, whose URIs may contain passwords. */
 	@Override
 	public String toString() {
 		return "LockProperties[namespace=" + this.namespace + ", instanceId=" + this.instanceId + ", leaseTime="
@@ -181,17 +163,6 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 */
 	public record Policy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime,
 			@DefaultValue List<String> names, @DefaultValue("false") boolean refuseUndeclared) {
-
-	}
-
-	/**
-	 * TLS for the Redis servers in {@code lock.nodes}.
-	 *
-	 * @param bundle Name of the SSL bundle for the Redis servers in 'lock.nodes' whose
-	 * URI names no bundle. Setting it turns on TLS for all these servers. If not set, TLS
-	 * is used only for URIs that have the scheme 'rediss' or name a bundle.
-	 */
-	public record Ssl(@Nullable String bundle) {
 
 	}
 
@@ -275,53 +246,6 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 
 			/** Keeps the events in a Redis stream. */
 			REDIS
-
-		}
-
-	}
-
-	/**
-	 * Settings for keeping locks in a database.
-	 *
-	 * @param initializeSchema When the library creates its tables if they are missing.
-	 * Set it to 'never' if you create the tables yourself, for example with Flyway or
-	 * Liquibase.
-	 * @param tablePrefix Prefix of the names of the library's tables. It may include a
-	 * schema, as in 'infrastructure.lock_'.
-	 * @param url JDBC URL of the database in which the locks are kept. Set it to keep the
-	 * locks apart from the application's data, or to bypass a proxy. The library neither
-	 * needs nor creates a DataSource bean for it. If not set, the application's
-	 * DataSource is used, or its R2DBC database if it has no DataSource.
-	 * @param username User name with which the library connects to 'lock.jdbc.url' or to
-	 * the R2DBC database. If not set, the user in the URL or in the R2DBC settings is
-	 * used.
-	 * @param password Password with which the library connects to 'lock.jdbc.url' or to
-	 * the R2DBC database. If not set, the password in the URL or in the R2DBC settings is
-	 * used.
-	 */
-	public record Jdbc(@DefaultValue("always") InitializeSchema initializeSchema,
-			@DefaultValue("lock_") String tablePrefix, @Nullable String url, @Nullable String username,
-			@Nullable String password) {
-
-		/** Leaves out the URL and the credentials, which may contain secrets. */
-		@Override
-		public String toString() {
-			return "Jdbc[initializeSchema=" + this.initializeSchema + ", tablePrefix=" + this.tablePrefix + "]";
-		}
-
-		/**
-		 * When to create the tables.
-		 */
-		public enum InitializeSchema {
-
-			/** Creates missing tables in any database. */
-			ALWAYS,
-
-			/** Creates missing tables only in an embedded database. */
-			EMBEDDED,
-
-			/** Never creates tables. */
-			NEVER
 
 		}
 

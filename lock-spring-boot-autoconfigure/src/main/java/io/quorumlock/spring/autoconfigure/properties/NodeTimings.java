@@ -10,12 +10,12 @@ import java.time.Duration;
  */
 public record NodeTimings(Duration timeout, Duration followerInterval) {
 
-	/** The defaults for Redis, which answers from memory. */
+	/** The defaults for a store that answers from memory. */
 	public static final NodeTimings MEMORY = new NodeTimings(Duration.ofMillis(50), Duration.ofSeconds(1));
 
 	/**
-	 * The defaults for a database. They are longer, because a commit may have to wait for
-	 * a disk, and each request is more expensive.
+	 * The defaults for a store on disk. They are longer, because a commit may have to
+	 * wait for a disk, and each request is more expensive.
 	 */
 	public static final NodeTimings DATABASE = new NodeTimings(Duration.ofSeconds(1), Duration.ofSeconds(5));
 

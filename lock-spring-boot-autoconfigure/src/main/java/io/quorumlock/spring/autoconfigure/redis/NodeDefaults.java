@@ -1,7 +1,6 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;
@@ -11,7 +10,7 @@ import org.springframework.boot.ssl.SslBundles;
  * The credentials and the SSL bundle for servers in {@code lock.nodes} whose URI has
  * none.
  */
-record NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
+record NodeDefaults(RedisLockProperties properties, @Nullable SslBundles bundles) {
 
 	private static final String USERNAME = "lock.username";
 
@@ -30,7 +29,7 @@ record NodeDefaults(LockProperties properties, @Nullable SslBundles bundles) {
 	 * Throws an exception if one of these properties is set. Called when
 	 * {@code lock.nodes} is not set, because they would then have no effect.
 	 */
-	static void requireNone(LockProperties properties) {
+	static void requireNone(RedisLockProperties properties) {
 		requireNone(USERNAME, properties.username());
 		requireNone(PASSWORD, properties.password());
 		requireNone(BUNDLE, properties.ssl().bundle());

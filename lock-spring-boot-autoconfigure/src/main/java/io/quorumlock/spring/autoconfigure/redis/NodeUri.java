@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +151,7 @@ final class NodeUri {
 
 	private @Nullable String[] credentials(@Nullable String userInfo) {
 		if (userInfo == null || userInfo.isEmpty()) {
-			LockProperties common = this.defaults.properties();
+			RedisLockProperties common = this.defaults.properties();
 			return new @Nullable String[] { common.username(), common.password() };
 		}
 		int colon = userInfo.indexOf(':');

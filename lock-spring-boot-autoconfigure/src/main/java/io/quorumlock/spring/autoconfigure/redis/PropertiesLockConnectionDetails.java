@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+
+import org.springframework.util.ClassUtils;
 
 /** The connection details of the Redis servers that {@code lock.nodes} lists. */
 final class PropertiesLockConnectionDetails implements LockConnectionDetails {
@@ -23,17 +25,14 @@ final class PropertiesLockConnectionDetails implements LockConnectionDetails {
 							+ "the Redis or the database of the application");
 		}
 		List<Node> nodes = new ArrayList<>();
-		Map<String, Integer> seen = new HashMap<>();
-		for (int i = 0; i < uris.size(); i++) {
-			if (uris.get(i).equals(DatabaseNode.NAME)) {
-				continue;
-			}
-			String property = PROPERTY + "[" + i + "]";
-			Node node = NodeUri.parse(property, uris.get(i), defaults);
-			Integer other = seen.putIfAbsent(node.name().toLowerCase(Locale.ROOT), i);
+		Map<String, String> seen = new HashMap<>();
+		for (StoreTypes.Entry entry : StoreTypes.load(ClassUtils.getDefaultClassLoader())
+			.entries(uris, RedisStoreType.class)) {
+			Node node = NodeUri.parse(entry.property(), entry.text(), defaults);
+			String other = seen.putIfAbsent(node.name().toLowerCase(Locale.ROOT), entry.property());
 			if (other != null) {
-				throw new InvalidLockPropertyException(property, NodeUri.mask(uris.get(i)),
-						"it is the same server as '" + PROPERTY + "[" + other + "]', which would have two votes",
+				throw new InvalidLockPropertyException(entry.property(), NodeUri.mask(entry.text()),
+						"it is the same server as '" + other + "', which would have two votes",
 						"List each Redis server once; another database of the same server is the same server");
 			}
 			nodes.add(node);

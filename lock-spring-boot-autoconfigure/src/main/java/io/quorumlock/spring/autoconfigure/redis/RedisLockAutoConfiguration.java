@@ -2,26 +2,19 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.lettuce.core.RedisClient;
 import io.quorumlock.redis.RedisNodes;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockCallbacks;
-import io.quorumlock.spring.autoconfigure.OnStoreNeeded;
-import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.node.DatabaseNode;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.node.Store;
 import io.quorumlock.spring.autoconfigure.node.SupportedStores;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.boot.MovedType;
-import io.quorumlock.spring.time.SystemTimeSource;
-import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,7 +26,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -45,34 +37,27 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  */
 @AutoConfiguration(before = LockAutoConfiguration.class, afterName = { BootLine.REDIS_3, BootLine.REDIS_4 })
 @ConditionalOnClass({ RedisClient.class, RedisNodes.class })
-@ConditionalOnSetting(value = "lock.enabled", missing = true)
-@ConditionalOnMissingBean(LeaseNodes.class)
-@Conditional(OnStoreNeeded.class)
-@EnableConfigurationProperties(LockProperties.class)
+@ConditionalOnStore(RedisStoreType.class)
+@EnableConfigurationProperties({ LockProperties.class, RedisLockProperties.class })
 @Lazy
 public final class RedisLockAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	LockConnectionDetails lockConnectionDetails(LockProperties properties,
+	LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
 			ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles) {
-		return details(properties, services, bundles, () -> null);
+		return details(properties, redis, services, bundles, () -> null);
 	}
 
 	@Bean
-	ConnectedNodes lockRedisNodes(LockConnectionDetails details, ObjectProvider<DatabaseNode> database,
-			ObjectProvider<OtherStore.Finder> others, LockProperties properties, LockSettings settings,
-			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials,
-			ObjectProvider<TimeSource> time) {
-
+	Store lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
+			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
 		LockCredentialsProvider provider = credentials.getIfAvailable();
-		return RedisLeaseNodes.connect(details, database.getIfAvailable(),
-				details.areStartedForApplication() ? Stream.empty() : others.stream(), properties, settings,
-				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null,
-				SystemTimeSource.unlessDefined(time));
+		return new RedisLeaseNodes(details, redis, settings,
+				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null);
 	}
 
-	private static LockConnectionDetails details(LockProperties properties,
+	private static LockConnectionDetails details(LockProperties properties, RedisLockProperties redis,
 			ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,
 			Supplier<@Nullable LockConnectionDetails> application) {
 		List<LockNodeConnectionDetails> started = services.orderedStream().toList();
@@ -81,9 +66,9 @@ public final class RedisLockAutoConfiguration {
 		}
 		if (properties.nodes() != null) {
 			return new PropertiesLockConnectionDetails(properties.nodes(),
-					new NodeDefaults(properties, bundles.getIfAvailable()));
+					new NodeDefaults(redis, bundles.getIfAvailable()));
 		}
-		NodeDefaults.requireNone(properties);
+		NodeDefaults.requireNone(redis);
 		LockConnectionDetails details = application.get();
 		if (details == null) {
 			throw InvalidLockPropertyException.notSet("lock.nodes",
@@ -106,16 +91,16 @@ public final class RedisLockAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LockConnectionDetails lockConnectionDetails(LockProperties properties,
+		LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
 				ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,
 				ConfigurableListableBeanFactory beans, ObjectProvider<RedisConnectionFactory> factories,
 				Environment environment) {
-			return details(properties, services, bundles, () -> {
+			return details(properties, redis, services, bundles, () -> {
 				Object details = MovedType.REDIS_CONNECTION_DETAILS.find(beans.getBeanClassLoader())
 					.map((type) -> beans.getBeanProvider(type).getIfAvailable())
 					.orElse(null);
-				return (details != null) ? FactoryConnectionDetails.choose(
-						new DataRedisLockConnectionDetails(details, environment, properties.allowFailover()), factories)
+				return (details != null) ? FactoryConnectionDetails
+					.choose(new DataRedisLockConnectionDetails(details, environment, redis.allowFailover()), factories)
 						: null;
 			});
 		}

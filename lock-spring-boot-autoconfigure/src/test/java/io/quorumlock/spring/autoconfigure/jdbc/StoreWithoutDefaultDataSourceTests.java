@@ -11,10 +11,9 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.transaction.TransactionFence;
@@ -145,7 +144,7 @@ class StoreWithoutDefaultDataSourceTests {
 				context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close();
 				assertThat(store(context)).isEqualTo("h2:mem:named");
 				assertThat(context).doesNotHaveBean(TransactionFence.class);
-				assertThat(context.getBean(LockProperties.class).jdbc().toString()).doesNotContain("p1anted");
+				assertThat(context.getBean(JdbcLockProperties.class).toString()).doesNotContain("p1anted");
 				new DriverManagerDataSource("jdbc:h2:mem:named", "locks", "p1anted").getConnection().close();
 			});
 		this.runner.withPropertyValues("lock.jdbc.url=postgres://me:p1anted@db/shop")

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.lettuce.core.RedisURI;
@@ -25,6 +24,7 @@ import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
@@ -283,7 +283,8 @@ class StartupCheckTests {
 	@EnumSource
 	void everyProblemHasARemedy(Kind kind) {
 		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer()
-			.analyze(new UnusableNodesException(1, 1, Map.of("a:1", new NodeProblem(kind, "the reason")), Set.of()));
+			.analyze(new UnusableNodesException(1, 1, Map.of("a:1", new NodeProblem(kind, "the reason")),
+					Map.of("a:1", StoreTypes.load(null).entries(List.of("redis://a:1")).get(0).type())));
 		assertThat(analysis).isNotNull();
 		assertThat(analysis.getDescription()).contains("The Redis server cannot be used for locks")
 			.contains("a:1: the reason");
@@ -293,8 +294,8 @@ class StartupCheckTests {
 	@ParameterizedTest
 	@EnumSource(names = { "UNREACHABLE", "SILENT", "CREDENTIALS", "PERMISSION", "REPLICA", "REFUSED", "OTHER" })
 	void remedyForADatabaseIsNotAboutRedis(Kind kind) {
-		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer()
-			.analyze(new UnusableNodesException(1, 1, Map.of("db", new NodeProblem(kind, "the reason")), Set.of("db")));
+		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
+				Map.of("db", new NodeProblem(kind, "the reason")), Map.of("db", new DatabaseStoreType())));
 		assertThat(analysis.getDescription()).contains("The database cannot be used for locks", "db: the reason");
 		assertThat(analysis.getAction()).contains("database").doesNotContainIgnoringCase("redis");
 	}
@@ -303,7 +304,7 @@ class StartupCheckTests {
 	void missingTablesAreNotAnsweredWithAWarning() {
 		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
 				Map.of("database", new NodeProblem(Kind.TABLES, "tables are missing", "create table")),
-				Set.of("database")));
+				Map.of("database", new DatabaseStoreType())));
 		assertThat(analysis.getAction()).contains("create table").doesNotContain("lock.startup-check");
 	}
 

@@ -19,11 +19,14 @@ final class DeployedEnvironment {
 
 	private final LockProperties properties;
 
+	private final RedisLockProperties redis;
+
 	DeployedEnvironment(Map<String, String> variables) {
 		SystemEnvironmentPropertySource source = new SystemEnvironmentPropertySource(
 				StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.copyOf(variables));
-		this.properties = new Binder(ConfigurationPropertySources.from(source)).bindOrCreate("lock",
-				LockProperties.class);
+		Binder binder = new Binder(ConfigurationPropertySources.from(source));
+		this.properties = binder.bindOrCreate("lock", LockProperties.class);
+		this.redis = binder.bindOrCreate("lock", RedisLockProperties.class);
 	}
 
 	LockProperties properties() {
@@ -31,7 +34,7 @@ final class DeployedEnvironment {
 	}
 
 	List<String> nodes() {
-		NodeDefaults defaults = new NodeDefaults(this.properties, new DefaultSslBundleRegistry());
+		NodeDefaults defaults = new NodeDefaults(this.redis, new DefaultSslBundleRegistry());
 		return new PropertiesLockConnectionDetails(this.properties.nodes(), defaults).getNodes()
 			.stream()
 			.map(Node::name)

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.FreePorts;

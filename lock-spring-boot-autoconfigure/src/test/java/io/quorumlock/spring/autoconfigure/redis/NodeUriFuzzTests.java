@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.testkit.Cases;
 import org.junit.jupiter.api.Test;
@@ -42,7 +41,7 @@ class NodeUriFuzzTests {
 			"&password=p1anted", "#p1anted" };
 
 	private static final NodeDefaults DEFAULTS = new NodeDefaults(
-			Binder.get(new MockEnvironment()).bindOrCreate("lock", LockProperties.class), null);
+			Binder.get(new MockEnvironment()).bindOrCreate("lock", RedisLockProperties.class), null);
 
 	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 

@@ -3,7 +3,6 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +33,7 @@ class NodeUriTests {
 			"redis://user:p1anted\n@redis-1", "redis://user:99999p1anted", "redis://user:p1:anted" })
 	void refusalDoesNotShowWhatCouldBeACredential(String value) {
 		NodeDefaults defaults = new NodeDefaults(
-				Binder.get(new MockEnvironment()).bindOrCreate("lock", LockProperties.class), null);
+				Binder.get(new MockEnvironment()).bindOrCreate("lock", RedisLockProperties.class), null);
 		assertThatExceptionOfType(InvalidLockPropertyException.class)
 			.isThrownBy(() -> new PropertiesLockConnectionDetails(List.of(value), defaults))
 			.satisfies((ex) -> assertThat(ex.getMessage()).doesNotContain("p1anted", "p1an/ted", "p1an?ted", "p1an#ted",

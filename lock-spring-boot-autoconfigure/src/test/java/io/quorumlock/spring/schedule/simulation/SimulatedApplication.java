@@ -14,12 +14,13 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
@@ -153,6 +154,11 @@ class SimulatedApplication {
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnProperty(name = "lock.enabled", matchIfMissing = true)
 	static class Locks {
+
+		@Bean
+		LockSettings lockSettings(LockProperties properties, Environment environment) {
+			return new LockSettings(properties, environment, NodeTimings.MEMORY);
+		}
 
 		@Bean
 		LeaseNodes simulatedNodes(Instance instance, SimulatedStore store, LockSettings settings) {

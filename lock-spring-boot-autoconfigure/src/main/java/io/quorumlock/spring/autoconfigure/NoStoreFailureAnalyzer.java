@@ -1,11 +1,11 @@
-package io.quorumlock.spring.autoconfigure.node;
+package io.quorumlock.spring.autoconfigure;
 
 import java.util.List;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.spring.autoconfigure.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.node.SupportedStores;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.autoconfigure;
+package io.quorumlock.spring.autoconfigure.node;
 
 import java.util.List;
 
@@ -7,10 +7,8 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.Timers;
 
 /**
- * The nodes of a store, each of which is a database or a Redis server.
- * {@link LockAutoConfiguration} builds the lock manager from the single bean of this
- * type. The auto-configuration of each store defines such a bean lazily, before
- * {@code LockAutoConfiguration} runs, unless one already exists.
+ * The nodes on which the lock manager is built. The auto-configuration defines this bean
+ * from the {@link Store} beans, unless the application defines one.
  */
 public interface LeaseNodes {
 

@@ -1,0 +1,29 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Conditional;
+
+/**
+ * Matches if the application keeps locks in the given type of store. The
+ * auto-configuration of each store has this annotation, and runs before
+ * {@link LockAutoConfiguration}.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ConditionalOnSetting(value = "lock.enabled", missing = true)
+@ConditionalOnMissingBean(LeaseNodes.class)
+@Conditional({ OnStoreNeeded.class, OnStoreWanted.class })
+public @interface ConditionalOnStore {
+
+	/** The type of the store. */
+	Class<? extends StoreType> value();
+
+}

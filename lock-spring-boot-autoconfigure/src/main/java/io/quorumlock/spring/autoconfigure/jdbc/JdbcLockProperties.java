@@ -1,0 +1,52 @@
+package io.quorumlock.spring.autoconfigure.jdbc;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Configuration properties for keeping locks in a database.
+ *
+ * @param initializeSchema When the library creates its tables if they are missing. Set it
+ * to 'never' if you create the tables yourself, for example with Flyway or Liquibase.
+ * @param tablePrefix Prefix of the names of the library's tables. It may include a
+ * schema, as in 'infrastructure.lock_'.
+ * @param url JDBC URL of the database in which the locks are kept. Set it to keep the
+ * locks apart from the application's data, or to bypass a proxy. The library neither
+ * needs nor creates a DataSource bean for it. If not set, the application's DataSource is
+ * used, or its R2DBC database if it has no DataSource.
+ * @param username User name with which the library connects to 'lock.jdbc.url' or to the
+ * R2DBC database. If not set, the user in the URL or in the R2DBC settings is used.
+ * @param password Password with which the library connects to 'lock.jdbc.url' or to the
+ * R2DBC database. If not set, the password in the URL or in the R2DBC settings is used.
+ */
+@ConfigurationProperties("lock.jdbc")
+public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initializeSchema,
+		@DefaultValue("lock_") String tablePrefix, @Nullable String url, @Nullable String username,
+		@Nullable String password) {
+
+	/** Leaves out the URL and the credentials, which may contain secrets. */
+	@Override
+	public String toString() {
+		return "JdbcLockProperties[initializeSchema=" + this.initializeSchema + ", tablePrefix=" + this.tablePrefix
+				+ "]";
+	}
+
+	/**
+	 * When to create the tables.
+	 */
+	public enum InitializeSchema {
+
+		/** Creates missing tables in any database. */
+		ALWAYS,
+
+		/** Creates missing tables only in an embedded database. */
+		EMBEDDED,
+
+		/** Never creates tables. */
+		NEVER
+
+	}
+
+}

@@ -1,0 +1,111 @@
+package io.quorumlock.spring.autoconfigure.node;
+
+import java.util.Map;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Describes a kind of store: how users name it, when it is chosen, and what to advise if
+ * it cannot be used. Types are listed in {@code META-INF/spring.factories}, because
+ * conditions need them before there is any bean. A type must therefore be usable without
+ * the store's module and driver. The {@link Store} bean of the type does the connecting.
+ */
+public interface StoreType {
+
+	/** Returns the name of the store within a sentence, as in "locks in a database". */
+	String description();
+
+	/** Returns the subject of the sentence "... cannot be used for locks". */
+	default String subject() {
+		return description();
+	}
+
+	/**
+	 * Returns the name of the {@link Store} bean. The bean exists if the application uses
+	 * this type.
+	 */
+	String beanName();
+
+	/**
+	 * Returns how an entry of {@code lock.nodes} is written, with an ellipsis in place of
+	 * an address.
+	 */
+	String example();
+
+	/** Returns whether an entry of {@code lock.nodes} names a store of this type. */
+	boolean claims(String entry);
+
+	/**
+	 * Returns whether a comma after this text would be part of the same entry. Spring
+	 * Boot splits {@code lock.nodes} at every comma.
+	 */
+	default boolean mayContinue(String entry) {
+		return false;
+	}
+
+	/** Returns how many nodes the given number of entries stands for. */
+	default int votes(int entries) {
+		return entries;
+	}
+
+	/**
+	 * Returns the entry of {@code lock.nodes} for a node under which an instance is
+	 * registered, or {@code null} if that node is of another type.
+	 */
+	default @Nullable String entryOf(String node) {
+		return claims(node) ? node : null;
+	}
+
+	/**
+	 * Returns how strongly the application suggests this type while {@code lock.nodes} is
+	 * not set. The type with the highest preference is chosen, and a type with 0 never
+	 * is. A new type must stay below all existing types, because otherwise an upgrade
+	 * would move the locks of existing applications.
+	 */
+	default int preference(ConfigurableListableBeanFactory beans, Environment environment) {
+		return 0;
+	}
+
+	/**
+	 * Returns whether this type takes whatever no other type takes, and reports it if it
+	 * is a mistake. Exactly one type does so.
+	 */
+	default boolean isFallback() {
+		return false;
+	}
+
+	/** Returns the failure for {@code lock.nodes} naming this type without its bean. */
+	default InvalidLockPropertyException missing() {
+		return new InvalidLockPropertyException("lock.nodes", example(),
+				"the auto-configuration for " + description() + " is not active",
+				"Add the dependencies of that store, and do not exclude its auto-configuration");
+	}
+
+	/** Returns the default timeouts. */
+	default NodeTimings timings() {
+		return NodeTimings.DATABASE;
+	}
+
+	/**
+	 * Returns what to change if a node has the given problem, without a full stop, or
+	 * {@code null} to give the advice that fits any store.
+	 */
+	default @Nullable String remedy(NodeProblem problem) {
+		return null;
+	}
+
+	/**
+	 * Returns the {@code @ConfigurationProperties} records of this type by their
+	 * prefixes, so that misspelled properties can be reported.
+	 */
+	default Map<String, Class<?>> properties() {
+		return Map.of();
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.quorumlock.spring.autoconfigure.node;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+
+/** All known kinds of store, and the rules that choose among them. */
+public final class StoreTypes {
+
+	private static final Pattern SCHEME = Pattern.compile("[\\w+.-]+://");
+
+	private final List<StoreType> all;
+
+	private final StoreType fallback;
+
+	private StoreTypes(List<StoreType> all) {
+		this.all = all.stream()
+			.sorted(Comparator.comparing(StoreType::isFallback).thenComparing(StoreType::beanName))
+			.toList();
+		this.fallback = this.all.get(this.all.size() - 1);
+	}
+
+	/** Loads the types that {@code META-INF/spring.factories} lists. */
+	public static StoreTypes load(@Nullable ClassLoader loader) {
+		return new StoreTypes(SpringFactoriesLoader.forDefaultResourceLocation(loader).load(StoreType.class));
+	}
+
+	/** Returns all types in a fixed order, which ends with the fallback. */
+	public List<StoreType> all() {
+		return this.all;
+	}
+
+	/** Returns the value of {@code lock.nodes}, or {@code null} if it is not set. */
+	public static @Nullable List<String> nodes(Environment environment) {
+		return Binder.get(environment).bind("lock.nodes", Bindable.listOf(String.class)).orElse(null);
+	}
+
+	/**
+	 * Assigns each entry of {@code lock.nodes} to its type. An entry that was split at
+	 * its own commas is joined again.
+	 */
+	public List<Entry> entries(@Nullable List<String> nodes) {
+		List<String> texts = Objects.requireNonNullElse(nodes, List.of());
+		List<Entry> entries = new ArrayList<>();
+		for (int i = 0; i < texts.size(); i++) {
+			String text = texts.get(i).strip();
+			StoreType type = this.all.stream().filter((each) -> each.claims(text)).findFirst().orElse(null);
+			Entry last = entries.isEmpty() ? null : entries.get(entries.size() - 1);
+			if (type == null && last != null && !text.isEmpty() && !SCHEME.matcher(text).lookingAt()
+					&& last.type().mayContinue(last.text())) {
+				entries.set(entries.size() - 1, new Entry(last.property(), last.text() + "," + text, last.type()));
+			}
+			else {
+				entries.add(new Entry("lock.nodes[" + i + "]", text, Objects.requireNonNullElse(type, this.fallback)));
+			}
+		}
+		return entries;
+	}
+
+	/** Returns the entries of {@code lock.nodes} that belong to one type. */
+	public List<Entry> entries(@Nullable List<String> nodes, Class<? extends StoreType> type) {
+		return entries(nodes).stream().filter((entry) -> type.isInstance(entry.type())).toList();
+	}
+
+	/** Returns how many nodes the entries of {@code lock.nodes} stand for. */
+	public int votes(@Nullable List<String> nodes) {
+		return listed(nodes).stream().mapToInt((type) -> type.votes(entries(nodes, type.getClass()).size())).sum();
+	}
+
+	/** Returns the types that {@code lock.nodes} names. */
+	List<StoreType> listed(@Nullable List<String> nodes) {
+		List<StoreType> named = entries(nodes).stream().map(Entry::type).toList();
+		return this.all.stream().filter(named::contains).toList();
+	}
+
+	/**
+	 * Returns the types that the application asks for: those in {@code lock.nodes}, or
+	 * else the type with the highest preference, or else the fallback.
+	 */
+	public List<StoreType> wanted(ConfigurableListableBeanFactory beans, Environment environment) {
+		List<String> nodes = nodes(environment);
+		if (nodes != null) {
+			return nodes.isEmpty() ? List.of(this.fallback) : listed(nodes);
+		}
+		StoreType best = this.fallback;
+		int highest = 0;
+		for (StoreType type : this.all) {
+			int preference = type.preference(beans, environment);
+			if (preference > highest) {
+				best = type;
+				highest = preference;
+			}
+		}
+		return List.of(best);
+	}
+
+	/**
+	 * Returns the types that keep the locks, which are those whose beans are defined. The
+	 * bean of the fallback may have been defined before that of another type. It then
+	 * counts only if {@code lock.nodes} names it.
+	 */
+	public List<StoreType> used(ConfigurableListableBeanFactory beans, Environment environment) {
+		List<StoreType> defined = this.all.stream().filter((type) -> beans.containsLocalBean(type.beanName())).toList();
+		boolean keepsFallback = defined.size() == 1 || listed(nodes(environment)).contains(this.fallback);
+		return defined.stream().filter((type) -> keepsFallback || !type.isFallback()).toList();
+	}
+
+	/**
+	 * Returns the entry of {@code lock.nodes} for a node that an instance has registered.
+	 */
+	String entryOf(String node) {
+		return this.all.stream().map((type) -> type.entryOf(node)).filter(Objects::nonNull).findFirst().orElse(node);
+	}
+
+	/** Says in a few words where the locks are. */
+	public static String describe(List<StoreType> types) {
+		return types.stream().map(StoreType::description).collect(Collectors.joining(" and in ", "locks in ", ""));
+	}
+
+	/** Returns the examples of all types, as a list within a sentence. */
+	public String examples() {
+		return this.all.stream().map((type) -> "'" + type.example() + "'").collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * An entry of {@code lock.nodes}.
+	 *
+	 * @param property the name of the property, with the index
+	 * @param text the value, which may contain a password
+	 */
+	public record Entry(String property, String text, StoreType type) {
+
+		@Override
+		public String toString() {
+			return this.property;
+		}
+
+	}
+
+}

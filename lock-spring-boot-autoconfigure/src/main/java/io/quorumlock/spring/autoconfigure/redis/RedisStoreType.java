@@ -1,0 +1,120 @@
+package io.quorumlock.spring.autoconfigure.redis;
+
+import java.util.List;
+import java.util.Map;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
+import io.quorumlock.spring.boot.BeanNames;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Redis as a type of store. It is the fallback, because an application may get its Redis
+ * servers only at run time, or from a bean.
+ */
+final class RedisStoreType implements StoreType {
+
+	private static final List<String> DETAILS = List.of(LockConnectionDetails.class.getName(),
+			LockNodeConnectionDetails.class.getName(),
+			"org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
+			"org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
+
+	/**
+	 * The library's own auto-configuration. Its connection details do not count, because
+	 * it defines them for every application, with or without Redis.
+	 */
+	private static final String OWN = "io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration";
+
+	@Override
+	public String description() {
+		return "Redis";
+	}
+
+	@Override
+	public String subject() {
+		return "The Redis server";
+	}
+
+	@Override
+	public String beanName() {
+		return "lockRedisNodes";
+	}
+
+	@Override
+	public String example() {
+		return "redis://…";
+	}
+
+	@Override
+	public boolean claims(String entry) {
+		return entry.startsWith("redis://") || entry.startsWith("rediss://");
+	}
+
+	@Override
+	public String entryOf(String node) {
+		return "redis://" + node;
+	}
+
+	@Override
+	public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
+		boolean hasRedis = DETAILS.stream()
+			.flatMap((type) -> BeanNames.ofType(beans, type).stream())
+			.anyMatch((name) -> !isOwn(beans, name));
+		return hasRedis ? 300 : 0;
+	}
+
+	private static boolean isOwn(ConfigurableListableBeanFactory beans, String name) {
+		return beans.containsBeanDefinition(name)
+				&& String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName()).startsWith(OWN);
+	}
+
+	@Override
+	public boolean isFallback() {
+		return true;
+	}
+
+	@Override
+	public InvalidLockPropertyException missing() {
+		return new InvalidLockPropertyException("lock.nodes", example(), "the client for Redis is missing",
+				"Add the dependencies 'io.quorumlock:lock-redis' and 'io.lettuce:lettuce-core'");
+	}
+
+	@Override
+	public NodeTimings timings() {
+		return NodeTimings.MEMORY;
+	}
+
+	@Override
+	public @Nullable String remedy(NodeProblem problem) {
+		return switch (problem.kind()) {
+			case SILENT -> "Check that the server is running, and check its host, its port and the firewalls. In the "
+					+ "URI, write 'redis://' for a server without TLS, and 'rediss://' for a server with TLS";
+			case CREDENTIALS -> "Correct the user name and the password under 'spring.data.redis'. For a server in "
+					+ "'lock.nodes', correct them in its URI, in 'lock.username' and 'lock.password', or in your "
+					+ "LockCredentialsProvider";
+			case PERMISSION -> "Give the Redis user the permissions that are listed under 'Permissions' on the page "
+					+ "'Using Redis as the store' of the reference";
+			case TLS -> "For a server with TLS, write 'rediss://' or set 'spring.data.redis.ssl.enabled'; write "
+					+ "'redis://' for a server without TLS. The server's certificate must name its host, and "
+					+ "'spring.data.redis.ssl.bundle' must trust it. For a server in 'lock.nodes', name the bundle "
+					+ "in 'lock.ssl.bundle' or in the parameter 'ssl-bundle' of the URI";
+			case REPLICA -> "Use an independent server, not a replica";
+			case CLUSTER -> "Use an independent server, not a member of a Redis Cluster, or set "
+					+ "'lock.allow-failover=true' to accept that a failover can lose locks";
+			case EVICTION -> "Set 'maxmemory-policy noeviction' on the server";
+			case OTHER -> "Check what runs at that address: it must be Redis 6.2 or later";
+			default -> null;
+		};
+	}
+
+	@Override
+	public Map<String, Class<?>> properties() {
+		return Map.of("lock", RedisLockProperties.class);
+	}
+
+}
