@@ -96,6 +96,9 @@ final class EtcdMember {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
 			.timeout(this.settings.timeout())
 			.header("Content-Type", "application/json")
+			// etcd recognizes requests of its gateway by this header. Without it, etcd
+			// takes the name in its own certificate for the user
+			.header("Accept", "application/json")
 			// Makes a member without a leader refuse requests and end watches
 			.header("Grpc-Metadata-Hasleader", "true")
 			.POST(HttpRequest.BodyPublishers.ofString(body));

@@ -1,0 +1,38 @@
+package io.quorumlock.etcd;
+
+import java.net.URI;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeProblem.Kind;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Tests for the answers that the tests on real servers do not provoke. */
+class EtcdProblemsTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			503 | {"message":"etcdserver: request timed out"}       | SILENT      | Check its disks
+			503 | {"message":"etcdserver: server stopped"}          | UNREACHABLE | server stopped
+			429 | {"message":"etcdserver: too many requests"}       | REFUSED     | too many requests
+			400 | {"message":"etcdserver: request is too large"}    | REFUSED     | --max-request-bytes
+			503 | {"message":"connection closed"}                   | UNREACHABLE | allows client authentication
+			400 | Cannot handle {"name":"shop","password":"secret"} | OTHER       | HTTP status 400
+			""")
+	void sortsAnErrorAndRepeatsNoForeignText(int status, String body, Kind kind, String reason) {
+		NodeProblem problem = EtcdProblems.refusal(URI.create("https://one:1"), status, body, "locks/").problem();
+		assertThat(problem.kind()).isEqualTo(kind);
+		assertThat(problem.reason()).contains(reason).doesNotContain("secret");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "{}", "[]", "OK", "{\"header\":{\"cluster_id\":\"1\",\"revision\":\"x\"}}" })
+	void answerOfAnotherServerIsNotTakenForAnEmptyStore(String body) {
+		assertThatIllegalArgumentException().isThrownBy(() -> Answer.of(body, ""));
+	}
+
+}

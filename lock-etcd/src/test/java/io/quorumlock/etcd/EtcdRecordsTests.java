@@ -1,0 +1,151 @@
+package io.quorumlock.etcd;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.EtcdServer;
+import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for what {@link EtcdRecords} offers beyond the contracts. */
+@Installed("etcd")
+@Tag("once")
+class EtcdRecordsTests {
+
+	@RegisterExtension
+	final Clients clients = new Clients();
+
+	private final EtcdServer server = EtcdServer.shared();
+
+	private final EtcdSettings settings = this.clients.settings(this.server.uri());
+
+	@Test
+	void writeReturnsTheRefusedAndTheWantedRecordsWithTheTime() {
+		EtcdRecords store = this.clients.open(this.settings);
+		String mark = Clients.create(store, RecordStore.MARK);
+		String taken = Clients.create(store, "taken");
+		Written written = store.write(List.of(new Write("taken", null, "mine"), new Write("free", null, "mine")),
+				List.of("free", RecordStore.MARK));
+		assertThat(written.versions()).containsOnlyKeys("free");
+		assertThat(written.after().records()).isEqualTo(Map.of("taken", new Stored(taken, "text"), "free",
+				new Stored(written.versions().get("free"), "mine"), RecordStore.MARK, new Stored(mark, "text")));
+		assertThat(written.after().origin()).isEqualTo(store.read(Clients.ONLY_MARK).origin()).isNotEmpty();
+		assertThat(written.after().clock().name()).isEmpty();
+	}
+
+	@Test
+	void largestWriteFitsIntoTheDefaultLimits() {
+		EtcdRecords store = this.clients.open(this.settings.withPrefix(this.clients.prefix() + "ä".repeat(180) + "/"));
+		String text = "t".repeat(RecordStore.MAX_WRITE_BYTES / store.maxKeys() - 1200);
+		List<Write> writes = IntStream.range(1, store.maxKeys())
+			.mapToObj((i) -> new Write("k".repeat(1197) + i, null, text))
+			.toList();
+		assertThat(store.write(writes, Clients.ONLY_MARK).versions()).hasSameSizeAs(writes);
+	}
+
+	@Test
+	void markThatWasCopiedHasAnotherOrigin() {
+		EtcdRecords store = this.clients.open(this.settings);
+		Clients.create(store, RecordStore.MARK);
+		String origin = store.read(Clients.ONLY_MARK).origin();
+		this.server.delete(this.clients.prefix());
+		Clients.create(store, RecordStore.MARK);
+		assertThat(store.read(Clients.ONLY_MARK).origin()).isNotEqualTo(origin);
+	}
+
+	@Test
+	void watchOutlastsChangesOfTheMarkAndEndsWithItsDeletion() {
+		EtcdRecords store = this.clients.open(this.settings);
+		List<String> texts = new CopyOnWriteArrayList<>();
+		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
+		Clients.create(store, RecordStore.MARK);
+		store.publish("hello");
+		this.server.delete(this.clients.prefix());
+		ended.join();
+		assertThat(texts).containsExactly("hello");
+	}
+
+	@Test
+	void compactionHarmsNeitherVersionsNorANewWatch() {
+		EtcdRecords store = this.clients.open(this.settings);
+		String version = Clients.create(store, "old");
+		this.server.post("kv/compaction", "{\"revision\":" + Clients.create(store, "new") + "}");
+		List<String> texts = new CopyOnWriteArrayList<>();
+		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
+		assertThat(store.write(List.of(new Write("old", version, "changed")), List.of()).versions()).hasSize(1);
+		store.publish("hello");
+		Await.until("the message has arrived", () -> texts.contains("hello"));
+		assertThat(ended).isNotDone();
+	}
+
+	@Test
+	@RealTime
+	void watchOnAConnectionThatLosesEverythingEnds() {
+		FaultProxy proxy = this.clients.closeLater(FaultProxy.start(this.server.port()));
+		EtcdRecords store = this.clients.closeLater(new EtcdRecords(through(proxy).withTimeout(Duration.ofSeconds(1))));
+		Await.until("the store is open", () -> Clients.succeeds(store::open));
+		CompletableFuture<Void> ended = Clients.listen(store, new ArrayList<String>()::add);
+		proxy.forget();
+		this.clients.open(this.settings).publish("missed");
+		ended.join();
+	}
+
+	@Test
+	@RealTime
+	void slowServerFailsNoRequest() {
+		FaultProxy proxy = this.clients.closeLater(FaultProxy.start(this.server.port()));
+		EtcdRecords store = this.clients.open(through(proxy));
+		proxy.delay(Duration.ofSeconds(1));
+		assertThat(Clients.create(store, "slow")).isNotEmpty();
+	}
+
+	@Test
+	@RealTime
+	void silentServerFailsAfterTheTimeout() {
+		FaultProxy proxy = this.clients.closeLater(FaultProxy.start(this.server.port()));
+		proxy.halfOpen();
+		Clients.assertProblem(() -> this.clients.open(through(proxy).withTimeout(Duration.ofMillis(200))), Kind.SILENT,
+				"did not answer within 200 ms");
+	}
+
+	@Test
+	void closingEndsTheWatchAndAllThreads() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		EtcdRecords store = this.clients.open(this.settings);
+		CompletableFuture<Void> ended = Clients.listen(store, new ArrayList<String>()::add);
+		List<Thread> started = Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> !before.contains(thread) && thread.getName().matches("(lock-etcd|HttpClient).*"))
+			.toList();
+		store.close();
+		ended.join();
+		assertThat(started).hasSizeGreaterThan(1);
+		Await.until("the threads have ended", () -> started.stream().noneMatch(Thread::isAlive));
+		Clients.assertProblem(store::open, Kind.UNREACHABLE, "closed");
+	}
+
+	private EtcdSettings through(FaultProxy proxy) {
+		return this.clients.settings(URI.create("http://127.0.0.1:" + proxy.port()));
+	}
+
+}
