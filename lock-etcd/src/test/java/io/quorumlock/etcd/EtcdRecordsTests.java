@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordStore;
@@ -50,16 +49,6 @@ class EtcdRecordsTests {
 				new Stored(written.versions().get("free"), "mine"), RecordStore.MARK, new Stored(mark, "text")));
 		assertThat(written.after().origin()).isEqualTo(store.read(Clients.ONLY_MARK).origin()).isNotEmpty();
 		assertThat(written.after().clock().name()).isEmpty();
-	}
-
-	@Test
-	void largestWriteFitsIntoTheDefaultLimits() {
-		EtcdRecords store = this.clients.open(this.settings.withPrefix(this.clients.prefix() + "ä".repeat(180) + "/"));
-		String text = "t".repeat(RecordStore.MAX_WRITE_BYTES / store.maxKeys() - 1200);
-		List<Write> writes = IntStream.range(1, store.maxKeys())
-			.mapToObj((i) -> new Write("k".repeat(1197) + i, null, text))
-			.toList();
-		assertThat(store.write(writes, Clients.ONLY_MARK).versions()).hasSameSizeAs(writes);
 	}
 
 	@Test

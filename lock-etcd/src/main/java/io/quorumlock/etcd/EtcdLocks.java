@@ -1,0 +1,69 @@
+package io.quorumlock.etcd;
+
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.records.RecordLocks;
+import io.quorumlock.records.RecordNodeSettings;
+import io.quorumlock.time.Entropy;
+
+/**
+ * Connects a lock manager to an etcd cluster, without Spring. For example, to let one
+ * process at a time send invoices:
+ *
+ * <pre class="code">
+ * try (QuorumLockManager locks = EtcdLocks.connect("billing", "http://etcd:2379")) {
+ *     int sent = locks.execute(LeaseRequest.of("invoices"), (lease) -&gt; sendInvoices());
+ * }</pre>
+ *
+ * @since 0.4
+ */
+public final class EtcdLocks {
+
+	private EtcdLocks() {
+	}
+
+	/**
+	 * Connects with the default settings. A cluster that does not answer is tried again
+	 * in the background.
+	 * @param namespace the same for all instances of an application
+	 * @param members the client URLs of the members of one cluster
+	 * @return a lock manager, which closes its connections when it is closed
+	 */
+	public static QuorumLockManager connect(String namespace, String... members) {
+		return connect(namespace, EtcdSettings.of(members));
+	}
+
+	/**
+	 * Connects with a login, certificates or another prefix.
+	 * @param namespace the same for all instances of an application
+	 * @param etcd the settings of the connection
+	 * @return a lock manager, which closes its connections when it is closed
+	 */
+	public static QuorumLockManager connect(String namespace, EtcdSettings etcd) {
+		return connect(settings(namespace, "instance-" + Entropy.system().id().substring(0, 8)), etcd,
+				RecordNodeSettings.defaults());
+	}
+
+	/**
+	 * Connects with the given settings.
+	 * @param settings the settings of the engine
+	 * @param etcd the settings of the connection
+	 * @param nodeSettings the settings of the node
+	 * @return a lock manager, which closes its connections when it is closed
+	 */
+	public static QuorumLockManager connect(QuorumSettings settings, EtcdSettings etcd,
+			RecordNodeSettings nodeSettings) {
+		return RecordLocks.connect("etcd", new EtcdRecords(etcd), settings, nodeSettings);
+	}
+
+	/**
+	 * Returns the default settings of an engine on etcd.
+	 * @param namespace the same for all instances of an application
+	 * @param instanceId the public id of this instance
+	 * @return the settings
+	 */
+	public static QuorumSettings settings(String namespace, String instanceId) {
+		return RecordLocks.settings(namespace, instanceId);
+	}
+
+}
