@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.quorumlock.records.RecordStoreException;
@@ -26,7 +27,10 @@ final class EtcdMember {
 
 	private final Transport transport;
 
-	/** Each member lets its tokens expire by itself, so each gets a token of its own. */
+	/**
+	 * The token, which is empty if etcd needs none, and {@code null} before the login.
+	 * Each member lets its tokens expire by itself, so each gets a token of its own.
+	 */
 	private volatile @Nullable String token;
 
 	private volatile boolean hasResponded;
@@ -46,27 +50,31 @@ final class EtcdMember {
 	 * had no effect, so even a write can be sent again after a login.
 	 */
 	Answer call(String path, String body) throws InterruptedException {
-		HttpResponse<String> response = post(path, body, this.token, null);
-		String username = this.settings.username();
-		String password = this.settings.password();
-		if (response.statusCode() != 200 && EtcdProblems.needsLogin(response.body()) && username != null
-				&& password != null) {
-			String renewed = login(username, password);
-			this.token = renewed;
-			response = post(path, body, renewed, null);
+		String known = this.token;
+		HttpResponse<String> response = post(path, body, (known != null) ? known : login(), null);
+		if (response.statusCode() != 200 && EtcdProblems.needsLogin(response.body())) {
+			response = post(path, body, login(), null);
 		}
 		return answer(response);
 	}
 
 	/** Passes on the lines of a watch until the member ends it. */
 	void watch(String body, Predicate<String> lines) throws InterruptedException {
-		requireSuccess(post("watch", body, this.token, lines));
+		requireSuccess(post("watch", body, Objects.requireNonNullElse(this.token, ""), lines));
 	}
 
-	private @Nullable String login(String username, String password) throws InterruptedException {
-		HttpResponse<String> response = post("auth/authenticate", Requests.login(username, password), null, null);
+	private String login() throws InterruptedException {
+		String username = this.settings.username();
+		String password = this.settings.password();
+		String issued = (username != null && password != null) ? requestToken(username, password) : "";
+		this.token = issued;
+		return issued;
+	}
+
+	private String requestToken(String username, String password) throws InterruptedException {
+		HttpResponse<String> response = post("auth/authenticate", Requests.login(username, password), "", null);
 		if (response.statusCode() != 200 && response.body().contains("authentication is not enabled")) {
-			return null;
+			return "";
 		}
 		String issued = answer(response).body().get("token").text();
 		if (issued.isEmpty() || !issued.chars().allMatch((each) -> each > ' ' && each <= '~')) {
@@ -91,7 +99,7 @@ final class EtcdMember {
 		}
 	}
 
-	private HttpResponse<String> post(String path, String body, @Nullable String authorization,
+	private HttpResponse<String> post(String path, String body, String authorization,
 			@Nullable Predicate<String> lines) throws InterruptedException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
 			.timeout(this.settings.timeout())
@@ -102,7 +110,7 @@ final class EtcdMember {
 			// Makes a member without a leader refuse requests and end watches
 			.header("Grpc-Metadata-Hasleader", "true")
 			.POST(HttpRequest.BodyPublishers.ofString(body));
-		if (authorization != null) {
+		if (!authorization.isEmpty()) {
 			request.header("Authorization", authorization);
 		}
 		try {
@@ -111,6 +119,9 @@ final class EtcdMember {
 			return response;
 		}
 		catch (IOException ex) {
+			// Some versions of the gateway close the connection instead of reporting that
+			// the token has expired
+			this.token = null;
 			throw explain(ex);
 		}
 	}
