@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
@@ -75,15 +76,27 @@ final class Benchmarks {
 			Sizes.run(report);
 		}
 		else if (workloads.equals("faults")) {
-			Faults.run(report);
+			describe(workloads, report);
+			Faults.run(Field.selected(), report);
 		}
 		else if (workloads.equals(OVERLOAD)) {
-			report.fact("command", "the same with `-Dworkloads=" + OVERLOAD + "`");
-			Overloads.run(report);
+			describe(workloads, report);
+			Overloads.run(Field.selected(), report);
 		}
 		else if (everything || !workloads.isEmpty()) {
 			SideBySide.run(workloads, Integer.parseInt(property("rounds", "3")),
 					Double.parseDouble(property("seconds", "1.5")), report);
+		}
+	}
+
+	/** Adds the facts of a run that measures only some sections of the page "faults". */
+	private static void describe(String workloads, Report report) {
+		if (Field.selected() == Field.MONGODB_AND_ETCD) {
+			report.fact("command", "the same with `-Dworkloads=" + workloads + " -Dstores=" + Field.OPTION + "`");
+			report.fact("versions", Versions.ofMongoDbAndEtcd());
+		}
+		else if (workloads.equals(OVERLOAD)) {
+			report.fact("command", "the same with `-Dworkloads=" + OVERLOAD + "`");
 		}
 	}
 
@@ -98,9 +111,11 @@ final class Benchmarks {
 				+ (hasOwnPage ? "" : MACHINES);
 		Path target = Path.of(property("target", "target")).resolve(page);
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
+		boolean isPartial = selection.equals(OVERLOAD) || (!hasOwnPage && !workloads.isEmpty())
+				|| (selection.equals("faults") && Field.selected() == Field.MONGODB_AND_ETCD);
 		Report report = new Report(
 				publish ? List.of(target, Path.of(property("docs", "src/docs")).resolve(page)) : List.of(target), head,
-				publish && (selection.equals(OVERLOAD) || (!hasOwnPage && !workloads.isEmpty())));
+				publish && isPartial);
 		report.fact("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
 		report.fact("java", Runtime.version().toString());
 		report.fact("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));

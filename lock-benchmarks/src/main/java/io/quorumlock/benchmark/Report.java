@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.benchmark.contestant.Field;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,11 +70,6 @@ public final class Report {
 		add(table.toString());
 	}
 
-	/** Adds a section with a description and a table of texts, and writes the files. */
-	public void section(String title, String description, List<String> columns, List<List<String>> rows) {
-		add("\n## " + title + "\n\n" + description + table(columns, rows.stream()));
-	}
-
 	/** Returns a table in Markdown, after an empty line. */
 	public static String table(List<String> columns, Stream<List<String>> rows) {
 		return Stream.concat(Stream.of(columns, Collections.nCopies(columns.size(), "---")), rows)
@@ -88,13 +84,28 @@ public final class Report {
 		try {
 			for (Path file : this.files) {
 				Files.createDirectories(file.toAbsolutePath().getParent());
-				Files.writeString(file, (this.isPartial && Files.exists(file)) ? update(Files.readString(file))
-						: this.head + this.facts + this.tables);
+				Files.writeString(file, Files.exists(file) ? merge(Files.readString(file)) : whole());
 			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private String whole() {
+		return this.head + this.facts + this.tables;
+	}
+
+	private String merge(String page) {
+		if (this.isPartial) {
+			return update(page);
+		}
+		// These sections always come from runs of their own
+		return sections(page).values()
+			.stream()
+			.filter((section) -> section.startsWith("\n## " + Field.TITLE))
+			.filter((section) -> !this.tables.toString().contains("\n## " + Field.TITLE))
+			.collect(Collectors.joining("", whole(), ""));
 	}
 
 	/**

@@ -29,9 +29,15 @@ public enum Contestant {
 
 	ADVISORY("`pg_advisory_lock`", Store.POSTGRES, (setup) -> new AdvisoryLocks(setup.pool())),
 
-	ETCD("etcd lease", Store.ETCD, EtcdLocks::new),
+	QUORUM_LOCK_MONGODB("Quorum Lock, MongoDB", Store.MONGODB, QuorumLocks::onMongoDb),
 
-	ETCD_FENCED("etcd lease, revision by hand", Store.ETCD, EtcdLocks::new),
+	SHEDLOCK_MONGODB("ShedLock, MongoDB", Store.MONGODB, ShedLocks::onMongoDb),
+
+	QUORUM_LOCK_ETCD("Quorum Lock, etcd", Store.ETCD, QuorumLocks::onEtcd),
+
+	ETCD("etcd lease", Store.ETCD, JetcdLocks::new),
+
+	ETCD_FENCED("etcd lease, revision by hand", Store.ETCD, JetcdLocks::new),
 
 	SET_NX("`SET NX`", Store.REDIS, (setup) -> new SetNxLocks(setup, false)),
 
@@ -63,7 +69,7 @@ public enum Contestant {
 	/** What guards its transactions beside the lock. */
 	public Guard guard() {
 		return switch (this) {
-			case QUORUM_LOCK_JDBC, QUORUM_LOCK_REDIS, QUORUM_LOCK_THREE -> Guard.FENCE;
+			case QUORUM_LOCK_JDBC, QUORUM_LOCK_REDIS, QUORUM_LOCK_THREE, QUORUM_LOCK_MONGODB, QUORUM_LOCK_ETCD -> Guard.FENCE;
 			case QUORUM_LOCK_TOKEN, REDISSON_FENCED, ETCD_FENCED -> Guard.TOKEN;
 			default -> Guard.NONE;
 		};
@@ -84,7 +90,7 @@ public enum Contestant {
 	/** Where locks are kept. Contestants of one store share its servers. */
 	public enum Store {
 
-		POSTGRES, REDIS, THREE_REDIS, ETCD
+		POSTGRES, REDIS, THREE_REDIS, MONGODB, ETCD
 
 	}
 

@@ -4,16 +4,23 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.benchmark.library.RecordClients;
+import io.quorumlock.etcd.EtcdLocks;
+import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.jdbc.JdbcNodeSettings;
+import io.quorumlock.mongodb.MongoLocks;
+import io.quorumlock.mongodb.MongoRecords;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.openjdk.jmh.annotations.Setup;
-
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
@@ -25,6 +32,19 @@ record QuorumLocks(LockManager manager) implements Locks {
 	static Locks onDatabase(Setup setup) {
 		return new QuorumLocks(JdbcLocks.connect(settings(setup), new DriverManagerDataSource(setup.address()),
 				JdbcNodeSettings.defaults()));
+	}
+
+	static Locks onMongoDb(Setup setup) {
+		MongoClientSettings client = MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(setup.address()))
+			.build();
+		return new QuorumLocks(
+				MongoLocks.connect(settings(setup), client, RecordClients.DATABASE, MongoRecords.DEFAULT_COLLECTION));
+	}
+
+	static Locks onEtcd(Setup setup) {
+		return new QuorumLocks(
+				EtcdLocks.connect(settings(setup), EtcdSettings.of(setup.address()), RecordNodeSettings.defaults()));
 	}
 
 	static Locks onRedis(Setup setup) {

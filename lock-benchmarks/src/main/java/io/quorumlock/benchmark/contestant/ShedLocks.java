@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.quorumlock.benchmark.library.RecordClients;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -12,7 +15,6 @@ import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Setup;
-
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -37,6 +39,12 @@ final class ShedLocks implements Locks {
 			// The name of the host, otherwise, which holder and rival share here
 			.withLockedByValue("process-" + ProcessHandle.current().pid())
 			.build()), setup.lease());
+	}
+
+	static Locks onMongoDb(Setup setup) {
+		String timeouts = "?socketTimeoutMS=5000&connectTimeoutMS=5000&serverSelectionTimeoutMS=5000";
+		MongoClient client = MongoClients.create(setup.address() + (setup.patient() ? "" : timeouts));
+		return new ShedLocks(RecordClients.shedLockProvider(client), setup.lease());
 	}
 
 	static Locks onRedis(Setup setup) {

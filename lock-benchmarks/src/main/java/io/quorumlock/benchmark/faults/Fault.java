@@ -2,6 +2,7 @@ package io.quorumlock.benchmark.faults;
 
 import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.benchmark.contestant.Contestant.Store;
+import io.quorumlock.benchmark.contestant.Field;
 
 /** What goes wrong after the holders have read, and before they write. */
 enum Fault {
@@ -34,11 +35,25 @@ enum Fault {
 
 	final String title;
 
-	final String description;
+	private final String description;
 
 	Fault(String title, String description) {
 		this.title = title;
 		this.description = description;
+	}
+
+	String description(Field field) {
+		if (field == Field.REDIS_AND_DATABASES) {
+			return this.description;
+		}
+		return switch (this) {
+			case CUT -> "All bytes between the holder and the store are lost until the holder has finished.";
+			case RESTART -> "Each server is killed, and started again at once with the data on its disk.";
+			case BACKUP -> "A client reads all collections of MongoDB, and takes a snapshot of etcd.";
+			case CLOCK -> "The wall clock of MongoDB jumps a minute ahead. On etcd, no contestant lets a lock expire "
+					+ "by the server's wall clock.";
+			default -> this.description;
+		};
 	}
 
 	boolean appliesTo(Contestant contestant) {

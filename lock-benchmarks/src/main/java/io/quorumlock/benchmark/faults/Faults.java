@@ -1,24 +1,28 @@
 package io.quorumlock.benchmark.faults;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import io.etcd.jetcd.Client;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.contestant.Contestant;
+import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisServer;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.util.Assert;
 
 /** Runs each fault, and writes the page. */
@@ -51,39 +55,84 @@ public final class Faults {
 			- **rival done**: its commit, counted from the fault.
 			""";
 
+	private static final String SECOND_METHOD = """
+			The same faults and the same method, for a single MongoDB server and one member of etcd. Both libraries on
+			MongoDB wait for the journal and for a majority, so the fault "Lagging replica" does not apply. The
+			transactions of Quorum Lock are fenced. Several faults run at the same time, each on servers of its own.
+			""";
+
+	/** How many faults the second field faces at once. Two cores are enough for that. */
+	private static final int AT_ONCE = 4;
+
 	private Faults() {
 	}
 
-	/** Takes about 25 minutes. */
-	public static void run(Report report) throws Exception {
-		List<String> missing = Stream.of("etcd", "mariadbd", "pg_dump", "redis-cli", "faketime", "cc")
+	/**
+	 * Takes about 25 minutes, which include {@link Overloads}. For MongoDB and etcd, it
+	 * takes about four minutes, and does not include them.
+	 */
+	public static void run(Field field, Report report) throws Exception {
+		boolean isFirst = field == Field.REDIS_AND_DATABASES;
+		List<String> missing = Stream
+			.concat(Stream.of("etcd", "faketime", "cc"),
+					isFirst ? Stream.of("mariadbd", "pg_dump", "redis-cli") : Stream.of("mongod"))
 			.filter((name) -> Programs.find(name).isEmpty())
 			.toList();
 		Assert.state(missing.isEmpty(), () -> "Install these programs first: " + missing);
-		report.fact("clients", Library.versions() + ", " + Library.version(Client.class));
+		if (isFirst) {
+			addVersions(report);
+		}
 		report.fact("lease time", LEASE.toSeconds() + " s");
 		report.fact("seed", Long.toString(SEED));
-		Map<Fault, List<Outcome>> outcomes = new EnumMap<>(Fault.class);
-		try (PostgresServer money = PostgresServer.start(); RedisServer redis = RedisServer.start()) {
+		Map<Fault, List<Outcome>> outcomes = play(field.contestants(), isFirst ? 1 : AT_ONCE);
+		List<String> columns = Stream
+			.concat(Stream.of("", "all", "without a warning"), outcomes.keySet().stream().map((fault) -> fault.title))
+			.toList();
+		report.add((isFirst ? METHOD : "\n## " + Field.TITLE + "\n\n" + SECOND_METHOD) + field.heading("Updates lost")
+				+ Report.table(columns,
+						field.contestants().stream().map((contestant) -> summary(contestant, outcomes.values()))));
+		outcomes.forEach((fault, rows) -> report.add(field.heading(fault.title) + "\n" + fault.description(field)
+				+ "\n" + Report.table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
+		if (isFirst) {
+			Overloads.run(field, report);
+		}
+	}
+
+	private static void addVersions(Report report) throws IOException {
+		report.fact("clients", Library.versions() + ", " + Library.version(Client.class));
+		try (PostgresServer postgres = PostgresServer.start(); RedisServer redis = RedisServer.start()) {
 			report.fact("servers", "Redis " + redis.info().get("redis_version") + ", PostgreSQL "
-					+ money.query("show server_version").get(0) + ", one member of etcd");
+					+ postgres.query("show server_version").get(0) + ", one member of etcd");
+		}
+	}
+
+	private static Map<Fault, List<Outcome>> play(List<Contestant> contestants, int atOnce) throws Exception {
+		ExecutorService threads = Executors.newFixedThreadPool(atOnce);
+		try {
+			Map<Fault, Future<List<Outcome>>> trials = new EnumMap<>(Fault.class);
+			String selection = System.getProperty("fault", "");
 			for (Fault fault : Fault.values()) {
-				if (fault.name().matches(System.getProperty("fault", ".*"))) {
-					LoggerFactory.getLogger(Report.class).info("{} …", fault.title);
-					outcomes.put(fault, new Trial(fault, List.of(Contestant.values()), LEASE, Duration.ofSeconds(10))
-						.run(money, SEED));
+				if ((selection.isEmpty() || fault.name().matches(selection))
+						&& contestants.stream().anyMatch(fault::appliesTo)) {
+					trials.put(fault, threads.submit(() -> play(fault, contestants)));
 				}
 			}
+			Map<Fault, List<Outcome>> outcomes = new EnumMap<>(Fault.class);
+			for (Map.Entry<Fault, Future<List<Outcome>>> trial : trials.entrySet()) {
+				outcomes.put(trial.getKey(), trial.getValue().get());
+			}
+			return outcomes;
 		}
-		report.add(METHOD + "\n## Updates lost\n"
-				+ Report.table(
-						Stream.concat(Stream.of("", "all", "without a warning"),
-								outcomes.keySet().stream().map((fault) -> fault.title))
-							.toList(),
-						Stream.of(Contestant.values()).map((contestant) -> summary(contestant, outcomes.values()))));
-		outcomes.forEach((fault, rows) -> report.add("\n## " + fault.title + "\n\n" + fault.description + "\n"
-				+ Report.table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
-		Overloads.run(report);
+		finally {
+			threads.shutdownNow();
+		}
+	}
+
+	private static List<Outcome> play(Fault fault, List<Contestant> contestants) throws Exception {
+		LoggerFactory.getLogger(Report.class).info("{} …", fault.title);
+		try (PostgresServer money = PostgresServer.start()) {
+			return new Trial(fault, contestants, LEASE, Duration.ofSeconds(10)).run(money, SEED);
+		}
 	}
 
 	private static List<String> summary(Contestant contestant, Collection<List<Outcome>> trials) {

@@ -17,17 +17,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.mongodb.client.MongoDatabase;
 import io.etcd.jetcd.Client;
 import io.quorumlock.benchmark.contestant.Contestant.Store;
 import io.quorumlock.benchmark.library.DatabaseClients;
+import io.quorumlock.benchmark.library.RecordClients;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.ServerClock;
-
 import org.springframework.util.Assert;
 
 /** The servers of one trial, each behind a proxy for the holder and one for the rival. */
@@ -57,6 +59,7 @@ final class Stores implements AutoCloseable {
 	void start(Store store) throws Exception {
 		switch (store) {
 			case POSTGRES -> startPostgres();
+			case MONGODB -> startMongoDb();
 			case ETCD -> startEtcd();
 			default -> {
 				RedisBinary binary = (this.fault == Fault.CLOCK) ? this.clock.redis() : RedisBinary.preferred();
@@ -127,7 +130,20 @@ final class Stores implements AutoCloseable {
 		return server;
 	}
 
-	private void startEtcd() throws IOException {
+	private void startMongoDb() {
+		MongoServer server = (this.fault == Fault.CLOCK) ? MongoServer.start(this.clock) : MongoServer.start();
+		this.ends.push(server::close);
+		route(Store.MONGODB, "mongodb://127.0.0.1:%d/" + RecordClients.DATABASE, server.port());
+		on(Fault.RESTART, server::restart);
+		on(Fault.BACKUP, () -> {
+			MongoDatabase database = server.client().getDatabase(RecordClients.DATABASE);
+			for (String collection : database.listCollectionNames()) {
+				database.getCollection(collection).find().into(new ArrayList<>());
+			}
+		});
+	}
+
+	private void startEtcd() {
 		EtcdServer server = EtcdServer.startIn(this.directory.resolve("etcd"));
 		this.ends.push(server::close);
 		route(Store.ETCD, "http://127.0.0.1:%d", server.port());

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import io.lettuce.core.RedisClient;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import org.redisson.Redisson;
-
 import org.springframework.integration.redis.util.RedisLockRegistry;
 
 /**
@@ -26,7 +25,7 @@ public enum Library {
 	REDISSON("Redisson", true, true, RedissonLockClient::new),
 
 	/** ShedLock. */
-	SHED_LOCK("ShedLock", false, false, ShedLockClient::new),
+	SHED_LOCK("ShedLock", false, false, ShedLockClient::onRedis),
 
 	/** The lock registry of Spring Integration. */
 	SPRING_INTEGRATION("Spring Integration", false, true, SpringIntegrationClient::new),
@@ -41,7 +40,19 @@ public enum Library {
 	SHED_LOCK_JDBC("ShedLock", DatabaseClients::shedLock),
 
 	/** The lock registry of Spring Integration on PostgreSQL. */
-	SPRING_INTEGRATION_JDBC("Spring Integration", DatabaseClients::springIntegration);
+	SPRING_INTEGRATION_JDBC("Spring Integration", DatabaseClients::springIntegration),
+
+	/** This library on MongoDB. */
+	QUORUM_LOCK_MONGODB("Quorum Lock", RecordClients::quorumLockOnMongoDb),
+
+	/** ShedLock on MongoDB. */
+	SHED_LOCK_MONGODB("ShedLock", RecordClients::shedLock),
+
+	/** This library on etcd. */
+	QUORUM_LOCK_ETCD("Quorum Lock", RecordClients::quorumLockOnEtcd),
+
+	/** The lock service of etcd. */
+	JETCD("jetcd", RecordClients::jetcd);
 
 	private final String title;
 
@@ -59,7 +70,8 @@ public enum Library {
 		this.quorum = false;
 		this.waiting = true;
 		this.database = true;
-		this.connector = (urls) -> connector.apply(urls.get(0));
+		// The address of a replica set contains commas, at which it has been split
+		this.connector = (parts) -> connector.apply(String.join(",", parts));
 	}
 
 	Library(String title, boolean quorum, boolean waiting, Function<List<String>, LockClient> connector) {
@@ -95,7 +107,7 @@ public enum Library {
 	}
 
 	/**
-	 * Whether the locks are in a database.
+	 * Whether the locks are in a database or in etcd.
 	 * @return {@code false} if they are in Redis
 	 */
 	public boolean isOnDatabase() {

@@ -15,7 +15,11 @@ final class QuorumLockClient implements LockClient {
 	private final QuorumLockManager manager;
 
 	QuorumLockClient(List<String> uris) {
-		this.manager = RedisLocks.connect(uris.toArray(String[]::new));
+		this(RedisLocks.connect(uris.toArray(String[]::new)));
+	}
+
+	QuorumLockClient(QuorumLockManager manager) {
+		this.manager = manager;
 	}
 
 	@Override

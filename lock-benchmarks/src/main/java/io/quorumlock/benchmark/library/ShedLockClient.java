@@ -6,8 +6,8 @@ import java.util.List;
 
 import io.lettuce.core.RedisURI;
 import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
-
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /**
@@ -15,13 +15,18 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
  */
 final class ShedLockClient implements LockClient {
 
-	private final LettuceConnectionFactory connections;
+	private final LockProvider provider;
 
-	private final RedisLockProvider provider;
+	private final Runnable disconnect;
 
-	ShedLockClient(List<String> uris) {
-		this.connections = connect(uris.get(0));
-		this.provider = new RedisLockProvider(this.connections);
+	ShedLockClient(LockProvider provider, Runnable disconnect) {
+		this.provider = provider;
+		this.disconnect = disconnect;
+	}
+
+	static LockClient onRedis(List<String> uris) {
+		LettuceConnectionFactory connections = connect(uris.get(0));
+		return new ShedLockClient(new RedisLockProvider(connections), connections::destroy);
 	}
 
 	/**
@@ -44,7 +49,7 @@ final class ShedLockClient implements LockClient {
 
 	@Override
 	public void close() {
-		this.connections.destroy();
+		this.disconnect.run();
 	}
 
 }

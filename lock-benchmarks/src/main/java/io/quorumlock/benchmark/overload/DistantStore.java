@@ -10,12 +10,13 @@ import java.util.Deque;
 import java.util.List;
 
 import io.quorumlock.benchmark.library.DatabaseClients;
+import io.quorumlock.benchmark.library.RecordClients;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.RedisServer;
-
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -39,6 +40,11 @@ final class DistantStore implements AutoCloseable {
 				InstalledServer server = InstalledServer.mariaDb();
 				this.ends.push(server::close);
 				addDatabase(server.url());
+			}
+			case MONGODB -> {
+				MongoServer server = MongoServer.start();
+				this.ends.push(server::close);
+				add(server.uri() + "/" + RecordClients.DATABASE);
 			}
 			case ETCD -> {
 				EtcdServer server = EtcdServer.startIn(Files.createTempDirectory(Overloads.directory(), "etcd"));
@@ -96,7 +102,7 @@ final class DistantStore implements AutoCloseable {
 	/** The stores, each with the size of its burst and its distance meanwhile. */
 	enum Kind {
 
-		POSTGRES(5000, 30), MARIADB(3000, 40), REDIS(5000, 30), THREE_REDIS(5000, 30), ETCD(5000, 30);
+		POSTGRES(5000, 30), MARIADB(3000, 40), REDIS(5000, 30), THREE_REDIS(5000, 30), MONGODB(5000, 30), ETCD(5000, 30);
 
 		final int callers;
 

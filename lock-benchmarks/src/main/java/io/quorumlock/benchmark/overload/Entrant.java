@@ -9,13 +9,15 @@ import java.util.Optional;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.benchmark.contestant.Contestant;
+import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.contestant.Locks;
 import io.quorumlock.benchmark.overload.DistantStore.Kind;
+import io.quorumlock.etcd.EtcdLocks;
 import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.mongodb.MongoLocks;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
@@ -28,12 +30,12 @@ record Entrant(String title, Kind kind, DistantStore store, Locks locks, @Nullab
 	private static final Duration LEASE = Duration.ofSeconds(30);
 
 	private static final Map<Kind, String> STORES = Map.of(Kind.POSTGRES, "PostgreSQL", Kind.MARIADB, "MariaDB",
-			Kind.REDIS, "1 Redis", Kind.THREE_REDIS, "3 Redis");
+			Kind.REDIS, "1 Redis", Kind.THREE_REDIS, "3 Redis", Kind.MONGODB, "MongoDB", Kind.ETCD, "etcd");
 
 	/** Connects this library, and then its peers on the same store. */
-	static List<Entrant> connectAll(Kind kind, DistantStore store) {
+	static List<Entrant> connectAll(Field field, Kind kind, DistantStore store) {
 		List<Entrant> all = new ArrayList<>();
-		if (kind != Kind.ETCD) {
+		if (kind != Kind.ETCD || field == Field.MONGODB_AND_ETCD) {
 			all.add(ours(kind, store));
 		}
 		Locks.Setup setup = new Locks.Setup(store.addresses(), null, LEASE, true);
@@ -51,6 +53,7 @@ record Entrant(String title, Kind kind, DistantStore store, Locks locks, @Nullab
 			case REDIS -> List.of(Contestant.SHEDLOCK_REDIS, Contestant.REDISSON, Contestant.REDISSON_FENCED,
 					Contestant.REGISTRY_REDIS, Contestant.SET_NX, Contestant.SET_NX_PX);
 			case THREE_REDIS -> List.of();
+			case MONGODB -> List.of(Contestant.SHEDLOCK_MONGODB);
 			case ETCD -> List.of(Contestant.ETCD);
 		};
 	}
@@ -58,9 +61,12 @@ record Entrant(String title, Kind kind, DistantStore store, Locks locks, @Nullab
 	/** Half of the calls have no wait time, and the others have the default one. */
 	private static Entrant ours(Kind kind, DistantStore store) {
 		List<String> addresses = store.addresses();
-		QuorumLockManager manager = addresses.get(0).startsWith("jdbc:")
-				? JdbcLocks.connect("overload", new DriverManagerDataSource(addresses.get(0)))
-				: RedisLocks.connect(addresses.toArray(String[]::new));
+		QuorumLockManager manager = switch (kind) {
+			case POSTGRES, MARIADB -> JdbcLocks.connect("overload", new DriverManagerDataSource(addresses.get(0)));
+			case REDIS, THREE_REDIS -> RedisLocks.connect(addresses.toArray(String[]::new));
+			case MONGODB -> MongoLocks.connect("overload", addresses.get(0));
+			case ETCD -> EtcdLocks.connect("overload", addresses.get(0));
+		};
 		Locks locks = (name) -> {
 			LeaseRequest request = LeaseRequest.of("call", name);
 			Optional<Lease> lease = (name.hashCode() % 2 == 0) ? manager.tryAcquire(request)

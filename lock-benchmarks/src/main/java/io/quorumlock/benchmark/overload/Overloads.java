@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.Report;
+import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.overload.DistantStore.Kind;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Programs;
-
 import org.springframework.util.Assert;
 
 /**
@@ -26,41 +27,56 @@ public final class Overloads {
 
 	private static final int WARM_UP_BURSTS = 4;
 
+	private static final String SECOND_METHOD = """
+			The same faults as in the sections "Slow store", "Burst" and "Ten times the burst", for a single MongoDB
+			server and one member of etcd. Both libraries on MongoDB wait for the journal and for a majority. ShedLock
+			has the driver's default pool of 100 connections.
+			""";
+
 	private Overloads() {
 	}
 
-	/** Takes about seven minutes. {@code -Dcontestant} selects some by their titles. */
-	public static void run(Report report) throws Exception {
-		List<String> missing = Stream.of("etcd", "mariadbd").filter((name) -> Programs.find(name).isEmpty()).toList();
+	/**
+	 * Takes about seven minutes, or three for MongoDB and etcd. {@code -Dcontestant}
+	 * selects some contestants by their titles.
+	 */
+	public static void run(Field field, Report report) throws Exception {
+		boolean isFirst = field == Field.REDIS_AND_DATABASES;
+		List<String> missing = Stream.of("etcd", isFirst ? "mariadbd" : "mongod")
+			.filter((name) -> Programs.find(name).isEmpty())
+			.toList();
 		Assert.state(missing.isEmpty(), () -> "Install these programs first: " + missing);
 		List<DistantStore> stores = new ArrayList<>();
 		try {
 			List<Entrant> entrants = new ArrayList<>();
-			for (Kind kind : Kind.values()) {
+			for (Kind kind : isFirst ? EnumSet.complementOf(EnumSet.of(Kind.MONGODB)) : EnumSet.of(Kind.MONGODB, Kind.ETCD)) {
 				stores.add(new DistantStore(kind));
-				entrants.addAll(Entrant.connectAll(kind, stores.get(stores.size() - 1)));
+				entrants.addAll(Entrant.connectAll(field, kind, stores.get(stores.size() - 1)));
 			}
 			entrants.removeIf((entrant) -> !entrant.title().contains(System.getProperty("contestant", "")));
-			measure(entrants, report);
+			if (!isFirst) {
+				report.add("\n## " + Field.TITLE + " under overload\n\n" + SECOND_METHOD);
+			}
+			measure(field, entrants, report);
 		}
 		finally {
 			stores.forEach(DistantStore::close);
 		}
 	}
 
-	private static void measure(List<Entrant> entrants, Report report) throws Exception {
+	private static void measure(Field field, List<Entrant> entrants, Report report) throws Exception {
 		for (Entrant entrant : entrants) {
 			for (int i = 0; i < WARM_UP_BURSTS; i++) {
 				Burst.atOnce(WARM_UP_CALLERS, new Calls(entrant.locks()));
 			}
 		}
-		report.section("Slow store", SlowStore.METHOD, SlowStore.COLUMNS, new SlowStore(entrants).run());
+		report.add(section(field, "Slow store", SlowStore.METHOD, SlowStore.COLUMNS, new SlowStore(entrants).run()));
 		List<List<String>> bursts = new ArrayList<>();
 		List<List<String>> floods = new ArrayList<>();
 		for (Entrant entrant : entrants) {
 			bursts.add(Burst.run(entrant));
 		}
-		report.section("Burst", Burst.METHOD, Burst.COLUMNS, bursts);
+		report.add(section(field, "Burst", Burst.METHOD, Burst.COLUMNS, bursts));
 		for (Entrant entrant : entrants) {
 			QuorumLockManager manager = entrant.manager();
 			if (manager != null) {
@@ -68,7 +84,14 @@ public final class Overloads {
 				floods.add(Flood.run(entrant, manager));
 			}
 		}
-		report.section("Ten times the burst", Flood.METHOD, Flood.COLUMNS, floods);
+		report.add(section(field, "Ten times the burst", Flood.METHOD, Flood.COLUMNS, floods));
+	}
+
+	/** The method is described only in the sections of the first field. */
+	private static String section(Field field, String title, String method, List<String> columns,
+			List<List<String>> rows) {
+		return field.heading(title) + ((field == Field.REDIS_AND_DATABASES) ? "\n" + method : "")
+				+ Report.table(columns, rows.stream());
 	}
 
 	/** Where servers keep their data. */

@@ -3,13 +3,16 @@ package io.quorumlock.benchmark.sidebyside;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.Report;
+import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
 import io.quorumlock.testkit.Programs;
@@ -64,6 +67,10 @@ public final class SideBySide {
 			report.fact("distant nodes", "round trip of %.2f ms".formatted(nodes.roundTripMillis()));
 			report.fact("rounds", "%d of %s s for each contestant, after %d s to warm up, or %d s with many threads"
 				.formatted(rounds, seconds, WARM_UP_SECONDS, CROWDED_WARM_UP_SECONDS));
+			if (selected.stream().map(Workload::of).anyMatch(Workload::isOnRecords)) {
+				report.fact("MongoDB and etcd", Versions.ofMongoDbAndEtcd());
+				report.fact("write concern on MongoDB", "majority and journal, for both libraries");
+			}
 			SideBySide comparison = new SideBySide(rounds, seconds);
 			for (String id : selected) {
 				comparison.measure(Workload.of(id), nodes, report);
@@ -72,8 +79,9 @@ public final class SideBySide {
 	}
 
 	private void measure(Workload workload, Nodes nodes, Report report) {
-		if (workload.isOnMariaDb() && Programs.find("mariadbd").isEmpty()) {
-			report.fact(workload.id(), "not measured, as MariaDB is not installed");
+		Optional<String> missing = workload.program().filter((program) -> Programs.find(program).isEmpty());
+		if (missing.isPresent()) {
+			report.fact(workload.id(), "not measured, as " + missing.get() + " is not installed");
 			return;
 		}
 		Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
@@ -83,11 +91,16 @@ public final class SideBySide {
 				nodes.clear();
 			}
 		}
+		else if (workload.isOnRecords()) {
+			try (RecordServers servers = RecordServers.start(workload)) {
+				measureInTurns(workload, (count) -> List.of(servers.uri()), figures);
+			}
+		}
 		else {
-			measureInTurns(workload, nodes, figures);
+			measureInTurns(workload, (count) -> nodes.uris(workload, count), figures);
 			nodes.clear();
 		}
-		if (workload.isOnDatabase() || workload == Workload.PERMITS) {
+		if (workload.isOnDatabase() || workload.isOnRecords() || workload == Workload.PERMITS) {
 			addRatios(figures, workload.contestants().get(1).label());
 		}
 		report.table(workload.title(), figures);
@@ -103,12 +116,12 @@ public final class SideBySide {
 						.toList()));
 	}
 
-	private void measureInTurns(Workload workload, Nodes nodes, Map<String, Map<String, List<Double>>> figures) {
+	private void measureInTurns(Workload workload, IntFunction<List<String>> uris, Map<String, Map<String, List<Double>>> figures) {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (Turns turns = new Turns()) {
 			Map<String, CompletableFuture<RunResult>> runs = new LinkedHashMap<>();
 			for (Contestant contestant : workload.contestants()) {
-				Options options = options(PairBenchmark.class, workload, contestant, nodes)
+				Options options = options(PairBenchmark.class, workload, contestant, uris.apply(contestant.nodes()))
 					.warmupIterations((workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS)
 					.warmupTime(TimeValue.seconds(1))
 					.measurementIterations(this.rounds)
@@ -139,14 +152,14 @@ public final class SideBySide {
 
 	/** Memory does not depend on the load of the machine, so one round is enough. */
 	private Map<String, List<Double>> measureHeap(Contestant contestant, Nodes nodes) {
-		RunResult run = run(options(HeldBenchmark.class, Workload.HELD, contestant, nodes).warmupIterations(0)
+		RunResult run = run(options(HeldBenchmark.class, Workload.HELD, contestant, nodes.uris(Workload.HELD, contestant.nodes())).warmupIterations(0)
 			.measurementIterations(1)
 			.build());
 		return Map.of("heap per held lease [bytes]",
 				run.getSecondaryResults().values().stream().map((bytes) -> bytes.getScore()).toList());
 	}
 
-	private ChainedOptionsBuilder options(Class<?> benchmark, Workload workload, Contestant contestant, Nodes nodes) {
+	private ChainedOptionsBuilder options(Class<?> benchmark, Workload workload, Contestant contestant, List<String> uris) {
 		return new OptionsBuilder().include(benchmark.getName())
 			.verbosity(VerboseMode.SILENT)
 			.shouldFailOnError(true)
@@ -154,7 +167,7 @@ public final class SideBySide {
 			.threads(workload.threads())
 			.measurementTime(this.length)
 			.jvmArgsAppend(
-					Instances.jvmOptions(workload, contestant.library(), nodes.uris(workload, contestant.nodes())));
+					Instances.jvmOptions(workload, contestant.library(), uris));
 	}
 
 	private static RunResult run(Options options) {

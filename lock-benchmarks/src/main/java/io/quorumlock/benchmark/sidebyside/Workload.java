@@ -2,6 +2,7 @@ package io.quorumlock.benchmark.sidebyside;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
@@ -37,7 +38,19 @@ enum Workload {
 
 	MARIADB("MariaDB, 1 thread, distinct keys, loopback", 1),
 
-	MARIADB_32("MariaDB, 32 threads, distinct keys, loopback", 32);
+	MARIADB_32("MariaDB, 32 threads, distinct keys, loopback", 32),
+
+	MONGODB("MongoDB, single server, 1 thread, distinct keys, loopback", 1),
+
+	MONGODB_32("MongoDB, single server, 32 threads, distinct keys, loopback", 32),
+
+	REPLICA_SET("MongoDB, replica set of three, 1 thread, distinct keys, loopback", 1),
+
+	REPLICA_SET_32("MongoDB, replica set of three, 32 threads, distinct keys, loopback", 32),
+
+	ETCD("etcd, one member, 1 thread, distinct keys, loopback", 1),
+
+	ETCD_32("etcd, one member, 32 threads, distinct keys, loopback", 32);
 
 	private final String title;
 
@@ -76,6 +89,27 @@ enum Workload {
 		return name().startsWith("DATABASE") || isOnMariaDb();
 	}
 
+	boolean isOnMongoDb() {
+		return name().startsWith("MONGODB") || name().startsWith("REPLICA_SET");
+	}
+
+	boolean isOnEtcd() {
+		return name().startsWith("ETCD");
+	}
+
+	/** Whether the workload needs {@link RecordServers}. */
+	boolean isOnRecords() {
+		return isOnMongoDb() || isOnEtcd();
+	}
+
+	/** Returns the server program that has to be installed, if there is one. */
+	Optional<String> program() {
+		if (isOnRecords()) {
+			return Optional.of(isOnEtcd() ? "etcd" : "mongod");
+		}
+		return isOnMariaDb() ? Optional.of("mariadbd") : Optional.empty();
+	}
+
 	boolean isOnMariaDb() {
 		return name().startsWith("MARIADB");
 	}
@@ -96,13 +130,23 @@ enum Workload {
 	 */
 	List<Contestant> contestants() {
 		if (this == PERMITS) {
-			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1));
+			return onOneNode(Library.QUORUM_LOCK, Library.REDISSON);
+		}
+		if (isOnMongoDb()) {
+			return onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
+		}
+		if (isOnEtcd()) {
+			return onOneNode(Library.QUORUM_LOCK_ETCD, Library.JETCD);
 		}
 		if (isOnMariaDb()) {
-			return List.of(new Contestant(Library.QUORUM_LOCK_JDBC, 1), new Contestant(Library.SHED_LOCK_JDBC, 1));
+			return onOneNode(Library.QUORUM_LOCK_JDBC, Library.SHED_LOCK_JDBC);
+		}
+		if (isOnDatabase()) {
+			return onOneNode(Library.QUORUM_LOCK_JDBC, Library.ADVISORY_LOCK, Library.SHED_LOCK_JDBC,
+					Library.SPRING_INTEGRATION_JDBC);
 		}
 		List<Library> libraries = Stream.of(Library.values())
-			.filter((library) -> library.isOnDatabase() == isOnDatabase())
+			.filter((library) -> !library.isOnDatabase())
 			.filter((library) -> library.canWait() || !(isContended() || this == HELD))
 			.toList();
 		return Stream.concat(libraries.stream()
@@ -111,6 +155,10 @@ enum Workload {
 			.map((library) -> new Contestant(library, Nodes.COUNT)),
 				libraries.stream().map((library) -> new Contestant(library, 1)))
 			.toList();
+	}
+
+	private static List<Contestant> onOneNode(Library... libraries) {
+		return Stream.of(libraries).map((library) -> new Contestant(library, 1)).toList();
 	}
 
 	/**

@@ -20,9 +20,9 @@ import org.openjdk.jmh.annotations.Setup;
  * <a href="https://etcd.io/docs/v3.4/dev-guide/api_concurrency_reference_v3/">concurrency
  * API</a>. Its token is the revision of the grant.
  */
-record EtcdLocks(Client client, Duration lease, boolean patient) implements Locks {
+record JetcdLocks(Client client, Duration lease, boolean patient) implements Locks {
 
-	EtcdLocks(Setup setup) {
+	JetcdLocks(Setup setup) {
 		this(Client.builder().endpoints(setup.address()).build(), setup.lease(), setup.patient());
 	}
 

@@ -1,0 +1,47 @@
+package io.quorumlock.benchmark;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.mongodb.client.MongoClient;
+import io.etcd.jetcd.Client;
+import io.quorumlock.benchmark.library.Library;
+import io.quorumlock.testkit.Programs;
+import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
+import org.springframework.util.Assert;
+
+/** Finds the versions of MongoDB, etcd and their clients, for the facts of a report. */
+public final class Versions {
+
+	private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+
+	private Versions() {
+	}
+
+	/** Returns the names and versions of the installed servers and of their clients. */
+	public static String ofMongoDbAndEtcd() {
+		return Stream
+			.concat(Stream.of("mongod", "etcd").flatMap((name) -> Programs.find(name).stream()).map(Versions::of),
+					Stream.of(MongoClient.class, MongoLockProvider.class, Client.class).map(Library::version))
+			.collect(Collectors.joining(", "));
+	}
+
+	private static String of(Path program) {
+		try {
+			byte[] output = new ProcessBuilder(program.toString(), "--version").start().getInputStream().readAllBytes();
+			Matcher version = VERSION.matcher(new String(output, StandardCharsets.UTF_8));
+			Assert.state(version.find(), () -> program + " has not printed its version");
+			return program.getFileName() + " " + version.group();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+}
