@@ -83,7 +83,7 @@ public final class RollCallMutant extends RollCallHistories {
 			boolean isGood(boolean isKnown, boolean isSealed) {
 				return isSealed;
 			}
-		}).on(Fault.DEAFNESS, Fault.CUT, Fault.KILL, Fault.FLUSH).caughtBy(1320),
+		}).on(Fault.DEAFNESS, Fault.CUT, Fault.KILL, Fault.FLUSH).caughtBy(2322),
 				of("roll taken in a quarantine", new QuickRules() {
 					@Override
 					boolean mayTakeRoll(boolean votes) {
