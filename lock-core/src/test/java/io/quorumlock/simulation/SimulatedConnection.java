@@ -243,6 +243,7 @@ public final class SimulatedConnection implements LeaseNode {
 		batches.add(() -> {
 			note("%s runs for %s: %s", operations);
 			this.host.node().calledBy(this.participation);
+			this.host.node().client = this.client;
 			this.host.node().run(operations, number, (step) -> roundTrip(step, batches), (answers) -> {
 				answer(answers, number, result);
 				runNext(batches);

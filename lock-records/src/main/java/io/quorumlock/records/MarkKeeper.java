@@ -199,6 +199,14 @@ final class MarkKeeper {
 		return this.isTrusted && this.stopwatch.nanos() - this.askedAtNanos < FRESH.toNanos();
 	}
 
+	/** Notes that this instance has changed the lease time in the mark. */
+	void note(StoredMark mark, String version) {
+		Epoch former = this.last;
+		if (former != null && former.mark().incarnation().startedAt() == mark.incarnation().startedAt()) {
+			this.last = new Epoch(mark, version, former.clock(), former.nowMicros());
+		}
+	}
+
 	/** Forgets what may have changed while the store could not be reached. */
 	void distrust() {
 		this.isTrusted = false;

@@ -130,13 +130,16 @@ final class Records {
 				break;
 			}
 		}
-		return writes.subList(0, count);
+		return List.copyOf(writes.subList(0, count));
 	}
 
 	void note(List<Write> writes, Written written) {
 		for (Write write : writes) {
 			String version = written.versions().get(write.key());
-			if (version != null && !write.key().equals(RecordStore.MARK)) {
+			if (version != null && write.key().equals(RecordStore.MARK)) {
+				this.marks.note(StoredMark.of(Objects.requireNonNull(write.text())), version);
+			}
+			else if (version != null) {
 				this.memory.note(write, version);
 			}
 		}

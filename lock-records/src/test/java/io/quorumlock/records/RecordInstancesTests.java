@@ -1,0 +1,71 @@
+package io.quorumlock.records;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.records.testing.ManualTicker;
+import io.quorumlock.records.testing.MemoryRecords;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link RecordInstances}, in virtual time. */
+class RecordInstancesTests {
+
+	private static final Member ANN = new Member("shop", "ann/0a", Duration.ofMinutes(3));
+
+	private static final Member BOB = new Member("shop", "bob/0b", Duration.ofMinutes(3));
+
+	private final MemoryRecords records = new MemoryRecords();
+
+	private final ManualTicker time = new ManualTicker();
+
+	private final RecordInstances instances = new RecordInstances(this.records.client(), this.time);
+
+	@Test
+	void instancesOfANamespaceSeeEachOtherUnderTheFirstIdentity() {
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
+		RegisteredPeers seen = this.instances.meet(BOB, "def", null);
+		assertThat(seen).isEqualTo(new RegisteredPeers("abc", List.of(nodes("ann", "abc"))));
+		assertThat(this.instances.meet(ANN, "abc", null).others()).isEmpty();
+		assertThat(this.instances.meet(new Member("sho", "cat/0c", Duration.ZERO), "abc", null).others()).isEmpty();
+	}
+
+	@Test
+	void instanceInAnotherStoreSeesAndIsSeen() {
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
+		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).containsExactly(nodes("ann", "abc"));
+		assertThat(this.instances.meet(ANN, "abc", null).others())
+			.containsExactly(nodes("bob", "def").foundElsewhere());
+		this.instances.leave(BOB);
+		assertThat(this.instances.meet(ANN, "abc", null).others()).isEmpty();
+	}
+
+	@Test
+	void storeWithoutLocksIsLeftAlone() {
+		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).isEmpty();
+		this.instances.leave(BOB);
+		assertThat(this.records.records()).isEmpty();
+	}
+
+	@Test
+	void entryExpiresAndIsRemoved() {
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
+		this.time.advance(Duration.ofMinutes(3).minusMillis(1));
+		this.instances.purge();
+		assertThat(this.instances.look(BOB, null).others()).hasSize(1);
+		this.time.advance(Duration.ofMillis(1));
+		assertThat(this.instances.look(BOB, null).others()).isEmpty();
+		this.instances.purge();
+		assertThat(this.records.records()).containsOnlyKeys(Keys.IDENTITY);
+	}
+
+	private static PeerNodeSet nodes(String instance, String identity) {
+		return PeerNodeSet.of(instance, PeerNodeSet.TODAY, 1, Map.of(identity, "store"));
+	}
+
+}

@@ -1,0 +1,163 @@
+package io.quorumlock.simulation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.records.testing.ForwardingStore;
+
+/**
+ * A store as a voter would use it if it broke one rule, each with the seed of a history
+ * that has caught it.
+ */
+enum RecordMutant {
+
+	/** A name is taken without deleting the expired session first. */
+	EXPIRED_SESSION_NOT_DELETED(0, (store) -> new ForwardingStore(store) {
+		private final Set<String> own = new HashSet<>();
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			if (writes.stream().allMatch((write) -> write.text() == null && write.key().startsWith("s"))
+					&& !this.own.contains(writes.get(0).key())) {
+				return new Written(writes.stream().collect(Collectors.toMap(Write::key, (write) -> "")), null);
+			}
+			writes.forEach((write) -> this.own.add(write.key()));
+			return super.write(writes, thenRead);
+		}
+	}),
+
+	/** The owner's session is read before its name. */
+	SESSION_READ_BEFORE_THE_NAME(0, (store) -> new ForwardingStore(store) {
+		private Set<String> earlier = Set.of();
+
+		private Set<String> latest = Set.of();
+
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			Map<String, Stored> records = new HashMap<>(found.records());
+			if (keys.stream().noneMatch((key) -> key.startsWith("n"))) {
+				records.keySet().removeIf((key) -> key.startsWith("s") && !this.earlier.contains(key));
+			}
+			look();
+			return new Reading(records, found.origin(), found.clock());
+		}
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			Written written = super.write(writes, thenRead);
+			look();
+			// An instance always knows its own sessions
+			this.earlier.addAll(written.versions().keySet());
+			return written;
+		}
+
+		private void look() {
+			this.earlier = new HashSet<>(this.latest);
+			this.latest = all(store, "s").keySet();
+		}
+	}),
+
+	/** The names of a write without an answer are not written again. */
+	LATE_WRITE_NOT_RULED_OUT(0, (store) -> new ForwardingStore(store) {
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			// Only cleaning up also writes names without wanting to read afterwards
+			boolean settles = thenRead.isEmpty() && writes.get(0).key().startsWith("n");
+			return settles ? new Written(Map.of(), null) : super.write(writes, thenRead);
+		}
+	}),
+
+	/** The mark that was read before a write also vouches for that write. */
+	MARK_NOT_CONFIRMED(0, (store) -> new ForwardingStore(store) {
+		private Reading last;
+
+		@Override
+		public Reading read(List<String> keys) {
+			this.last = super.read(keys);
+			return this.last;
+		}
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			Map<String, String> versions = super.write(writes, thenRead).versions();
+			boolean isComplete = versions.size() == writes.size() && !thenRead.isEmpty()
+					&& thenRead.stream().noneMatch((key) -> key.startsWith("n"));
+			return new Written(versions, isComplete ? this.last : null);
+		}
+	}),
+
+	/** A time is compared with a clock that has not written it. */
+	ANY_CLOCK_COMPARED(0, (store) -> new ForwardingStore(store) {
+		private long offsetMicros = -1;
+
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			if (this.offsetMicros < 0) {
+				this.offsetMicros = found.clock().micros() % 900_000;
+			}
+			return new Reading(found.records(), found.origin(),
+					new Clock("any", found.clock().micros() + this.offsetMicros));
+		}
+	}),
+
+	/** A restored copy of the mark counts as the original. */
+	ORIGIN_NOT_COMPARED(0, (store) -> new ForwardingStore(store) {
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			return new Reading(found.records(), "copy 0", found.clock());
+		}
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			return new Written(super.write(writes, thenRead).versions(), null);
+		}
+	}),
+
+	/** A write of a name needs no record that is unchanged. */
+	VERSION_NOT_COMPARED(0, (store) -> new ForwardingStore(store) {
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			return super.write(writes.stream().map(this::unconditional).toList(), thenRead);
+		}
+
+		private Write unconditional(Write write) {
+			Stored present = write.key().startsWith("n") ? read(List.of(write.key(), MARK)).records().get(write.key())
+					: null;
+			return (present != null) ? new Write(write.key(), present.version(), write.text()) : write;
+		}
+	});
+
+	final long likelySeed;
+
+	final UnaryOperator<RecordStore> mutation;
+
+	RecordMutant(long likelySeed, UnaryOperator<RecordStore> mutation) {
+		this.likelySeed = likelySeed;
+		this.mutation = mutation;
+	}
+
+	/** Narrows a plan to the faults that expose this mutant, if these are rare. */
+	Plan focus(Plan plan) {
+		return switch (this) {
+			case EXPIRED_SESSION_NOT_DELETED -> plan.focused(1, 30, Fault.PAUSE).fightOver(4);
+			case LATE_WRITE_NOT_RULED_OUT -> plan.focused(1, 100, Fault.RESET, Fault.DELAY);
+			case MARK_NOT_CONFIRMED -> plan.focused(1, 3, Fault.FLUSH, Fault.DEAFNESS).fightOver(4);
+			default -> plan;
+		};
+	}
+
+}

@@ -1,0 +1,177 @@
+package io.quorumlock.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.node.SessionRecord;
+import io.quorumlock.records.RecordAccess;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.records.testing.ForwardingStore;
+import io.quorumlock.records.testing.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that is a store of records. Each instance runs the production voter, and the
+ * requests of all instances are interleaved. The inherited state mirrors the records for
+ * the oracle.
+ */
+final class SimulatedRecords extends SimulatedNode {
+
+	/** A restore takes longer than a reading of the mark vouches for writes. */
+	private static final long RESTORE_NANOS = 60_000_000;
+
+	private final MemoryRecords records = new MemoryRecords();
+
+	private final Map<SimulatedProcess, SteppedVoter> voters = new HashMap<>();
+
+	private final boolean isLikeMongoDb;
+
+	private final UnaryOperator<RecordStore> mutation;
+
+	private @Nullable Incarnation voting;
+
+	private long restoredAt = -RESTORE_NANOS;
+
+	private int elections;
+
+	/**
+	 * Creates an empty store.
+	 * @param isLikeMongoDb whether the store has an exact clock. If not, it is like etcd:
+	 * it has a rough clock, and can read in the same request as it writes
+	 * @param mutation changes the store as one instance sees it
+	 */
+	SimulatedRecords(SimulatedClock clock, boolean isLikeMongoDb, UnaryOperator<RecordStore> mutation) {
+		super(clock);
+		this.isLikeMongoDb = isLikeMongoDb;
+		this.mutation = mutation;
+	}
+
+	@Override
+	void run(List<Operation> operations, long connection, Consumer<Runnable> next, Consumer<List<Answer>> answered) {
+		this.voters
+			.computeIfAbsent(this.client,
+					(process) -> new SteppedVoter(this, process, this.mutation.apply(new Store())))
+			.run(operations, connection, next, answered);
+	}
+
+	@Override
+	public void letVote() {
+		String mark = RecordAccess.markOfNewStore(nowMicros(), this.records.read(List.of()).origin());
+		new Store().write(List.of(new Write(RecordStore.MARK, null, mark)), List.of());
+	}
+
+	/** Another member takes over with all data. Its clock has another name. */
+	@Override
+	public void restart() {
+		this.elections++;
+	}
+
+	@Override
+	public void wipe() {
+		this.records.wipe();
+		super.wipe();
+		this.voting = null;
+	}
+
+	@Override
+	Runnable snapshot() {
+		Runnable backup = this.records.backup();
+		return () -> {
+			wipe();
+			backup.run();
+			this.restoredAt = clock().nanos();
+		};
+	}
+
+	boolean isBeingRestored() {
+		return clock().nanos() - this.restoredAt < RESTORE_NANOS;
+	}
+
+	@Override
+	public Incarnation incarnation() {
+		Stored mark = this.records.records().get(RecordStore.MARK);
+		return (this.voting != null) ? this.voting : Incarnation.first((mark != null) ? RecordAccess.startOf(mark) : 0);
+	}
+
+	/** No instance grants anything before it has noted that the quarantine is over. */
+	@Override
+	long votesFromMicros(Duration leaseTime) {
+		return (this.voting != null) ? 0 : nowMicros() + 2 * leaseTime.toNanos() / 1000;
+	}
+
+	private Clock exactClock() {
+		return new Clock("primary " + this.elections, nowMicros());
+	}
+
+	private void mirror(Write write) {
+		String key = write.key();
+		if (key.equals(RecordStore.MARK)) {
+			Incarnation former = this.voting;
+			this.voting = RecordAccess.voting(this.records.read(List.of(key))).orElse(null);
+			if (former == null && this.voting != null) {
+				weaken();
+			}
+		}
+		else if (key.startsWith("s")) {
+			store(new SessionId(key.substring(1)), (write.text() != null)
+					? RecordAccess.session(write.text(), exactClock()) : new SessionRecord("", "", 0, 0, 0));
+		}
+		else if (write.text() != null) {
+			Map.Entry<String, NameRecord> name = RecordAccess.name(key, write.text());
+			store(name.getKey(), name.getValue());
+		}
+	}
+
+	private final class Store extends ForwardingStore {
+
+		Store() {
+			super(SimulatedRecords.this.records.client());
+		}
+
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			return new Reading(found.records(), found.origin(), SimulatedRecords.this.isLikeMongoDb ? exactClock()
+					: Clock.rough(nowMicros() / 1_000_000 * 1_000_000));
+		}
+
+		@Override
+		public Written write(List<Write> writes, List<String> thenRead) {
+			Map<String, String> made = super.write(writes, thenRead).versions();
+			List<String> keys = new ArrayList<>();
+			for (Write write : writes) {
+				if (made.containsKey(write.key())) {
+					mirror(write);
+				}
+				else {
+					keys.add(write.key());
+				}
+			}
+			settle();
+			keys.addAll(thenRead);
+			return new Written(made, (SimulatedRecords.this.isLikeMongoDb || thenRead.isEmpty()) ? null : read(keys));
+		}
+
+		@Override
+		public boolean wasUsed() {
+			return true;
+		}
+
+	}
+
+}
