@@ -59,12 +59,12 @@ public final class MongoServer implements AutoCloseable {
 	}
 
 	/**
-	 * Starts a single server with a clock of its own.
+	 * Starts a single server with a clock of its own. Needs a C compiler.
 	 * @param clock the clock
 	 * @return the server
 	 */
 	public static MongoServer start(ServerClock clock) {
-		return new MongoServer(clock::in).awaitListening();
+		return new MongoServer(clock::inMongoDb).awaitListening();
 	}
 
 	private Process launch() {

@@ -85,23 +85,42 @@ public final class ServerClock {
 		return result;
 	}
 
+	/** Lets MongoDB read this clock, and keeps its process ID. Needs a C compiler. */
+	List<String> inMongoDb(List<String> command) {
+		try {
+			List<String> result = new ArrayList<>(List.of("env", "LD_PRELOAD=" + build("clock-with-waits.c")));
+			result.addAll(command);
+			return result;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	/** A Redis that reads this clock. Needs a C compiler. */
 	public RedisBinary redis() throws IOException, InterruptedException {
-		Path library = Path.of(this.offset + ".so");
+		Path script = Files.writeString(Path.of(this.offset + ".sh"), "#!/bin/sh\nLD_PRELOAD='" + build("clock.c")
+				+ "' exec '" + RedisBinary.preferred().path() + "' \"$@\"\n");
+		if (!script.toFile().setExecutable(true)) {
+			throw new IOException("Could not make " + script + " executable");
+		}
+		return new RedisBinary(script.toString());
+	}
+
+	private Path build(String resource) throws IOException {
+		Path library = Path.of(this.offset + "-" + resource + ".so");
 		Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-DOFFSET_FILE=\"" + this.offset + '"', "-o",
 				library.toString(), "-x", "c", "-")
 			.redirectError(ProcessBuilder.Redirect.INHERIT)
 			.start();
-		try (InputStream source = ServerClock.class.getResourceAsStream("clock.c");
+		try (InputStream source = ServerClock.class.getResourceAsStream(resource);
 				OutputStream input = compiler.getOutputStream()) {
 			source.transferTo(input);
 		}
-		Path script = Files.writeString(Path.of(this.offset + ".sh"),
-				"#!/bin/sh\nLD_PRELOAD='" + library + "' exec '" + RedisBinary.preferred().path() + "' \"$@\"\n");
-		if (compiler.waitFor() != 0 || !script.toFile().setExecutable(true)) {
+		if (compiler.onExit().join().exitValue() != 0) {
 			throw new IOException("Could not build " + library);
 		}
-		return new RedisBinary(script.toString());
+		return library;
 	}
 
 }
