@@ -1,6 +1,10 @@
 # What tests and their POMs call things in Spring Boot 3.5
 s/boot\.data\.redis\.autoconfigure\.DataRedis/boot.autoconfigure.data.redis.Redis/
 s/DataRedis(AutoConfiguration|ConnectionDetails)/Redis\1/g
+s/boot\.data\.mongodb\.autoconfigure\.DataMongo(Reactive)?Auto/boot.autoconfigure.data.mongo.Mongo\1DataAuto/
+s/DataMongo(Reactive)?Auto/Mongo\1DataAuto/g
+s/boot\.mongodb\.autoconfigure/boot.autoconfigure.mongo/
+s/"spring\.mongodb\./"spring.data.mongodb./g
 s/boot\.health\.contributor/boot.actuate.health/
 s/boot\.web\.server\.(servlet\.context|context)/boot.web.\1/
 s/boot\.(webmvc\.autoconfigure|tomcat\.autoconfigure\.servlet)/boot.autoconfigure.web.servlet/

@@ -20,6 +20,11 @@ public enum MovedType {
 
 	HEALTH_INDICATOR("actuate.health.HealthIndicator", "health.contributor.HealthIndicator"),
 
+	MONGO_CONNECTION_DETAILS("autoconfigure.mongo.MongoConnectionDetails",
+			"mongodb.autoconfigure.MongoConnectionDetails"),
+
+	MONGO_PROPERTIES("autoconfigure.mongo.MongoProperties", "mongodb.autoconfigure.MongoProperties"),
+
 	REDIS_CONNECTION_DETAILS("autoconfigure.data.redis.RedisConnectionDetails",
 			"data.redis.autoconfigure.DataRedisConnectionDetails");
 

@@ -80,8 +80,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		Duration leaseTime = definition.times().leaseTime();
 		if (!this.manager.exists()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LockManager bean",
-					"Add lock-spring-boot-starter and a store (Redis, PostgreSQL, MySQL, MariaDB or H2), define a "
-							+ "LockManager bean, or set lock.enabled=false to run without locks"));
+					"Add lock-spring-boot-starter and a store (Redis, PostgreSQL, MySQL, MariaDB, H2, MongoDB or "
+							+ "etcd), define a LockManager bean, or set lock.enabled=false to run without locks"));
 		}
 		else if (leaseTime != null) {
 			checkLeaseTime(leaseTime, definition.name(), type, method, mistakes);

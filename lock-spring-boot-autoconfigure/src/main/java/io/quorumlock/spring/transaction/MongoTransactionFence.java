@@ -152,11 +152,10 @@ public final class MongoTransactionFence implements FurtherFence {
 	}
 
 	private void raise(Entry entry, MongoDatabase outside) {
-		Runnable cancel = this.later.run(() -> logger.warn(
-				"A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
-						+ "holder. It goes on when that transaction ends or MongoDB aborts it, by default after 60 "
-						+ "seconds",
-				entry.lease().lock()));
+		Runnable cancel = this.later.run(() -> logger
+			.warn("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
+					+ "holder. It goes on when that transaction ends or MongoDB aborts it, by default after 60 "
+					+ "seconds", entry.lease().lock()));
 		try {
 			if (!entry.slot().raise(outside)) {
 				throw lost(entry.lease());

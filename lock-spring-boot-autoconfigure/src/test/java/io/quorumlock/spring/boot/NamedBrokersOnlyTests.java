@@ -24,6 +24,8 @@ class NamedBrokersOnlyTests {
 			.withPropertyValues("lock.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(KafkaAdmin.class)
 				.doesNotHaveBean(ConsumerFactory.class)
+				.doesNotHaveBean(com.mongodb.client.MongoClient.class)
+				.doesNotHaveBean(com.mongodb.reactivestreams.client.MongoClient.class)
 				.doesNotHaveBean(ConnectionFactory.class)
 				.doesNotHaveBean(org.springframework.amqp.rabbit.connection.ConnectionFactory.class));
 	}

@@ -13,6 +13,7 @@ import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.node.StoreType;
 import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -106,11 +107,20 @@ final class FixedSettings {
 			}
 			effects.put(FENCE, fence(databaseVotes && stores.size() == 1 && !hasUrl));
 		}
+		else if (mayHaveMongoTransactions()) {
+			effects.put(FENCE, fence(false));
+		}
 		effects.put(MODE, text(MODE).equals("observe") ? "observing locks" : "enforcing locks");
 		effects.put(SHEDLOCK,
 				Boolean.TRUE.equals(flag(SHEDLOCK)) ? "locking also with ShedLock" : "locking without ShedLock");
 		effects.put(AUDIT, "the type '" + (text(AUDIT).isEmpty() ? "none" : text(AUDIT)) + "'");
 		return effects;
+	}
+
+	/** The bean of a MongoTransactionManager may be declared with a more general type. */
+	private boolean mayHaveMongoTransactions() {
+		return !BeanNames.ofType(this.beans, "org.springframework.data.mongodb.MongoDatabaseFactory").isEmpty()
+				&& !BeanNames.ofType(this.beans, "org.springframework.transaction.TransactionManager").isEmpty();
 	}
 
 	private String fence(boolean isDefault) {

@@ -44,8 +44,8 @@ public final class FixedSettingsCheck implements BeanFactoryPostProcessor {
 					+ wanted + " at run time";
 			String remedy = "Set '" + property + "' in the same way when the application is built and when it runs"
 					+ (property.equals(FixedSettings.NODES)
-							? ". The build needs to know only the kind of store: 'datasource', "
-									+ "any URI such as 'redis://placeholder', or both"
+							? ". The build needs to know only the kinds of store: 'datasource', 'mongodb', or "
+									+ "any URI such as 'redis://placeholder' or 'etcd://placeholder'"
 							: "");
 			if (!property.equals(FixedSettings.AUDIT)) {
 				throw new InvalidLockPropertyException(property, now.shown(property), reason, remedy);

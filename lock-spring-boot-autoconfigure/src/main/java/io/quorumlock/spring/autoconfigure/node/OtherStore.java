@@ -33,6 +33,17 @@ public interface OtherStore {
 	default void leave(Member self) throws Exception {
 	}
 
+	/** Closes the connections. Another thread may still be waiting for the store. */
+	default void close() {
+	}
+
+	/** Returns whether a bean is neither marked as lazy nor still being created. */
+	static boolean mayCreate(ConfigurableListableBeanFactory factory, String name) {
+		// With spring.main.lazy-initialization, every bean definition is lazy. Only the
+		// annotation shows that a bean is meant not to be created.
+		return !factory.isCurrentlyInCreation(name) && factory.findAnnotationOnBean(name, Lazy.class, false) == null;
+	}
+
 	/**
 	 * Returns the beans of a type by their names. Beans that are marked as lazy or are
 	 * still being created are left out.
@@ -40,9 +51,7 @@ public interface OtherStore {
 	static <T> Map<String, T> beans(ConfigurableListableBeanFactory factory, Class<T> type) {
 		Map<String, T> beans = new TreeMap<>();
 		for (String name : factory.getBeanNamesForType(type, false, false)) {
-			// With spring.main.lazy-initialization, every bean definition is lazy. Only
-			// the annotation shows that a bean is meant not to be created.
-			if (!factory.isCurrentlyInCreation(name) && factory.findAnnotationOnBean(name, Lazy.class, false) == null) {
+			if (mayCreate(factory, name)) {
 				beans.put(name, factory.getBean(name, type));
 			}
 		}

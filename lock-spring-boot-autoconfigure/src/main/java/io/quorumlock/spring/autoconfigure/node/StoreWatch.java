@@ -142,6 +142,7 @@ public final class StoreWatch implements AutoCloseable {
 	public void close() {
 		inAll(Watched::leave, Duration.ofSeconds(1));
 		this.stores.forEach((store) -> store.thread.shutdownNow());
+		this.stores.forEach((watched) -> watched.store.close());
 	}
 
 	/** One watched store. Each has its own thread, because a store may hang. */

@@ -9,9 +9,10 @@ public final class SupportedStores {
 	 * Lists the supported stores, and says how to run without locks. The text has no full
 	 * stop at the end.
 	 */
-	public static final String ADVICE = "Locks work on Redis 6.2 or later, " + SupportedDatabases.NAMES + ". "
-			+ "To keep them apart from the data of the application, list Redis servers in 'lock.nodes', such as "
-			+ "'redis://localhost:6379', or set 'lock.jdbc.url'. To run without locks, set 'lock.enabled=false'";
+	public static final String ADVICE = "Locks work on Redis 6.2 or later, " + SupportedDatabases.NAMES
+			+ ", and also on MongoDB and etcd. To keep them apart from the data of the application, list servers in "
+			+ "'lock.nodes', such as 'redis://localhost:6379', or set 'lock.jdbc.url'. To keep them in the "
+			+ "application's MongoDB, set 'lock.nodes=mongodb'. To run without locks, set 'lock.enabled=false'";
 
 	private SupportedStores() {
 	}

@@ -20,12 +20,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether to enable locks and leader election. If disabled, annotated
  * methods run without a lock on every instance, so disable it only where a single
  * instance runs, such as in local development.
- * @param nodes Where the locks are kept: the URI of one Redis server, such as
- * 'redis://host1:6379', or the URIs of several independent servers, a majority of which
- * must grant each lock. The value 'datasource' stands for the application's database. If
- * not set, the library uses the database of 'lock.jdbc.url'. Without that property, it
- * uses the Redis of 'spring.data.redis' if the application has Spring Data Redis, and
- * otherwise the application's database.
+ * @param nodes Where the locks are kept. The value 'datasource' stands for the
+ * application's relational database, and 'mongodb' for its MongoDB. A URI such as
+ * 'redis://host:6379' or 'mongodb://host/database' names another server. URIs such as
+ * 'etcd://host:2379' name the members of one etcd cluster, which has one vote. If you
+ * list several independent servers, a majority of them must grant each lock. If not set,
+ * the library uses the first of these that the application has: 'lock.jdbc.url', Spring
+ * Data Redis, a relational database, MongoDB.
  * @param startupCheck What to do if the store cannot grant locks when the application
  * starts, for example because it is down. Unless the value is 'none', missing tables or
  * missing grants on them stop the application in any case.
@@ -54,19 +55,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * than 'lock.node-timeout' for an answer.
  * @param nodeTimeout Longest time to wait for one of several servers when the other
  * servers can grant the lock without it. Raise it if the servers are far away. If not
- * set, it is 50 ms, or 1 s if the store is or includes a database. If you set it, also
- * set 'lock.store-timeout'. Otherwise, this limit applies to every answer, even from a
- * single database or Redis server.
+ * set, it is 50 ms, or 1 s if the store is or includes a database, MongoDB or etcd. If
+ * you set it, also set 'lock.store-timeout'. Otherwise, this limit applies to every
+ * answer, even from a single server.
  * @param minNodeTimeout Lower limit of the timeout for one server. The library adapts the
  * timeout of each server to its measured latency, between this value and
  * 'lock.node-timeout'. If not set, it is a fifth of 'lock.node-timeout'.
- * @param restartGuard Longest time for which a database or Redis server grants no new
- * locks after it may have lost data, for example in a restart of Redis. During this
- * quarantine, the locks that it has forgotten expire. The value must be at least the
- * longest lease time in use, so raise it if an annotation has a longer lease time than
- * the properties. If not set, it is the longest lease time in the properties. Use 0 only
- * in tests that start or empty the store, because a held lock can then be granted a
- * second time.
+ * @param restartGuard Longest time for which a store grants no new locks after it may
+ * have lost data, for example in a restart of Redis. During this quarantine, the locks
+ * that it has forgotten expire. The value must be at least the longest lease time in use,
+ * so raise it if an annotation has a longer lease time than the properties. If not set,
+ * it is the longest lease time in the properties. Use 0 only in tests that start or empty
+ * the store, because a held lock can then be granted a second time.
  * @param rollCall Whether a quarantine of Redis or PostgreSQL ends after about two
  * seconds, once all instances have registered their locks again. In return, a new
  * instance holds its locks on leases of two seconds until the other instances have
@@ -263,7 +263,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * 'lock.lease-time' is used.
 	 * @param retryInterval Longest pause before a follower asks the store again whether
 	 * the role is free. If not set, it is 1 s, or 5 s if the store is or includes a
-	 * database.
+	 * database, MongoDB or etcd.
 	 * @param drainTimeout How long a leader that gives up its role waits for work that is
 	 * still running. Keep it shorter than 'spring.lifecycle.timeout-per-shutdown-phase'.
 	 * @param releaseOnDrainTimeout Whether a leader releases its role after the drain

@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.util.ClassUtils;
 
 /**
  * Parses an entry of {@code lock.nodes}, which has the form
@@ -95,7 +97,8 @@ final class NodeUri {
 		}
 		URI uri = uri();
 		if (!"redis".equals(uri.getScheme()) && !"rediss".equals(uri.getScheme())) {
-			throw refused("the scheme must be 'redis' or 'rediss'", EXAMPLE);
+			throw refused("the scheme must be 'redis' or 'rediss'", EXAMPLE + ". These entries are known: "
+					+ StoreTypes.load(ClassUtils.getDefaultClassLoader()).examples());
 		}
 		if (uri.getHost() == null) {
 			throw refused("it has no valid host", EXAMPLE + ". Host names must not contain underscores");

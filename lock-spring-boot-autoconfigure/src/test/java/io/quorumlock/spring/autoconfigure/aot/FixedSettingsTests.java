@@ -4,7 +4,9 @@ import java.util.Map;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.etcd.EtcdLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.mongodb.MongoLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +34,9 @@ class FixedSettingsTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			''                            | nodes=redis://:p1anted@a     | nodes
 			''                            | nodes=datasource,redis://a   | nodes
+			nodes=redis://a               | nodes=mongodb://:p1anted@a/b | nodes
+			nodes=mongodb                 | nodes=etcd://a               | nodes
+			nodes=mongodb                 | nodes=datasource,mongodb     | nodes
 			nodes=redis://a               | ''                           | nodes
 			nodes=redis://a               | jdbc.url=jdbc:h2:mem:p1anted | nodes
 			nodes=datasource,redis://a    | nodes=redis://a              | nodes
@@ -55,6 +60,8 @@ class FixedSettingsTests {
 			true  | ''                     | nodes=datasource enabled=yes mode=ENFORCE audit.type=memory
 			true  | nodes=redis://a        | nodes=redis://b,redis://c,redis://d fence-transactions=false
 			true  | jdbc.url=jdbc:h2:mem:a | jdbc.url=jdbc:h2:mem:b
+			true  | nodes=mongodb          | nodes=mongodb://a,b/shop
+			false | nodes=etcd://a         | nodes=etcds://b,etcds://c
 			true  | enabled=false          | enabled=false nodes=redis://a
 			false | ''                     | nodes=redis://a fence-transactions=true
 			""")
@@ -87,7 +94,8 @@ class FixedSettingsTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ JdbcLockAutoConfiguration.class, RedisLockAutoConfiguration.class,
-			LockAutoConfiguration.class, LocksDisabledAutoConfiguration.class })
+			MongoLockAutoConfiguration.class, EtcdLockAutoConfiguration.class, LockAutoConfiguration.class,
+			LocksDisabledAutoConfiguration.class })
 	static class Application {
 
 	}

@@ -12,12 +12,12 @@ import org.springframework.core.io.support.SpringFactoriesLoader.ArgumentResolve
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What Spring Boot prints when an application fails to start. */
-final class Analysis {
+public final class Analysis {
 
 	private Analysis() {
 	}
 
-	static String of(Throwable failure, BeanFactory beans) {
+	public static String of(Throwable failure, BeanFactory beans) {
 		assertThat(failure).as("the failure at startup").isNotNull();
 		return SpringFactoriesLoader.forDefaultResourceLocation()
 			.load(FailureAnalyzer.class,

@@ -1,0 +1,48 @@
+package io.quorumlock.spring.autoconfigure.etcd;
+
+import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.Store;
+import io.quorumlock.spring.autoconfigure.node.StoreTypes;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for etcd as the store. It also
+ * applies without the module {@code lock-etcd}, in order to report that the module is
+ * missing.
+ */
+@AutoConfiguration(before = LockAutoConfiguration.class,
+		beforeName = "io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration")
+@ConditionalOnStore(EtcdStoreType.class)
+@EnableConfigurationProperties({ LockProperties.class, EtcdLockProperties.class })
+@Lazy
+public final class EtcdLockAutoConfiguration {
+
+	@Bean
+	@ConditionalOnClass(name = EtcdStoreType.MODULE)
+	Store lockEtcdNodes(ConfigurableListableBeanFactory beans, LockProperties properties, EtcdLockProperties etcd,
+			ObjectProvider<SslBundles> bundles, LockSettings settings) {
+		return EtcdNodes.of(
+				StoreTypes.load(beans.getBeanClassLoader()).entries(properties.nodes(), EtcdStoreType.class), etcd,
+				bundles.getIfAvailable(), settings);
+	}
+
+	@Bean("lockEtcdNodes")
+	@ConditionalOnMissingClass(EtcdStoreType.MODULE)
+	Store lockEtcdNodesWithoutModule() {
+		throw new EtcdStoreType().missing();
+	}
+
+}

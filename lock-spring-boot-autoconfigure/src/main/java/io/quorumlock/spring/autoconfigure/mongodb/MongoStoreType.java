@@ -1,0 +1,128 @@
+package io.quorumlock.spring.autoconfigure.mongodb;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.spring.autoconfigure.node.LockUsage;
+import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** MongoDB as a type of store. */
+final class MongoStoreType implements StoreType {
+
+	/** The entry in {@code lock.nodes}, and the node, for the application's MongoDB. */
+	static final String NAME = "mongodb";
+
+	static final String DRIVER = "com.mongodb.client.MongoClient";
+
+	static final String MODULE = "io.quorumlock.mongodb.MongoRecords";
+
+	/**
+	 * Matches the node of a URI, which is named after its first host. A host without a
+	 * port is that of an SRV record. A Redis server on the host "mongodb" does not match.
+	 */
+	private static final Pattern NODE_OF_URI = Pattern.compile("mongodb:(?!\\d+$)(.+?)(:\\d+)?");
+
+	@Override
+	public String description() {
+		return "MongoDB";
+	}
+
+	@Override
+	public String beanName() {
+		return "lockMongoNodes";
+	}
+
+	@Override
+	public String example() {
+		return NAME;
+	}
+
+	@Override
+	public boolean claims(String entry) {
+		return entry.equals(NAME) || entry.startsWith("mongodb://") || entry.startsWith("mongodb+srv://");
+	}
+
+	/** A URI may have commas between its hosts and in its options. */
+	@Override
+	public boolean mayContinue(String entry) {
+		return !entry.equals(NAME) && (entry.contains("?") || entry.indexOf('/', entry.indexOf("://") + 3) < 0);
+	}
+
+	@Override
+	public @Nullable String entryOf(String node) {
+		Matcher uri = NODE_OF_URI.matcher(node);
+		if (uri.matches()) {
+			return ((uri.group(2) != null) ? "mongodb://" : "mongodb+srv://") + node.substring(NAME.length() + 1)
+					+ "/…";
+		}
+		return node.equals(NAME) ? NAME : null;
+	}
+
+	/**
+	 * MongoDB comes after Redis and databases, and is not chosen for an application that
+	 * could run without it before. That is an application that was processed ahead of
+	 * time, which may get its Redis servers at run time, or one that runs without a
+	 * store.
+	 */
+	@Override
+	public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
+		boolean hasMongo = Stream.of(MongoBean.values()).anyMatch((bean) -> !bean.names(beans).isEmpty());
+		return (hasMongo && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
+				&& !LockUsage.runsWithoutStore(beans)) ? 100 : 0;
+	}
+
+	/** Throws an exception if the driver or the module is missing. */
+	static void requireClasses(@Nullable ClassLoader loader, boolean isListed) {
+		String reason;
+		String remedy;
+		if (!ClassUtils.isPresent(DRIVER, loader)) {
+			reason = "locks in MongoDB need its synchronous driver, which is missing";
+			remedy = "Add the dependency 'org.mongodb:mongodb-driver-sync'. A reactive application keeps using the "
+					+ "reactive driver for its own data";
+		}
+		else if (!ClassUtils.isPresent(MODULE, loader)) {
+			reason = "the module for locks in MongoDB is missing";
+			remedy = "Add the dependency 'io.quorumlock:lock-mongodb'";
+		}
+		else {
+			return;
+		}
+		throw isListed ? new InvalidLockPropertyException("lock.nodes", NAME, reason, remedy)
+				: InvalidLockPropertyException.notSet("lock.nodes", "the application has MongoDB, and " + reason,
+						remedy);
+	}
+
+	@Override
+	public @Nullable String remedy(NodeProblem problem) {
+		return switch (problem.kind()) {
+			case UNREACHABLE, SILENT -> "Check that MongoDB is running and has a primary, that the hosts and ports in "
+					+ "its URI are correct, and that no firewall blocks the connection";
+			case CREDENTIALS -> "Correct the user name, the password and 'authSource' under 'spring.mongodb' "
+					+ "('spring.data.mongodb' on Spring Boot 3.5), or in the URI in 'lock.nodes'";
+			case PERMISSION -> "Grant the MongoDB user the role 'readWrite' on the database of the locks, or name "
+					+ "another database in 'lock.mongodb.database'";
+			case TLS -> "Write 'tls=true' in the URI if MongoDB uses TLS. Its certificate must name its host, and the "
+					+ "SSL bundle of the application's MongoDB, or else the JVM, must trust it";
+			case REPLICA -> "Name all members of the replica set in the URI, and remove 'directConnection'";
+			case UNSUPPORTED -> "Keep the locks on a replica set or a single server of MongoDB 4.4 or later, whose "
+					+ "URI you can list in 'lock.nodes', or choose another store";
+			default -> null;
+		};
+	}
+
+	@Override
+	public Map<String, Class<?>> properties() {
+		return Map.of("lock.mongodb", MongoLockProperties.class);
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.quorumlock.spring.autoconfigure.mongodb;
+
+import java.util.List;
+
+import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that detects other instances that
+ * keep their locks in the application's MongoDB while this instance keeps its locks
+ * elsewhere.
+ */
+@AutoConfiguration
+@ConditionalOnClass(name = { MongoStoreType.DRIVER, MongoStoreType.MODULE })
+@ConditionalOnSetting(value = "lock.enabled", missing = true)
+@EnableConfigurationProperties({ LockProperties.class, MongoLockProperties.class })
+@Lazy
+public final class OtherMongoAutoConfiguration {
+
+	@Bean
+	OtherStore.Finder lockOtherMongo(ConfigurableListableBeanFactory beans, LockProperties properties,
+			MongoLockProperties mongo, ObjectProvider<LockSettings> settings, ObjectProvider<TimeSource> time) {
+		return () -> {
+			List<String> nodes = properties.nodes();
+			boolean votes = (nodes != null) ? nodes.contains(MongoStoreType.NAME)
+					: beans.containsLocalBean(new MongoStoreType().beanName());
+			return votes ? List.of()
+					: OtherMongo.find(beans, mongo, settings.getObject(), SystemTimeSource.unlessDefined(time));
+		};
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Auto-configuration for MongoDB as the store. Internal: may change in any version.
+ */
+@NullMarked
+package io.quorumlock.spring.autoconfigure.mongodb;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package io.quorumlock.spring.autoconfigure.records;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.records.RecordLeaseNode;
+import io.quorumlock.records.RecordNodeSettings;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.spring.autoconfigure.node.Store;
+import io.quorumlock.spring.autoconfigure.node.StoreChoice;
+import io.quorumlock.spring.autoconfigure.node.StoreContext;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+
+/** Connects to stores that implement {@link RecordStore}. Each of them is one node. */
+public final class RecordNodes implements Store {
+
+	/** How long a request may take, unless the properties allow more. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private final Map<String, RecordStore> stores;
+
+	private final RecordNodeSettings settings;
+
+	private final StoreChoice choice;
+
+	private final String remarks;
+
+	/**
+	 * Creates the nodes without connecting.
+	 * @param stores the unopened stores by the names of their nodes
+	 * @param remarks see {@link Store.Connection#remarks()}
+	 */
+	public RecordNodes(Map<String, RecordStore> stores, LockSettings settings, StoreChoice choice, String remarks) {
+		this.stores = stores;
+		this.settings = new RecordNodeSettings(settings.maxClockSkew(), settings.fenceRetention());
+		this.choice = choice;
+		this.remarks = remarks;
+	}
+
+	/** Returns how long a request to a store may take. */
+	public static Duration timeout(LockSettings settings) {
+		return settings.silence(TIMEOUT);
+	}
+
+	@Override
+	public Connection connect(StoreContext context) {
+		List<RecordLeaseNode> nodes = new ArrayList<>();
+		this.stores.forEach((name, store) -> nodes
+			.add(new RecordLeaseNode(name, store, this.settings, context.guard(), context.ticker(), context.timers())));
+		CompletableFuture.allOf(
+				nodes.stream().map((node) -> node.start().toCompletableFuture()).toArray(CompletableFuture<?>[]::new))
+			.join();
+		return new Connection(List.copyOf(nodes), this.remarks, () -> nodes.forEach(RecordLeaseNode::close));
+	}
+
+	@Override
+	public int votes() {
+		return this.stores.size();
+	}
+
+	@Override
+	public StoreChoice choice() {
+		return this.choice;
+	}
+
+	@Override
+	public NodeSetGuardSettings guardSettings(Member member, boolean refuses) {
+		return RecordLeaseNode.guardSettings(member, refuses);
+	}
+
+}

@@ -1,0 +1,8 @@
+/**
+ * What the auto-configurations for MongoDB and etcd share. Internal: may change in any
+ * version.
+ */
+@NullMarked
+package io.quorumlock.spring.autoconfigure.records;
+
+import org.jspecify.annotations.NullMarked;
