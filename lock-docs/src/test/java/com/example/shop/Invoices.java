@@ -3,6 +3,8 @@ package com.example.shop;
 import javax.sql.DataSource;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.etcd.EtcdLocks;
+import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
@@ -27,6 +29,16 @@ final class Invoices {
 		}
 	}
 	// end::on-database[]
+
+	// tag::on-etcd[]
+	static int sendAloneOnEtcd(String password) throws InterruptedException {
+		EtcdSettings etcd = EtcdSettings.of("https://etcd-1", "https://etcd-2", "https://etcd-3")
+			.withUser("billing", password);
+		try (QuorumLockManager locks = EtcdLocks.connect("billing", etcd)) {
+			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
+		}
+	}
+	// end::on-etcd[]
 
 	private static int send() {
 		return 0;
