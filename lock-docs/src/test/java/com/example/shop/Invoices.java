@@ -6,6 +6,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.etcd.EtcdLocks;
 import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.mongodb.MongoLocks;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 
@@ -29,6 +30,14 @@ final class Invoices {
 		}
 	}
 	// end::on-database[]
+
+	// tag::on-mongodb[]
+	static int sendAloneOnMongoDb() throws InterruptedException {
+		try (QuorumLockManager locks = MongoLocks.connect("billing", "mongodb://db/shop")) {
+			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
+		}
+	}
+	// end::on-mongodb[]
 
 	// tag::on-etcd[]
 	static int sendAloneOnEtcd(String password) throws InterruptedException {
