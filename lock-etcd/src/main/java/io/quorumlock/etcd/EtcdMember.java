@@ -102,7 +102,6 @@ final class EtcdMember {
 	private HttpResponse<String> post(String path, String body, String authorization,
 			@Nullable Predicate<String> lines) throws InterruptedException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
-			.timeout(this.settings.timeout())
 			.header("Content-Type", "application/json")
 			// etcd recognizes requests of its gateway by this header. Without it, etcd
 			// takes the name in its own certificate for the user
@@ -110,6 +109,9 @@ final class EtcdMember {
 			// Makes a member without a leader refuse requests and end watches
 			.header("Grpc-Metadata-Hasleader", "true")
 			.POST(HttpRequest.BodyPublishers.ofString(body));
+		if (lines == null) {
+			request.timeout(this.settings.timeout());
+		}
 		if (!authorization.isEmpty()) {
 			request.header("Authorization", authorization);
 		}

@@ -79,7 +79,7 @@ final class EtcdWatch {
 		long expected = 0;
 		while (true) {
 			String line = this.lines.poll(this.quietNanos, TimeUnit.NANOSECONDS);
-			if (line == null && this.received >= expected) {
+			if (line == null && this.hasStarted && this.received >= expected) {
 				List<Json> latest = probe().body().get("kvs").items();
 				expected = latest.isEmpty() ? 0 : latest.get(0).get("mod_revision").number();
 			}

@@ -12,6 +12,7 @@ import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStoreException;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -53,14 +54,23 @@ final class Clients implements AfterEachCallback {
 	/** Starts to listen, and returns a future that completes when the watch has ended. */
 	static CompletableFuture<Void> listen(EtcdRecords store, Consumer<String> listener) {
 		CompletableFuture<Void> started = new CompletableFuture<>();
-		CompletableFuture<Void> ended = CompletableFuture
-			.runAsync(() -> store.listen(() -> started.complete(null), listener), (task) -> new Thread(task).start());
-		CompletableFuture.anyOf(started, ended).join();
+		Runnable listen = () -> store.listen(() -> started.complete(null), listener);
+		return awaitStart(started, CompletableFuture.runAsync(() -> Await.until("the watch has started", () -> {
+			// On a slow machine, a client with a short timeout needs several attempts
+			succeeds(listen);
+			return started.isDone();
+		}), (task) -> new Thread(task).start()));
+	}
+
+	private static CompletableFuture<Void> awaitStart(CompletableFuture<Void> started, CompletableFuture<Void> ended) {
+		Await.until("the watch has started", () -> started.isDone() || ended.isDone());
 		assertThat(started).isCompleted();
-		return ended.exceptionally((failure) -> {
-			assertThat(failure).hasCauseInstanceOf(RecordStoreException.class);
-			return null;
-		});
+		return ended;
+	}
+
+	static void awaitEnd(CompletableFuture<Void> ended) {
+		Await.until("the watch has ended", ended::isDone);
+		assertThat(ended).isCompleted();
 	}
 
 	static String create(EtcdRecords store, String key) {

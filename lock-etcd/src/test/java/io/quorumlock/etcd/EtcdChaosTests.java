@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests with a cluster of three members. The timeout of the clients is never reached, so
- * each test hangs unless they leave a failed member by themselves.
+ * they have to leave a frozen member by themselves.
  */
 @Installed("etcd")
 @RealTime
@@ -78,7 +78,7 @@ class EtcdChaosTests {
 		fault.during(member, () -> {
 			assertThat(Clients.succeeds(() -> store.read(Clients.ONLY_MARK))).isFalse();
 			Await.until("the store is open again", () -> Clients.succeeds(store::open));
-			ended.join();
+			Clients.awaitEnd(ended);
 			Reading reading = store.read(Clients.ONLY_MARK);
 			assertThat(reading.records().get(RecordStore.MARK).version()).isEqualTo(version);
 			assertThat(reading.origin()).isNotEmpty();
@@ -103,7 +103,7 @@ class EtcdChaosTests {
 		List<EtcdServer> others = cluster.members().stream().filter((member) -> member != alone).toList();
 		others.forEach(EtcdServer::pause);
 		try {
-			ended.join();
+			Clients.awaitEnd(ended);
 			Clients.assertProblem(store::open, Kind.UNREACHABLE, "etcd has no leader");
 		}
 		finally {

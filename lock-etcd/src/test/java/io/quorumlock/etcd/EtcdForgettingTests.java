@@ -40,7 +40,6 @@ class EtcdForgettingTests {
 		QuorumLockManager holder = connect(server, "holder");
 		assertThat(holder.tryAcquire(JOB)).isPresent();
 		server.delete(this.clients.prefix());
-		// The holder makes no call, so only its watch can tell it
 		EtcdRecords observer = this.clients.open(this.clients.settings(server.uri()));
 		Await.until("the mark is back", () -> !observer.read(Clients.ONLY_MARK).records().isEmpty());
 		assertQuarantine(connect(server, "rival"), QuarantineCause.EMPTIED);

@@ -69,7 +69,7 @@ class EtcdRecordsTests {
 		Clients.create(store, RecordStore.MARK);
 		store.publish("hello");
 		this.server.delete(this.clients.prefix());
-		ended.join();
+		Clients.awaitEnd(ended);
 		assertThat(texts).containsExactly("hello");
 	}
 
@@ -95,7 +95,7 @@ class EtcdRecordsTests {
 		CompletableFuture<Void> ended = Clients.listen(store, new ArrayList<String>()::add);
 		proxy.forget();
 		this.clients.open(this.settings).publish("missed");
-		ended.join();
+		Clients.awaitEnd(ended);
 	}
 
 	@Test
@@ -127,7 +127,7 @@ class EtcdRecordsTests {
 			.filter((thread) -> !before.contains(thread) && thread.getName().matches("(lock-etcd|HttpClient).*"))
 			.toList();
 		store.close();
-		ended.join();
+		Clients.awaitEnd(ended);
 		assertThat(started).hasSizeGreaterThan(1);
 		Await.until("the threads have ended", () -> started.stream().noneMatch(Thread::isAlive));
 		Clients.assertProblem(store::open, Kind.UNREACHABLE, "closed");
