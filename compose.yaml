@@ -1,5 +1,6 @@
 # Three Redis nodes that vote, for an application on this machine that has spring-boot-docker-compose: docker compose up
 # Two instances of the sample beside them: docker compose --profile instances up
+# Two instances on MongoDB instead: docker compose up mongodb-instance-1 mongodb-instance-2
 name: quorum-lock
 
 x-node: &node
@@ -34,6 +35,12 @@ x-environment: &environment
   SERVER_ADDRESS: 0.0.0.0
   MANAGEMENT_ENDPOINT_LEADERSHIP_ACCESS: read-only
 
+x-mongodb-instance: &mongodb-instance
+  <<: *instance
+  profiles: [mongodb]
+  depends_on:
+    mongodb: { condition: service_healthy }
+
 services:
   redis-1:
     <<: *node
@@ -58,7 +65,34 @@ services:
       LOCK_INSTANCEID: instance-2
     ports: ["127.0.0.1:8081:8080"]
 
+  mongodb:
+    image: mongo:8.0
+    profiles: [mongodb]
+    labels:
+      org.springframework.boot.ignore: "true"
+    volumes: [mongodb:/data/db]
+    healthcheck:
+      test: [CMD, mongosh, --quiet, --eval, "db.runCommand({ping: 1})"]
+      interval: 5s
+      timeout: 5s
+      retries: 12
+  mongodb-instance-1:
+    <<: *mongodb-instance
+    environment:
+      <<: *environment
+      LOCK_NODES: mongodb://mongodb:27017/sample
+      LOCK_INSTANCEID: mongodb-instance-1
+    ports: ["127.0.0.1:8080:8080"]
+  mongodb-instance-2:
+    <<: *mongodb-instance
+    environment:
+      <<: *environment
+      LOCK_NODES: mongodb://mongodb:27017/sample
+      LOCK_INSTANCEID: mongodb-instance-2
+    ports: ["127.0.0.1:8081:8080"]
+
 volumes:
+  mongodb:
   redis-1:
   redis-2:
   redis-3:

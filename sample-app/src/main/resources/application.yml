@@ -1,5 +1,5 @@
 lock:
-  # The launcher sets "lock.nodes", a list of independent Redis servers such as redis://127.0.0.1:16379.
+  # The launcher sets "lock.nodes", a list of independent Redis servers such as redis://127.0.0.1:16379, or a MongoDB URI.
   # Without it, the database of the application holds the locks.
   # A killed leader is replaced after this time. Short, so that it is fun to watch.
   lease-time: 5s
@@ -26,6 +26,9 @@ sample:
 spring:
   application:
     name: sample
+  autoconfigure:
+    # The MongoDB driver is only there for "lock.nodes". Spring Boot 3.5 would connect it to localhost.
+    exclude: org.springframework.boot.autoconfigure.mongo.MongoAutoConfiguration
   lifecycle:
     timeout-per-shutdown-phase: 2s
   datasource:

@@ -21,8 +21,11 @@ import io.quorumlock.sample.control.Machinery;
 import io.quorumlock.sample.control.NodeAction;
 import io.quorumlock.sample.control.NodeProcess;
 import io.quorumlock.sample.instance.InstanceMain;
+import io.quorumlock.sample.launcher.LauncherSettings.Store;
 import io.quorumlock.sample.report.ReportLine;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.MongoReplicaSet;
+import io.quorumlock.testkit.MongoServer;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
@@ -47,6 +50,8 @@ final class Ensemble implements Machinery, AutoCloseable {
 
 	private final CompletableFuture<String> failure = new CompletableFuture<>();
 
+	private @Nullable String mongoUri;
+
 	private @Nullable Database database;
 
 	private @Nullable ControlRoom controlRoom;
@@ -64,8 +69,11 @@ final class Ensemble implements Machinery, AutoCloseable {
 	}
 
 	List<Node> startNodes() {
-		if (this.settings.postgres()) {
+		if (this.settings.store() == Store.POSTGRESQL) {
 			unlessClosed(() -> this.nodes.put("postgresql", new PostgresNode("postgresql")));
+		}
+		if (this.settings.store() == Store.MONGODB) {
+			unlessClosed(this::startMongoDb);
 		}
 		for (int port : this.settings.redisPorts()) {
 			unlessClosed(() -> {
@@ -74,6 +82,15 @@ final class Ensemble implements Machinery, AutoCloseable {
 			});
 		}
 		return allNodes();
+	}
+
+	private void startMongoDb() {
+		MongoReplicaSet replicaSet = MongoNode.startReplicaSet(this.settings.nodes());
+		this.mongoUri = replicaSet.uri("sample");
+		for (MongoServer member : replicaSet.members()) {
+			String name = "mongodb-" + (this.nodes.size() + 1);
+			this.nodes.put(name, new MongoNode(name, member));
+		}
 	}
 
 	void openControlRoom() {
@@ -98,7 +115,10 @@ final class Ensemble implements Machinery, AutoCloseable {
 		if (this.database != null) {
 			properties.putAll(this.database.properties());
 		}
-		if (!this.settings.postgres()) {
+		if (this.mongoUri != null) {
+			properties.put("lock.nodes", this.mongoUri);
+		}
+		if (this.settings.store() == Store.REDIS) {
 			properties.put("lock.nodes",
 					allNodes().stream().map((node) -> "redis://" + node.address()).collect(Collectors.joining(",")));
 		}

@@ -13,15 +13,15 @@ import org.springframework.core.env.StandardEnvironment;
  * {@code SAMPLE_REDIS_PORT}.
  *
  * @param redisPort the port of the first Redis server; the others use the following ports
- * @param nodes the number of Redis servers
- * @param postgres whether PostgreSQL holds both the locks and the data, without Redis
+ * @param nodes the number of Redis servers, or of members of the MongoDB replica set
+ * @param store where the locks are kept
  * @param httpPort the port of the control room; the instances use the following ports
  * @param ownDatabase whether to start an H2 database, which is not needed with PostgreSQL
  * or the {@code postgres} profile
  * @param endWithParent whether the launcher ends when its parent process ends
  * @param arguments the arguments to pass on to every instance
  */
-record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort, boolean ownDatabase,
+record LauncherSettings(int redisPort, int nodes, Store store, int httpPort, boolean ownDatabase,
 		boolean endWithParent, List<String> arguments) {
 
 	static final String REDIS_PORT = "sample.redis-port";
@@ -40,6 +40,9 @@ record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort
 
 	private static final int MOST_NODES = 9;
 
+	/** A replica set has at most seven members that vote. */
+	private static final int MOST_MEMBERS = 7;
+
 	private static final int DEFAULT_REDIS_PORT = 16379;
 
 	private static final int DEFAULT_HTTP_PORT = 8080;
@@ -53,9 +56,10 @@ record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort
 		}
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources().addFirst(arguments);
-		boolean postgres = isPostgres(environment);
-		int nodes = postgres ? 0 : nodes(environment);
-		return new LauncherSettings(port(environment, REDIS_PORT, DEFAULT_REDIS_PORT, nodes), nodes, postgres,
+		Store store = store(environment);
+		boolean postgres = store == Store.POSTGRESQL;
+		int nodes = postgres ? 0 : nodes(environment, (store == Store.MONGODB) ? MOST_MEMBERS : MOST_NODES);
+		return new LauncherSettings(port(environment, REDIS_PORT, DEFAULT_REDIS_PORT, nodes), nodes, store,
 				port(environment, HTTP_PORT, DEFAULT_HTTP_PORT, 1 + INSTANCES.size()),
 				!postgres && !List.of(environment.getProperty("spring.profiles.active", String[].class, new String[0]))
 					.contains(POSTGRES),
@@ -63,7 +67,8 @@ record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort
 	}
 
 	List<Integer> redisPorts() {
-		return IntStream.range(this.redisPort, this.redisPort + this.nodes).boxed().toList();
+		int count = (this.store == Store.REDIS) ? this.nodes : 0;
+		return IntStream.range(this.redisPort, this.redisPort + count).boxed().toList();
 	}
 
 	/**
@@ -78,28 +83,29 @@ record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort
 		return this.httpPort + 1 + INSTANCES.indexOf(instance);
 	}
 
-	private static boolean isPostgres(Environment environment) {
+	private static Store store(Environment environment) {
 		String text = environment.getProperty(STORE, "redis");
 		return switch (text.strip()) {
-			case "redis" -> false;
-			case "postgresql" -> true;
+			case "redis" -> Store.REDIS;
+			case "postgresql" -> Store.POSTGRESQL;
+			case "mongodb" -> Store.MONGODB;
 			default ->
-				throw new LaunchException("'%s' must be 'redis' or 'postgresql', but was '%s'".formatted(STORE, text));
+				throw new LaunchException("'%s' must be 'redis', 'postgresql' or 'mongodb', but was '%s'".formatted(STORE, text));
 		};
 	}
 
-	private static int nodes(Environment environment) {
+	private static int nodes(Environment environment, int most) {
 		String text = environment.getProperty(NODES, Integer.toString(DEFAULT_NODES));
 		try {
 			int nodes = Integer.parseInt(text.strip());
-			if (nodes > 0 && nodes <= MOST_NODES) {
+			if (nodes > 0 && nodes <= most) {
 				return nodes;
 			}
 		}
 		catch (NumberFormatException ex) {
 			// Said below
 		}
-		throw new LaunchException("'%s' must be between 1 and %d, but was '%s'".formatted(NODES, MOST_NODES, text));
+		throw new LaunchException("'%s' must be between 1 and %d, but was '%s'".formatted(NODES, most, text));
 	}
 
 	private static int port(Environment environment, String property, int defaultPort, int count) {
@@ -116,6 +122,13 @@ record LauncherSettings(int redisPort, int nodes, boolean postgres, int httpPort
 		}
 		throw new LaunchException("'%s' must be a port between 1 and %d, but was '%s'. It is the first of %d ports"
 			.formatted(property, highest, text, count));
+	}
+
+	/** The stores that the launcher can start. PostgreSQL also holds the data. */
+	enum Store {
+
+		REDIS, POSTGRESQL, MONGODB
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.quorumlock.sample.Console;
+import io.quorumlock.sample.launcher.LauncherSettings.Store;
 import io.quorumlock.testkit.RedisBinary;
 
 /**
@@ -52,7 +53,21 @@ public final class SampleLauncher {
 	}
 
 	private static void explain(LauncherSettings settings, List<Node> nodes) {
-		if (settings.postgres()) {
+		if (settings.store() == Store.MONGODB) {
+			Console.print("""
+					Instances A, B and C of one service compete for locks and leaderships, which a MongoDB replica \
+					set holds. Ctrl-C ends it all.
+					  Open     http://localhost:%d/
+					  MongoDB  %s, database sample
+					  Health   http://localhost:%d/actuator/health
+					  Try      kill -9 <the leader's pid, shown below>: another one leads within seconds
+					           kill -9 %d: one member less, and %s
+					""".formatted(settings.httpPort(),
+					nodes.stream().map(Node::address).collect(Collectors.joining(", ")), settings.httpPorts().get(1),
+					nodes.get(0).pid(), (nodes.size() > 2) ? "the others elect a primary" : "no lock is granted"));
+			return;
+		}
+		if (settings.store() == Store.POSTGRESQL) {
 			Console.print("""
 					Instances A, B and C of one service compete for locks and leaderships, which their database holds. \
 					Ctrl-C ends it all.

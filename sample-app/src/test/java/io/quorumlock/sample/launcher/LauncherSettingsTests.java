@@ -1,5 +1,6 @@
 package io.quorumlock.sample.launcher;
 
+import io.quorumlock.sample.launcher.LauncherSettings.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,9 +64,9 @@ class LauncherSettingsTests {
 
 	@Test
 	void postgresqlTakesThePlaceOfTheNodesAndOfTheOwnDatabase() {
-		assertThat(LauncherSettings.of().postgres()).isFalse();
+		assertThat(LauncherSettings.of().store()).isEqualTo(Store.REDIS);
 		LauncherSettings settings = LauncherSettings.of("--sample.store=postgresql", "--sample.nodes=5");
-		assertThat(settings.postgres()).isTrue();
+		assertThat(settings.store()).isEqualTo(Store.POSTGRESQL);
 		assertThat(settings.redisPorts()).isEmpty();
 		assertThat(settings.ownDatabase()).isFalse();
 	}
@@ -73,7 +74,7 @@ class LauncherSettingsTests {
 	@Test
 	void unknownStoreIsRefusedByName() {
 		assertThatExceptionOfType(LaunchException.class).isThrownBy(() -> LauncherSettings.of("--sample.store=oracle"))
-			.withMessage("'sample.store' must be 'redis' or 'postgresql', but was 'oracle'");
+			.withMessage("'sample.store' must be 'redis', 'postgresql' or 'mongodb', but was 'oracle'");
 	}
 
 	@Test

@@ -9,7 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quorumlock.testkit.FreePorts;
+import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +47,21 @@ class SampleLauncherTests {
 			assertEnded(processes);
 			assertThat(launcher.allLines()).anyMatch((line) -> line.matches("[ABC] │ .* leader +steps off .*"))
 				.noneMatch((line) -> line.contains("WARN") || line.contains("ERROR"));
+		}
+	}
+
+	@Test
+	@Tag("once")
+	@Installed("mongod")
+	void runsOnMongoDb() throws Exception {
+		try (LauncherProcess launcher = new LauncherProcess(this.directory, "--sample.store=mongodb",
+				"--sample.nodes=1", this.httpPort, "--sample.order-cron=* * * * * *")) {
+			launcher.awaitLine((line) -> line.contains("a MongoDB replica set holds"));
+			launcher.awaitLine((line) -> WON.matcher(line).matches());
+			List<ProcessHandle> processes = launcher.process().descendants().toList();
+			assertThat(processes).noneMatch(SampleLauncherTests::isRedis);
+			launcher.process().destroy();
+			assertEnded(processes);
 		}
 	}
 

@@ -33,7 +33,7 @@ class ComposeFileTests {
 			}
 			else {
 				assertThat(service.text("labels", "org.springframework.boot.ignore")).as(name).isEqualTo("true");
-				assertThat(service.texts("profiles")).as(name).containsExactly("instances");
+				assertThat(service.texts("profiles")).as(name).containsExactly(name.startsWith("mongodb") ? "mongodb" : "instances");
 			}
 		});
 	}
@@ -64,7 +64,7 @@ class ComposeFileTests {
 		List<String> instances = this.file.map("services")
 			.keySet()
 			.stream()
-			.filter((name) -> !nodes().contains(name))
+			.filter((name) -> name.startsWith("instance-"))
 			.toList();
 		assertThat(instances).hasSize(2).allSatisfy((name) -> {
 			DeployedYaml instance = this.file.get("services", name);
@@ -75,6 +75,16 @@ class ComposeFileTests {
 			assertThat(instance.map("depends_on")).containsOnlyKeys(nodes());
 			nodes().forEach((node) -> assertThat(this.file.texts("services", node, "healthcheck", "test"))
 				.containsExactly("CMD", "redis-cli", "ping"));
+		});
+	}
+
+	@Test
+	void instancesOnMongoDbUseItsService() {
+		assertThat(List.of("mongodb-instance-1", "mongodb-instance-2")).allSatisfy((name) -> {
+			DeployedYaml instance = this.file.get("services", name);
+			assertThat(instance.text("environment", "LOCK_NODES")).isEqualTo("mongodb://mongodb:27017/sample");
+			assertThat(instance.text("environment", "LOCK_INSTANCEID")).isEqualTo(name);
+			assertThat(instance.map("depends_on")).containsOnlyKeys("mongodb");
 		});
 	}
 
