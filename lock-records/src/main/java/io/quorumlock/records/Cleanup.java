@@ -32,7 +32,7 @@ final class Cleanup {
 		Set<String> keys = view.readAllSessions();
 		this.records.stopwatch().keepOnly(keys);
 		this.records.memory().keepSessions(keys);
-		if (!this.records.write(view.deletionsOfExpiredSessions()).isEmpty()) {
+		if (!view.isOutdated() && !this.records.write(view.deletionsOfExpiredSessions()).isEmpty()) {
 			this.records.messages().add(new Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED));
 		}
 	}

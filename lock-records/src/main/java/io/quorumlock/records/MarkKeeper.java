@@ -35,6 +35,9 @@ final class MarkKeeper {
 	 */
 	static final Duration FRESH = Duration.ofMillis(50);
 
+	/** A quarantine that has ended this long ago by another clock is over. */
+	private static final Duration LONG_AGO = Duration.ofHours(1);
+
 	/** How far a clock may be behind the mark before it counts as set back. */
 	private static final long CLOCK_SET_MICROS = 1_000_000;
 
@@ -90,15 +93,19 @@ final class MarkKeeper {
 			begin(stored.version(), next.above(present), clock);
 			return null;
 		}
+		if (isDatedByAnInstance(mark, reading)) {
+			begin(stored.version(), first(present.cause(), clock), clock);
+			return null;
+		}
 		Epoch epoch = new Epoch(mark, stored.version(), clock, now(mark, clock));
 		String origin = reading.origin().isEmpty() ? mark.origin() : reading.origin();
 		StoredMark complete = new StoredMark(present, mark.notes(), origin, mark.clock(),
 				present.votes(epoch.nowMicros()));
-		this.last = epoch;
 		if (!complete.equals(mark) || reading.origin().isEmpty()) {
 			write(stored.version(), complete);
 			return null;
 		}
+		this.last = epoch;
 		this.isTrusted = true;
 		this.askedAtNanos = askedAt;
 		this.answeredAtNanos = this.stopwatch.nanos();
@@ -139,17 +146,34 @@ final class MarkKeeper {
 		return Math.max(present.longestLeaseMillis(), known);
 	}
 
+	/**
+	 * Returns whether a mark that nobody has used yet should get the time of the store's
+	 * clock. A store may be unable to tell its time while it has no records.
+	 */
+	private static boolean isDatedByAnInstance(StoredMark mark, Reading reading) {
+		Clock told = reading.clock();
+		QuarantineCause cause = mark.incarnation().cause();
+		return mark.origin().isEmpty() && (cause == QuarantineCause.NEW || cause == QuarantineCause.EMPTIED)
+				&& told != null && !told.name().isEmpty() && !told.name().equals(mark.clock());
+	}
+
 	private void replaceMissing(Clock clock) {
 		if (this.last != null || this.store.wasUsed()) {
-			begin(null, this.rules.next(QuarantineCause.EMPTIED, 0, clock.micros()), clock);
+			begin(null, first(QuarantineCause.EMPTIED, clock), clock);
 		}
 		else if (this.hasWaited) {
-			begin(null, new Incarnation(clock.micros(), 0, 0, QuarantineCause.NEW), clock);
+			begin(null, first(QuarantineCause.NEW, clock), clock);
 		}
 		else {
 			this.pause.accept(PROBATION);
 			this.hasWaited = true;
 		}
+	}
+
+	/** Returns the incarnation of a store without records. A new store votes at once. */
+	private Incarnation first(QuarantineCause cause, Clock clock) {
+		return (cause == QuarantineCause.NEW) ? new Incarnation(clock.micros(), 0, 0, cause)
+				: this.rules.next(cause, 0, clock.micros());
 	}
 
 	private void begin(@Nullable String version, Incarnation next, Clock clock) {
@@ -174,7 +198,7 @@ final class MarkKeeper {
 		if (!mark.isOpen() && mark.clock().equals(clock.name())) {
 			return clock.micros();
 		}
-		long atLeast = mark.isOpen() ? end
+		long atLeast = (mark.isOpen() || this.stopwatch.isLongPast(end, clock, LONG_AGO)) ? end
 				: start + this.stopwatch.microsUnchanged(RecordStore.MARK, Long.toString(start));
 		return (atLeast >= end) ? Math.max(clock.micros(), end) : atLeast;
 	}

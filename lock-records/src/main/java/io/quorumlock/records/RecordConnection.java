@@ -1,8 +1,11 @@
 package io.quorumlock.records;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
@@ -11,6 +14,7 @@ import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * The time in which a store is open, which ends with its first failure. The store and the
@@ -21,11 +25,15 @@ final class RecordConnection implements WorkerConnection {
 	/** The voter rules out late writes itself, so all connections have one number. */
 	private static final long NUMBER = 1;
 
+	private static final Set<NodeProblem.Kind> REFUSALS = Set.of(NodeProblem.Kind.PERMISSION, NodeProblem.Kind.REFUSED);
+
 	private final RecordStore store;
 
 	private final RecordVoter voter;
 
 	private final RecordInstances instances;
+
+	private final FailureLog failures;
 
 	private final Runnable onMessages;
 
@@ -35,10 +43,11 @@ final class RecordConnection implements WorkerConnection {
 	 * Opens the store.
 	 * @param onMessages asks for {@link #publish()} to be called soon
 	 */
-	RecordConnection(RecordStore store, RecordVoter voter, Ticker ticker, Runnable onMessages) {
+	RecordConnection(RecordStore store, RecordVoter voter, Ticker ticker, FailureLog failures, Runnable onMessages) {
 		this.store = store;
 		this.voter = voter;
 		this.instances = new RecordInstances(store, ticker);
+		this.failures = failures;
 		this.onMessages = onMessages;
 		use(voter::open);
 	}
@@ -89,7 +98,20 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	void publish() {
-		use(() -> MessageTexts.pack(this.voter.takeMessages()).forEach(this.store::publish));
+		use(() -> MessageTexts.pack(this.voter.takeMessages()).forEach(this::publish));
+	}
+
+	/** Locks work without messages, so a store that refuses them stays in use. */
+	private void publish(String text) {
+		try {
+			this.store.publish(text);
+		}
+		catch (RecordStoreException ex) {
+			if (!REFUSALS.contains(ex.problem().kind())) {
+				throw ex;
+			}
+			this.failures.failed(Level.WARN, "publishing messages", ex);
+		}
 	}
 
 	private void use(Runnable action) {

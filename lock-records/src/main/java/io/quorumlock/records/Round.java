@@ -1,5 +1,6 @@
 package io.quorumlock.records;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,8 +34,21 @@ final class Round {
 	/** The largest record of a name. Only saved texts can make a record that large. */
 	static final int MAX_RECORD_BYTES = 512 * 1024;
 
-	/** How many attempts in a row may answer nothing. */
+	/**
+	 * After this many attempts, a lease no longer tries to enter the queue of a taken
+	 * name. It asks again later anyway, and the holder's release gets its turn.
+	 */
+	private static final int TRIES_TO_ENQUEUE = 3;
+
+	/**
+	 * After this many attempts without an answer, the round ends if it has taken long.
+	 */
+	private static final int MIN_TRIES = 8;
+
 	private static final int MAX_TRIES = 50;
+
+	/** How long conflicts may hold up the worker, for which renewals may be waiting. */
+	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private final Records records;
 
@@ -43,6 +57,8 @@ final class Round {
 	private final List<Request> open;
 
 	private final long connection;
+
+	private int attempts;
 
 	Round(Records records, NameWrites names, List<Request> requests, long connection) {
 		this.records = records;
@@ -66,8 +82,10 @@ final class Round {
 	void run() {
 		View guess = guess();
 		View view = (guess != null) ? attempt(guess, true) : null;
+		long giveUpAt = this.records.stopwatch().nanos() + PATIENCE.toNanos();
 		int tries = 0;
-		while (hasOpenRequests() && tries++ < MAX_TRIES) {
+		while (hasOpenRequests()
+				&& tries++ < ((this.records.stopwatch().nanos() - giveUpAt < 0) ? MAX_TRIES : MIN_TRIES)) {
 			view = attempt((view != null) ? view : this.records.read(keysOf(this.open)), false);
 			tries = this.open.stream().allMatch(Request::isOpen) ? tries : 0;
 		}
@@ -132,6 +150,7 @@ final class Round {
 	 * @return a view for the requests that are still open, if one has been read
 	 */
 	private @Nullable View attempt(View view, boolean isGuess) {
+		this.attempts++;
 		Map<Request, Decision> decisions = new LinkedHashMap<>();
 		for (Request request : this.open) {
 			String name = request.operation().name();
@@ -142,7 +161,7 @@ final class Round {
 		if (view.isOutdated() || !writeMarkAndSessions(view)) {
 			return null;
 		}
-		Map<String, Write> writes = writesOfNames(view);
+		Map<String, Write> writes = writesOfNames(view, decisions);
 		Predicate<@Nullable String> needsNoWrite = (name) -> name == null || !(isGuess || writes.containsKey(name));
 		answer(decisions, needsNoWrite);
 		return writes.isEmpty() ? null : writeNames(view, writes, decisions);
@@ -157,6 +176,9 @@ final class Round {
 				return refusal("the texts that are saved with this lock would exceed 512 KiB; use fewer checkpoints, "
 						+ "or a shorter retention");
 			}
+			if (decision.answer() instanceof Answer.Taken && this.attempts > TRIES_TO_ENQUEUE) {
+				return unchanged(decision.answer());
+			}
 			view.apply(operation, decision);
 			return decision;
 		}
@@ -166,13 +188,17 @@ final class Round {
 	}
 
 	private static Decision refusal(String reason) {
-		return new Decision(new Answer.Failed("refused: " + reason), null, null, null, null, List.of());
+		return unchanged(new Answer.Failed("refused: " + reason));
+	}
+
+	private static Decision unchanged(Answer answer) {
+		return new Decision(answer, null, null, null, null, List.of());
 	}
 
 	/**
 	 * Stores the changes that are not about names. This includes deleting the sessions
 	 * that were taken for expired, so that they cannot be renewed afterwards.
-	 * @return whether all records were unchanged
+	 * @return whether all writes on which the decisions depend were made
 	 */
 	private boolean writeMarkAndSessions(View view) {
 		List<Write> expired = view.deletionsOfExpiredSessions();
@@ -182,17 +208,35 @@ final class Round {
 		if (expired.stream().anyMatch((write) -> made.contains(write.key()))) {
 			this.records.messages().add(new Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED));
 		}
-		return made.size() == writes.size();
+		// All renewals would contend for the notes, which the next renewal writes anyway
+		return writes.stream()
+			.allMatch((write) -> made.contains(write.key())
+					|| (write.key().equals(RecordStore.MARK) && !view.hasChangedIncarnation()));
 	}
 
-	private Map<String, Write> writesOfNames(View view) {
+	private Map<String, Write> writesOfNames(View view, Map<Request, Decision> decisions) {
 		Map<String, Write> writes = new LinkedHashMap<>();
 		view.changedNames().forEach((name, next) -> {
 			if (!isAsGood(view.storedName(name), next)) {
 				writes.put(name, view.writeName(name, next));
 			}
 		});
+		decisions.forEach((request, decision) -> {
+			String name = request.operation().name();
+			if (name != null && mustBeDurable(request.operation(), decision.answer())) {
+				writes.computeIfAbsent(name, (ignored) -> view.writeName(name, view.name(name)));
+			}
+		});
 		return writes;
+	}
+
+	/**
+	 * Returns whether an answer needs a write even if the record has it already. A single
+	 * server may show a write that a crash can still take back.
+	 */
+	private static boolean mustBeDurable(Operation operation, Answer answer) {
+		return answer instanceof Answer.Granted
+				|| (operation instanceof Operation.SaveText && answer instanceof Answer.Ok);
 	}
 
 	/** A waiter that only asks again must not make the holder's release start over. */

@@ -8,6 +8,7 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
@@ -90,6 +91,48 @@ class MarkKeeperTests {
 	}
 
 	@Test
+	void conflictOverTheMarkCausesNoSecondQuarantine() {
+		Instance first = running();
+		Instance second = running();
+		first.wentBack = true;
+		second.wentBack = true;
+		long incarnation = first.status().incarnation();
+		this.time.advance(Duration.ofSeconds(5));
+		second.beforeWrite = first::status;
+		assertThat(second.status().incarnation()).isEqualTo(incarnation);
+	}
+
+	@Test
+	void emptiedStoreIsDatedByItsOwnClock() {
+		Instance running = running();
+		running.clock = new Clock("primary", this.time.wallMicros() + TimeUnit.MINUTES.toMicros(5));
+		this.records.wipe();
+		assertThat(running.status().incarnation()).isEqualTo(running.clock.micros());
+	}
+
+	@Test
+	void shortProcessesFindAnOldQuarantineAndAnOldSessionOver() {
+		Instance dead = running();
+		this.records.wipe();
+		SessionId session = new SessionId("dead");
+		dead.status();
+		dead.run(new Operation.Open(session, LEASE.toMillis(), "dead", "replies"));
+		dead.run(new Operation.Regrant(session, 1, "n", 5, 5));
+		assertThat(startAfter(Duration.ofMinutes(59)).status().voting()).isFalse();
+		assertThat(startAfter(Duration.ofMinutes(2)).status().voting()).isTrue();
+		Operation query = new Operation.QueryOwner("n");
+		assertThat(startAfter(Duration.ofHours(22)).run(query)).isInstanceOf(Answer.Taken.class);
+		assertThat(startAfter(Duration.ofHours(1)).run(query)).isInstanceOf(Answer.Free.class);
+	}
+
+	private Instance startAfter(Duration pause) {
+		this.time.advance(pause);
+		Instance instance = new Instance();
+		instance.clock = Clock.rough(this.time.wallMicros());
+		return instance;
+	}
+
+	@Test
 	void restoredMarkGetsTheLeaseTimeThatWasToldSince() {
 		Instance running = running();
 		Runnable restore = this.records.backup();
@@ -143,6 +186,8 @@ class MarkKeeperTests {
 
 		private Clock clock;
 
+		private Runnable beforeWrite;
+
 		Instance() {
 			super(MarkKeeperTests.this.records.client());
 		}
@@ -160,11 +205,18 @@ class MarkKeeperTests {
 		@Override
 		public Reading read(List<String> keys) {
 			Reading found = super.read(keys);
-			return new Reading(found.records(), this.wentBack ? "" : found.origin(), this.clock);
+			// Like MongoDB, a store with an exact clock tells the time only with a record
+			boolean isSilent = found.records().isEmpty() && this.clock != null && !this.clock.name().isEmpty();
+			return new Reading(found.records(), this.wentBack ? "" : found.origin(), isSilent ? null : this.clock);
 		}
 
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
+			Runnable step = this.beforeWrite;
+			this.beforeWrite = null;
+			if (step != null) {
+				step.run();
+			}
 			Written written = super.write(writes, thenRead);
 			this.wentBack &= !written.versions().containsKey(MARK);
 			return written;

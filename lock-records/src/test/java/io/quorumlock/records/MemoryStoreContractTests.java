@@ -13,6 +13,8 @@ import io.quorumlock.records.testing.SharedNumber;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /** Shows that the records in memory, on which other tests rely, are a valid store. */
 class MemoryStoreContractTests extends RecordStoreContract {
 
@@ -21,6 +23,29 @@ class MemoryStoreContractTests extends RecordStoreContract {
 	@Override
 	protected RecordStore connect() {
 		return this.records.client();
+	}
+
+	@Test
+	void storeThatRefusesMessagesStaysConnected() throws InterruptedException {
+		AtomicInteger opened = new AtomicInteger();
+		AtomicInteger refused = new AtomicInteger();
+		try (SharedNumber number = new SharedNumber(
+				(settings) -> RecordLocks.connect("memory", new ForwardingStore(connect()) {
+					@Override
+					public void open() {
+						opened.incrementAndGet();
+					}
+
+					@Override
+					public void publish(String text) {
+						refused.incrementAndGet();
+						throw new RecordStoreException(NodeProblem.Kind.PERMISSION, "not allowed", null);
+					}
+				}, settings, RecordNodeSettings.defaults()))) {
+			Await.until("messages were refused", () -> refused.get() > 3);
+			number.verify();
+		}
+		assertThat(opened).hasValue(3);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.records.testing.VirtualInstance;
@@ -52,6 +53,45 @@ class RecordVoterTests {
 		this.a.takeRequests();
 		this.a.run(1, List.of(new Operation.QueryStatus(LEASE.toMillis()), new Operation.Renew(A, LEASE.toMillis())));
 		assertThat(this.a.takeRequests()).isEqualTo(2);
+	}
+
+	@Test
+	void grantThatWasOnlyReadIsWrittenAgain() {
+		SessionId id = new SessionId("b");
+		VirtualInstance b = new VirtualInstance(this.records.client(), () -> 0, new NodeRules(), Duration.ZERO);
+		Operation waiting = new Operation.Acquire(id, 1, "n", 6, 1, true);
+		this.a.acquire(A, 5);
+		b.open(id, LEASE).run(waiting);
+		this.a.run(RELEASE);
+		String handedOver = this.records.records().get("nn").version();
+		assertThat(b.run(waiting)).isEqualTo(new Answer.Granted());
+		assertThat(this.records.records().get("nn").version()).isNotEqualTo(handedOver);
+	}
+
+	@Test
+	void waiterStopsContendingForAHotName() {
+		SessionId id = new SessionId("b");
+		this.a.open(id, LEASE).acquire(id, 5);
+		keepRewritingTheName(Duration.ZERO);
+		assertThat(this.a.run(new Operation.Acquire(A, 1, "n", 6, 1, true))).isInstanceOf(Answer.Taken.class);
+	}
+
+	@Test
+	void conflictsOnASlowStoreHoldTheWorkerUpOnlyBriefly() {
+		this.a.acquire(A, 5);
+		keepRewritingTheName(Duration.ofMillis(300));
+		this.a.takeRequests();
+		assertThat(this.a.run(RELEASE)).isInstanceOf(Answer.Failed.class);
+		assertThat(this.a.takeRequests()).isLessThan(20);
+	}
+
+	private void keepRewritingTheName(Duration delay) {
+		this.a.beforeWrite((writes) -> {
+			Stored stored = this.records.records().get("nn");
+			this.records.write(List.of(new Write("nn", stored.version(), stored.text())));
+			this.a.advance(delay);
+			keepRewritingTheName(delay);
+		});
 	}
 
 	@Test

@@ -70,7 +70,7 @@ enum RecordMutant {
 	}),
 
 	/** The names of a write without an answer are not written again. */
-	LATE_WRITE_NOT_RULED_OUT(0, (store) -> new ForwardingStore(store) {
+	LATE_WRITE_NOT_RULED_OUT(52, (store) -> new ForwardingStore(store) {
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
 			// Only cleaning up also writes names without wanting to read afterwards
@@ -99,7 +99,7 @@ enum RecordMutant {
 	}),
 
 	/** A time is compared with a clock that has not written it. */
-	ANY_CLOCK_COMPARED(0, (store) -> new ForwardingStore(store) {
+	ANY_CLOCK_COMPARED(5, (store) -> new ForwardingStore(store) {
 		private long offsetMicros = -1;
 
 		@Override
@@ -114,7 +114,7 @@ enum RecordMutant {
 	}),
 
 	/** A restored copy of the mark counts as the original. */
-	ORIGIN_NOT_COMPARED(0, (store) -> new ForwardingStore(store) {
+	ORIGIN_NOT_COMPARED(5, (store) -> new ForwardingStore(store) {
 		@Override
 		public Reading read(List<String> keys) {
 			Reading found = super.read(keys);
@@ -155,7 +155,7 @@ enum RecordMutant {
 		return switch (this) {
 			case EXPIRED_SESSION_NOT_DELETED -> plan.focused(1, 30, Fault.PAUSE).fightOver(4);
 			case LATE_WRITE_NOT_RULED_OUT -> plan.focused(1, 100, Fault.RESET, Fault.DELAY);
-			case MARK_NOT_CONFIRMED -> plan.focused(1, 3, Fault.FLUSH, Fault.DEAFNESS).fightOver(4);
+			case MARK_NOT_CONFIRMED -> plan.focused(1, 4, Fault.OLDER_DATA, Fault.DEAFNESS);
 			default -> plan;
 		};
 	}

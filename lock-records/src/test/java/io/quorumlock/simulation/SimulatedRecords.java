@@ -43,6 +43,9 @@ final class SimulatedRecords extends SimulatedNode {
 
 	private final UnaryOperator<RecordStore> mutation;
 
+	/** The connection on which each session was written. */
+	private final Map<SessionId, Store> writerOf = new HashMap<>();
+
 	private @Nullable Incarnation voting;
 
 	private long restoredAt = -RESTORE_NANOS;
@@ -118,7 +121,7 @@ final class SimulatedRecords extends SimulatedNode {
 		return new Clock("primary " + this.elections, nowMicros());
 	}
 
-	private void mirror(Write write) {
+	private void mirror(Write write, Store writer) {
 		String key = write.key();
 		if (key.equals(RecordStore.MARK)) {
 			Incarnation former = this.voting;
@@ -128,12 +131,23 @@ final class SimulatedRecords extends SimulatedNode {
 			}
 		}
 		else if (key.startsWith("s")) {
+			this.writerOf.putIfAbsent(new SessionId(key.substring(1)), writer);
 			store(new SessionId(key.substring(1)), (write.text() != null)
 					? RecordAccess.session(write.text(), exactClock()) : new SessionRecord("", "", 0, 0, 0));
 		}
 		else if (write.text() != null) {
 			Map.Entry<String, NameRecord> name = RecordAccess.name(key, write.text());
+			requireFormerOwnerGone(name.getKey(), name(name.getKey()).grant(), name.getValue().grant(), writer);
 			store(name.getKey(), name.getValue());
+		}
+	}
+
+	/** The instance of a session that still has a record may be about to renew it. */
+	private void requireFormerOwnerGone(String name, NameRecord.Grant former, NameRecord.Grant next, Store writer) {
+		boolean isTaken = this.voting != null && former != null && next != null && former.successor() == null
+				&& former.token() != next.token() && this.writerOf.get(former.session()) != writer;
+		if (isTaken && this.records.records().containsKey("s" + former.session().reveal())) {
+			throw new Violation("N1", name + " was taken from a session that can still be renewed");
 		}
 	}
 
@@ -156,7 +170,7 @@ final class SimulatedRecords extends SimulatedNode {
 			List<String> keys = new ArrayList<>();
 			for (Write write : writes) {
 				if (made.containsKey(write.key())) {
-					mirror(write);
+					mirror(write, this);
 				}
 				else {
 					keys.add(write.key());

@@ -122,6 +122,31 @@ public abstract class RecordNodeContract extends RecordNodeFixture {
 		assertThat(a.acquire(A, 7)).isInstanceOf(Answer.Quarantined.class);
 	}
 
+	@Test
+	void sweepThatIsOvertakenByARestoreLeavesNewSessionsAlone() {
+		VirtualInstance a = holder();
+		VirtualInstance b = instance(1);
+		a.beforeList(() -> {
+			markAsRestored();
+			b.open(B, LEASE);
+		});
+		a.voter().sweep();
+		assertThat(b.run(new Operation.Renew(B, LEASE.toMillis()))).isEqualTo(new Answer.Ok());
+	}
+
+	@Test
+	void renewalDoesNotContendForTheNotesOfTheMark() {
+		VirtualInstance a = holder();
+		VirtualInstance b = instance(0);
+		a.status(LEASE);
+		a.advance(LEASE.dividedBy(3));
+		b.advance(LEASE.dividedBy(6));
+		a.beforeWrite((writes) -> b.status(LEASE));
+		a.takeRequests();
+		assertThat(a.run(1, List.of(new Operation.QueryStatus(LEASE.toMillis()), RENEW))).contains(new Answer.Ok());
+		assertThat(a.takeRequests()).isEqualTo(2);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { -48, -1, 1, 48 })
 	void clockOfAnotherInstanceEndsNoSessionEarlyOrLate(int hours) {

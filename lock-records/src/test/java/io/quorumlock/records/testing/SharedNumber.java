@@ -2,6 +2,7 @@ package io.quorumlock.records.testing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +13,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.NodeVote;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -101,7 +103,23 @@ public final class SharedNumber implements AutoCloseable {
 		assertThat(this.number.get()).isEqualTo(this.additions.stream().mapToLong(AtomicLong::get).sum());
 		for (int i = 0; i < 3; i++) {
 			this.held.get(i).ensureHeld();
-			assertThat(this.managers.get((i + 1) % 3).tryAcquire(LeaseRequest.of("own", "instance-" + i))).isEmpty();
+			LockManager other = this.managers.get((i + 1) % 3);
+			LeaseRequest own = LeaseRequest.of("own", "instance-" + i);
+			Await.until("the store says that the lock is taken", () -> isTaken(other, own));
+		}
+	}
+
+	private static boolean isTaken(LockManager manager, LeaseRequest request) {
+		try {
+			assertThat(manager.tryAcquireAsync(request).toCompletableFuture().join()).isEmpty();
+			return true;
+		}
+		catch (CompletionException ex) {
+			// The instance may still be reconnecting after the last fault
+			assertThat(ex).hasCauseInstanceOf(QuorumUnavailableException.class);
+			assertThat(((QuorumUnavailableException) ex.getCause()).getVotes())
+				.noneMatch((vote) -> vote.vote() == NodeVote.Vote.QUARANTINED);
+			return false;
 		}
 	}
 

@@ -11,6 +11,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.Page;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
@@ -33,6 +34,8 @@ public final class VirtualInstance {
 	private final RecordVoter voter;
 
 	private Consumer<List<Write>> beforeWrite;
+
+	private Runnable beforeList;
 
 	private int requests;
 
@@ -58,6 +61,11 @@ public final class VirtualInstance {
 	/** Runs a step once, before the next write is sent. */
 	public void beforeWrite(Consumer<List<Write>> step) {
 		this.beforeWrite = step;
+	}
+
+	/** Runs a step once, before the next listing. */
+	public void beforeList(Runnable step) {
+		this.beforeList = step;
 	}
 
 	/** Returns how many requests were sent since the last call. */
@@ -104,6 +112,16 @@ public final class VirtualInstance {
 		public Reading read(List<String> keys) {
 			VirtualInstance.this.requests++;
 			return inVirtualTime(super.read(keys));
+		}
+
+		@Override
+		public Page list(String prefix, String after) {
+			Runnable step = VirtualInstance.this.beforeList;
+			VirtualInstance.this.beforeList = null;
+			if (step != null) {
+				step.run();
+			}
+			return super.list(prefix, after);
 		}
 
 		private Reading inVirtualTime(Reading found) {
