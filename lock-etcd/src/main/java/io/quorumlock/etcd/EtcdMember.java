@@ -99,8 +99,8 @@ final class EtcdMember {
 		}
 	}
 
-	private HttpResponse<String> post(String path, String body, String authorization,
-			@Nullable Predicate<String> lines) throws InterruptedException {
+	private HttpResponse<String> post(String path, String body, String authorization, @Nullable Predicate<String> lines)
+			throws InterruptedException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
 			.header("Content-Type", "application/json")
 			// etcd recognizes requests of its gateway by this header. Without it, etcd

@@ -67,8 +67,8 @@ final class Requests {
 		// A missing key has the revision 0
 		String version = Json.quote((write.version() != null) ? write.version() : "0");
 		return "{\"request_txn\":{\"compare\":[{\"key\":" + key(write.key()) + ",\"target\":\"MOD\",\"mod_revision\":"
-				+ version + "}],\"success\":[" + change + "],\"failure\":["
-				+ (readIfRefused ? range(write.key()) : "") + "]}}";
+				+ version + "}],\"success\":[" + change + "],\"failure\":[" + (readIfRefused ? range(write.key()) : "")
+				+ "]}}";
 	}
 
 	private String range(String key) {

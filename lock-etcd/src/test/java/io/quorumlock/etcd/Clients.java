@@ -35,7 +35,9 @@ final class Clients implements AfterEachCallback {
 		return this.prefix;
 	}
 
-	/** Returns settings with the prefix of this test and a timeout that is never reached. */
+	/**
+	 * Returns settings with the prefix of this test and a timeout that is never reached.
+	 */
 	EtcdSettings settings(URI... members) {
 		return new EtcdSettings(List.of(members), this.prefix, null, null, null, Patience.LIMIT);
 	}

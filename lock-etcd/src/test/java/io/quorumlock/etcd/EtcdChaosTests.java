@@ -126,8 +126,8 @@ class EtcdChaosTests {
 				proxy.refuse();
 			}
 		}
-		T client = connector.apply(this.clients
-			.settings(proxies.stream().map((each) -> URI.create("http://127.0.0.1:" + each.port())).toArray(URI[]::new)));
+		T client = connector.apply(this.clients.settings(
+				proxies.stream().map((each) -> URI.create("http://127.0.0.1:" + each.port())).toArray(URI[]::new)));
 		proxies.forEach(FaultProxy::heal);
 		return client;
 	}

@@ -54,9 +54,9 @@ public final class EtcdCertificates {
 	}
 
 	private void create(String name, String subject) {
-		List<String> arguments = new ArrayList<>(List.of("req", "-x509", "-newkey", "ec", "-pkeyopt",
-				"ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", subject, "-keyout",
-				key(name).toString(), "-out", certificate(name).toString()));
+		List<String> arguments = new ArrayList<>(
+				List.of("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days",
+						"2", "-subj", subject, "-keyout", key(name).toString(), "-out", certificate(name).toString()));
 		if (!AUTHORITY.equals(name)) {
 			arguments.addAll(List.of("-CA", certificate(AUTHORITY).toString(), "-CAkey", key(AUTHORITY).toString(),
 					"-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=CA:FALSE"));
@@ -114,7 +114,8 @@ public final class EtcdCertificates {
 	}
 
 	private PrivateKey loadKey(String name) throws IOException, GeneralSecurityException {
-		byte[] encoded = Base64.getMimeDecoder().decode(Files.readString(key(name)).replaceAll("-----[A-Z ]+-----", ""));
+		byte[] encoded = Base64.getMimeDecoder()
+			.decode(Files.readString(key(name)).replaceAll("-----[A-Z ]+-----", ""));
 		return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
 	}
 

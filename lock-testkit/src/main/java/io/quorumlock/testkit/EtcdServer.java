@@ -112,9 +112,9 @@ public final class EtcdServer implements AutoCloseable {
 	}
 
 	private Process launch() {
-		List<String> command = new ArrayList<>(List.of(BrokerProcesses.program("etcd").toString(), dataOption(),
-				"--listen-client-urls=" + uri(), "--advertise-client-urls=" + uri(),
-				"--listen-peer-urls=http://127.0.0.1:" + (this.port + 1)));
+		List<String> command = new ArrayList<>(
+				List.of(BrokerProcesses.program("etcd").toString(), dataOption(), "--listen-client-urls=" + uri(),
+						"--advertise-client-urls=" + uri(), "--listen-peer-urls=http://127.0.0.1:" + (this.port + 1)));
 		command.addAll(this.options);
 		return spawn(Lifeline.tie(command), this.directory);
 	}

@@ -69,7 +69,8 @@ public enum Contestant {
 	/** What guards its transactions beside the lock. */
 	public Guard guard() {
 		return switch (this) {
-			case QUORUM_LOCK_JDBC, QUORUM_LOCK_REDIS, QUORUM_LOCK_THREE, QUORUM_LOCK_MONGODB, QUORUM_LOCK_ETCD -> Guard.FENCE;
+			case QUORUM_LOCK_JDBC, QUORUM_LOCK_REDIS, QUORUM_LOCK_THREE, QUORUM_LOCK_MONGODB, QUORUM_LOCK_ETCD ->
+				Guard.FENCE;
 			case QUORUM_LOCK_TOKEN, REDISSON_FENCED, ETCD_FENCED -> Guard.TOKEN;
 			default -> Guard.NONE;
 		};

@@ -91,8 +91,8 @@ public final class Faults {
 		report.add((isFirst ? METHOD : "\n## " + Field.TITLE + "\n\n" + SECOND_METHOD) + field.heading("Updates lost")
 				+ Report.table(columns,
 						field.contestants().stream().map((contestant) -> summary(contestant, outcomes.values()))));
-		outcomes.forEach((fault, rows) -> report.add(field.heading(fault.title) + "\n" + fault.description(field)
-				+ "\n" + Report.table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
+		outcomes.forEach((fault, rows) -> report.add(field.heading(fault.title) + "\n" + fault.description(field) + "\n"
+				+ Report.table(Outcome.COLUMNS, rows.stream().map(Outcome::cells))));
 		if (isFirst) {
 			Overloads.run(field, report);
 		}

@@ -102,7 +102,8 @@ final class DistantStore implements AutoCloseable {
 	/** The stores, each with the size of its burst and its distance meanwhile. */
 	enum Kind {
 
-		POSTGRES(5000, 30), MARIADB(3000, 40), REDIS(5000, 30), THREE_REDIS(5000, 30), MONGODB(5000, 30), ETCD(5000, 30);
+		POSTGRES(5000, 30), MARIADB(3000, 40), REDIS(5000, 30), THREE_REDIS(5000, 30), MONGODB(5000, 30),
+		ETCD(5000, 30);
 
 		final int callers;
 

@@ -49,7 +49,8 @@ public final class Overloads {
 		List<DistantStore> stores = new ArrayList<>();
 		try {
 			List<Entrant> entrants = new ArrayList<>();
-			for (Kind kind : isFirst ? EnumSet.complementOf(EnumSet.of(Kind.MONGODB)) : EnumSet.of(Kind.MONGODB, Kind.ETCD)) {
+			for (Kind kind : isFirst ? EnumSet.complementOf(EnumSet.of(Kind.MONGODB))
+					: EnumSet.of(Kind.MONGODB, Kind.ETCD)) {
 				stores.add(new DistantStore(kind));
 				entrants.addAll(Entrant.connectAll(field, kind, stores.get(stores.size() - 1)));
 			}

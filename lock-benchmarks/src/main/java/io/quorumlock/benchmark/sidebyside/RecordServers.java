@@ -26,8 +26,8 @@ record RecordServers(String uri, Runnable stop) implements AutoCloseable {
 				yield new RecordServers(set.uri(RecordClients.DATABASE), set::close);
 			}
 			case ETCD, ETCD_32 -> {
-				EtcdServer server = EtcdServer.startIn(Path.of(System.getProperty("target", "target"),
-						"etcd-" + ProcessHandle.current().pid()));
+				EtcdServer server = EtcdServer
+					.startIn(Path.of(System.getProperty("target", "target"), "etcd-" + ProcessHandle.current().pid()));
 				yield new RecordServers(server.uri().toString(), server::close);
 			}
 			default -> throw new IllegalArgumentException(workload + " needs other servers");

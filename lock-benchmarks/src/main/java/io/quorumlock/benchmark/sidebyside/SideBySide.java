@@ -116,7 +116,8 @@ public final class SideBySide {
 						.toList()));
 	}
 
-	private void measureInTurns(Workload workload, IntFunction<List<String>> uris, Map<String, Map<String, List<Double>>> figures) {
+	private void measureInTurns(Workload workload, IntFunction<List<String>> uris,
+			Map<String, Map<String, List<Double>>> figures) {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (Turns turns = new Turns()) {
 			Map<String, CompletableFuture<RunResult>> runs = new LinkedHashMap<>();
@@ -152,22 +153,24 @@ public final class SideBySide {
 
 	/** Memory does not depend on the load of the machine, so one round is enough. */
 	private Map<String, List<Double>> measureHeap(Contestant contestant, Nodes nodes) {
-		RunResult run = run(options(HeldBenchmark.class, Workload.HELD, contestant, nodes.uris(Workload.HELD, contestant.nodes())).warmupIterations(0)
-			.measurementIterations(1)
-			.build());
+		RunResult run = run(
+				options(HeldBenchmark.class, Workload.HELD, contestant, nodes.uris(Workload.HELD, contestant.nodes()))
+					.warmupIterations(0)
+					.measurementIterations(1)
+					.build());
 		return Map.of("heap per held lease [bytes]",
 				run.getSecondaryResults().values().stream().map((bytes) -> bytes.getScore()).toList());
 	}
 
-	private ChainedOptionsBuilder options(Class<?> benchmark, Workload workload, Contestant contestant, List<String> uris) {
+	private ChainedOptionsBuilder options(Class<?> benchmark, Workload workload, Contestant contestant,
+			List<String> uris) {
 		return new OptionsBuilder().include(benchmark.getName())
 			.verbosity(VerboseMode.SILENT)
 			.shouldFailOnError(true)
 			.forks(1)
 			.threads(workload.threads())
 			.measurementTime(this.length)
-			.jvmArgsAppend(
-					Instances.jvmOptions(workload, contestant.library(), uris));
+			.jvmArgsAppend(Instances.jvmOptions(workload, contestant.library(), uris));
 	}
 
 	private static RunResult run(Options options) {
