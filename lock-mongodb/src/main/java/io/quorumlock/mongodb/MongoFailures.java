@@ -104,8 +104,8 @@ final class MongoFailures {
 		if (failure instanceof MongoServerException answer) {
 			return ofAnswer(answer);
 		}
-		return new NodeProblem(Kind.OTHER, "an unexpected " + failure.getClass().getSimpleName()
-				+ " in the lock library or the MongoDB driver");
+		return new NodeProblem(Kind.OTHER,
+				"an unexpected " + failure.getClass().getSimpleName() + " in the lock library or the MongoDB driver");
 	}
 
 	/** Explains why the driver has found no server to which it could send a request. */
@@ -164,8 +164,8 @@ final class MongoFailures {
 			return NodeProblem.unreachable("no connection to MongoDB");
 		}
 		// A server that disagrees about TLS closes the connection without a word
-		return NodeProblem.unreachable("MongoDB closed the connection; if that persists, "
-				+ (this.settings.getSslSettings().isEnabled()
+		return NodeProblem.unreachable(
+				"MongoDB closed the connection; if that persists, " + (this.settings.getSslSettings().isEnabled()
 						? "check that the server uses TLS, and whether it requires a client certificate"
 						: "check whether the server requires TLS ('tls=true')"));
 	}

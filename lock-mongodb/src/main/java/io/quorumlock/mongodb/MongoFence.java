@@ -52,7 +52,9 @@ public final class MongoFence {
 	/** The name of the fence collection. */
 	public static final String COLLECTION = "lock_fence";
 
-	/** How long an unused slot is kept: far longer than a pause that a holder survives. */
+	/**
+	 * How long an unused slot is kept: far longer than a pause that a holder survives.
+	 */
 	private static final long RETENTION_DAYS = 7;
 
 	/** When a slot is raised again, in case it has expired meanwhile. */

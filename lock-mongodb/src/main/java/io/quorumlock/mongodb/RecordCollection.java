@@ -188,8 +188,9 @@ final class RecordCollection {
 					new BulkWriteOptions().ordered(false));
 		}
 		catch (MongoBulkWriteException ex) {
-			if (ex.getWriteConcernError() != null
-					|| ex.getWriteErrors().stream().anyMatch((error) -> error.getCode() != MongoFailures.DUPLICATE_KEY)) {
+			if (ex.getWriteConcernError() != null || ex.getWriteErrors()
+				.stream()
+				.anyMatch((error) -> error.getCode() != MongoFailures.DUPLICATE_KEY)) {
 				throw ex;
 			}
 			result = ex.getWriteResult();

@@ -21,9 +21,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class OwnClientSettingsTests {
 
 	private final MongoClientSettings application = MongoClientSettings
-		.builder(Stores.settings("mongodb://shop:p1anted@one.invalid,two.invalid/shop?replicaSet=rs&tls=true&appName=shop"
-				+ "&readPreference=secondary&w=0&timeoutMS=5&socketTimeoutMS=5&connectTimeoutMS=5&minPoolSize=50"
-				+ "&serverSelectionTimeoutMS=5&heartbeatFrequencyMS=60000"))
+		.builder(Stores
+			.settings("mongodb://shop:p1anted@one.invalid,two.invalid/shop?replicaSet=rs&tls=true&appName=shop"
+					+ "&readPreference=secondary&w=0&timeoutMS=5&socketTimeoutMS=5&connectTimeoutMS=5&minPoolSize=50"
+					+ "&serverSelectionTimeoutMS=5&heartbeatFrequencyMS=60000"))
 		.serverApi(ServerApi.builder().version(ServerApiVersion.V1).strict(true).build())
 		.autoEncryptionSettings(
 				AutoEncryptionSettings.builder().keyVaultNamespace("keys.keys").kmsProviders(Map.of()).build())
@@ -36,7 +37,8 @@ class OwnClientSettingsTests {
 
 	@Test
 	void keepsWhatIsNeededToReachTheServer() {
-		assertThat(this.own.getClusterSettings().getHosts()).isEqualTo(this.application.getClusterSettings().getHosts());
+		assertThat(this.own.getClusterSettings().getHosts())
+			.isEqualTo(this.application.getClusterSettings().getHosts());
 		assertThat(this.own.getClusterSettings().getRequiredReplicaSetName()).isEqualTo("rs");
 		assertThat(this.own.getCredential()).isEqualTo(this.application.getCredential());
 		assertThat(this.own.getSslSettings()).isEqualTo(this.application.getSslSettings());

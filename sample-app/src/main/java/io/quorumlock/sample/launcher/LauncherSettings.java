@@ -21,8 +21,8 @@ import org.springframework.core.env.StandardEnvironment;
  * @param endWithParent whether the launcher ends when its parent process ends
  * @param arguments the arguments to pass on to every instance
  */
-record LauncherSettings(int redisPort, int nodes, Store store, int httpPort, boolean ownDatabase,
-		boolean endWithParent, List<String> arguments) {
+record LauncherSettings(int redisPort, int nodes, Store store, int httpPort, boolean ownDatabase, boolean endWithParent,
+		List<String> arguments) {
 
 	static final String REDIS_PORT = "sample.redis-port";
 
@@ -89,8 +89,8 @@ record LauncherSettings(int redisPort, int nodes, Store store, int httpPort, boo
 			case "redis" -> Store.REDIS;
 			case "postgresql" -> Store.POSTGRESQL;
 			case "mongodb" -> Store.MONGODB;
-			default ->
-				throw new LaunchException("'%s' must be 'redis', 'postgresql' or 'mongodb', but was '%s'".formatted(STORE, text));
+			default -> throw new LaunchException(
+					"'%s' must be 'redis', 'postgresql' or 'mongodb', but was '%s'".formatted(STORE, text));
 		};
 	}
 

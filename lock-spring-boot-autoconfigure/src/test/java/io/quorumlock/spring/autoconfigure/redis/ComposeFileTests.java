@@ -33,7 +33,8 @@ class ComposeFileTests {
 			}
 			else {
 				assertThat(service.text("labels", "org.springframework.boot.ignore")).as(name).isEqualTo("true");
-				assertThat(service.texts("profiles")).as(name).containsExactly(name.startsWith("mongodb") ? "mongodb" : "instances");
+				assertThat(service.texts("profiles")).as(name)
+					.containsExactly(name.startsWith("mongodb") ? "mongodb" : "instances");
 			}
 		});
 	}
