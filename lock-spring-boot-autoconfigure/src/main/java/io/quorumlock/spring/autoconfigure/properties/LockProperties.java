@@ -86,10 +86,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * transaction is already open.
  * @param fenceTransactions Whether to roll back a transaction under a lock if a later
  * holder of the same lock has already begun a transaction. This protects your data from
- * an instance that has lost its lock without noticing. Fencing needs the table
- * 'lock_fence' in each database that it protects. Set it to 'true' to protect all
- * databases, for example if the locks are in Redis. If not set, transactions are fenced
- * only if the locks are kept in the application's DataSource, and only there.
+ * an instance that has lost its lock without noticing. Fencing needs the table or
+ * collection 'lock_fence' in each database that it protects. Set it to 'true' to protect
+ * all databases, including MongoDB, wherever the locks are kept. If not set, transactions
+ * are fenced only if the locks are kept in the application's DataSource, and only there.
  * @param confirmRelease Whether a locked method waits for the store to confirm the
  * release before it returns. Enable it if another instance must find the lock free right
  * after the method has returned. Otherwise, a call that does not wait for the lock may
