@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.mongodb;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.mongodb.autoconfigure.DataMongoAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
@@ -179,7 +181,22 @@ class MongoLockAutoConfigurationTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	static class InCode extends AbstractMongoClientConfiguration {
+	static class InCode extends AbstractMongoClientConfiguration implements DisposableBean {
+
+		/** The clients are no beans, so Spring does not close them. */
+		private final List<MongoClient> clients = new ArrayList<>();
+
+		@Override
+		protected MongoClient createMongoClient(MongoClientSettings settings) {
+			MongoClient client = super.createMongoClient(settings);
+			this.clients.add(client);
+			return client;
+		}
+
+		@Override
+		public void destroy() {
+			this.clients.forEach(MongoClient::close);
+		}
 
 		@Override
 		protected String getDatabaseName() {
