@@ -1,9 +1,8 @@
 package io.quorumlock.testkit;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -89,12 +88,10 @@ public final class MongoReplicaSet implements AutoCloseable {
 
 	/** Waits until there is a primary, and returns it. */
 	public MongoServer primary() {
-		AtomicReference<Optional<MongoServer>> found = new AtomicReference<>(Optional.empty());
-		Await.sparinglyUntil("a primary is elected", () -> {
-			found.set(this.members.stream().filter((member) -> is("ismaster", member)).findFirst());
-			return found.get().isPresent();
-		});
-		return found.get().orElseThrow();
+		List<MongoServer> found = new ArrayList<>();
+		Await.sparinglyUntil("a primary is elected",
+				() -> found.addAll(this.members.stream().filter((member) -> is("ismaster", member)).toList()));
+		return found.get(0);
 	}
 
 	/** Waits until there is a primary, and each other member is a secondary. */
