@@ -70,7 +70,7 @@ enum RecordMutant {
 	}),
 
 	/** The names of a write without an answer are not written again. */
-	LATE_WRITE_NOT_RULED_OUT(52, (store) -> new ForwardingStore(store) {
+	LATE_WRITE_NOT_RULED_OUT(18, (store) -> new ForwardingStore(store) {
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
 			// Only cleaning up also writes names without wanting to read afterwards
@@ -80,7 +80,7 @@ enum RecordMutant {
 	}),
 
 	/** The mark that was read before a write also vouches for that write. */
-	MARK_NOT_CONFIRMED(0, (store) -> new ForwardingStore(store) {
+	MARK_NOT_CONFIRMED(31, (store) -> new ForwardingStore(store) {
 		private Reading last;
 
 		@Override
@@ -99,7 +99,7 @@ enum RecordMutant {
 	}),
 
 	/** A time is compared with a clock that has not written it. */
-	ANY_CLOCK_COMPARED(5, (store) -> new ForwardingStore(store) {
+	ANY_CLOCK_COMPARED(7, (store) -> new ForwardingStore(store) {
 		private long offsetMicros = -1;
 
 		@Override

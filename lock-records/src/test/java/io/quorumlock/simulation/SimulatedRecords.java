@@ -111,6 +111,11 @@ final class SimulatedRecords extends SimulatedNode {
 		return (this.voting != null) ? this.voting : Incarnation.first((mark != null) ? RecordAccess.startOf(mark) : 0);
 	}
 
+	@Override
+	public boolean votes() {
+		return this.voting != null;
+	}
+
 	/** No instance grants anything before it has noted that the quarantine is over. */
 	@Override
 	long votesFromMicros(Duration leaseTime) {

@@ -112,6 +112,9 @@ final class SteppedVoter {
 
 		private int used;
 
+		/** Whether the last write of names has reached a store that had lost data. */
+		private boolean hasWrittenAfterLoss;
+
 		private Supplier<Object> request;
 
 		Run(List<Operation> operations, Consumer<Runnable> next, Consumer<List<Answer>> answered) {
@@ -145,6 +148,10 @@ final class SteppedVoter {
 				return;
 			}
 			end(true);
+			if (this.hasWrittenAfterLoss && requests.size() == 1 && this.operations.get(0) instanceof Operation.Acquire
+					&& Request.answers(requests).get(0) instanceof Answer.Granted) {
+				throw new Violation("N2", this.operations.get(0).name() + " was granted by a store that had lost data");
+			}
 			voter.takeMessages().forEach((each) -> SteppedVoter.this.node.publish(each.channel(), each.text()));
 			this.answered.accept(Request.answers(requests));
 		}
@@ -222,7 +229,13 @@ final class SteppedVoter {
 
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
-			return SteppedVoter.this.run.send(() -> super.write(writes, thenRead));
+			Run sender = SteppedVoter.this.run;
+			return sender.send(() -> {
+				if (!thenRead.isEmpty()) {
+					sender.hasWrittenAfterLoss = !SteppedVoter.this.node.votes();
+				}
+				return super.write(writes, thenRead);
+			});
 		}
 
 		@Override
