@@ -39,6 +39,10 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
+		// The auto-configuration asks at run time whether these optional classes are
+		// present
+		Stream.of("io.quorumlock.etcd.EtcdRecords", "io.quorumlock.redis.RedisNodes", "io.lettuce.core.RedisClient")
+			.forEach((type) -> hints.reflection().registerTypeIfPresent(classLoader, type));
 		SchedulerDecorator.registerHints(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()

@@ -11,12 +11,11 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for etcd as the store. It also
@@ -31,18 +30,14 @@ import org.springframework.context.annotation.Lazy;
 public final class EtcdLockAutoConfiguration {
 
 	@Bean
-	@ConditionalOnClass(name = EtcdStoreType.MODULE)
 	Store lockEtcdNodes(ConfigurableListableBeanFactory beans, LockProperties properties, EtcdLockProperties etcd,
 			ObjectProvider<SslBundles> bundles, LockSettings settings) {
+		if (!ClassUtils.isPresent(EtcdStoreType.MODULE, beans.getBeanClassLoader())) {
+			throw new EtcdStoreType().missing();
+		}
 		return EtcdNodes.of(
 				StoreTypes.load(beans.getBeanClassLoader()).entries(properties.nodes(), EtcdStoreType.class), etcd,
 				bundles.getIfAvailable(), settings);
-	}
-
-	@Bean("lockEtcdNodes")
-	@ConditionalOnMissingClass(EtcdStoreType.MODULE)
-	Store lockEtcdNodesWithoutModule() {
-		throw new EtcdStoreType().missing();
 	}
 
 }
