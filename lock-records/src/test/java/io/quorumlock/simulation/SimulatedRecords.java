@@ -50,6 +50,8 @@ final class SimulatedRecords extends SimulatedNode {
 
 	private long restoredAt = -RESTORE_NANOS;
 
+	private boolean isAfterLoss;
+
 	private int elections;
 
 	/**
@@ -88,6 +90,7 @@ final class SimulatedRecords extends SimulatedNode {
 	public void wipe() {
 		this.records.wipe();
 		super.wipe();
+		this.isAfterLoss = true;
 		this.voting = null;
 	}
 
@@ -111,9 +114,9 @@ final class SimulatedRecords extends SimulatedNode {
 		return (this.voting != null) ? this.voting : Incarnation.first((mark != null) ? RecordAccess.startOf(mark) : 0);
 	}
 
-	@Override
-	public boolean votes() {
-		return this.voting != null;
+	/** Returns whether data was lost, and the quarantine has not ended since. */
+	boolean isAfterLoss() {
+		return this.isAfterLoss;
 	}
 
 	/** No instance grants anything before it has noted that the quarantine is over. */
@@ -132,6 +135,7 @@ final class SimulatedRecords extends SimulatedNode {
 			Incarnation former = this.voting;
 			this.voting = RecordAccess.voting(this.records.read(List.of(key))).orElse(null);
 			if (former == null && this.voting != null) {
+				this.isAfterLoss = false;
 				weaken();
 			}
 		}

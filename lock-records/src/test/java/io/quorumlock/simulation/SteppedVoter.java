@@ -232,7 +232,7 @@ final class SteppedVoter {
 			Run sender = SteppedVoter.this.run;
 			return sender.send(() -> {
 				if (!thenRead.isEmpty()) {
-					sender.hasWrittenAfterLoss = !SteppedVoter.this.node.votes();
+					sender.hasWrittenAfterLoss = SteppedVoter.this.node.isAfterLoss();
 				}
 				return super.write(writes, thenRead);
 			});
