@@ -74,6 +74,7 @@ public final class MongoFence {
 	/** The holders in this process, beginning with the one that was used longest ago. */
 	private final Map<Holder, Slots> holders = new LinkedHashMap<>(16, 0.75f, true);
 
+	/** Creates a fence, which all transactions of a process have to share. */
 	public MongoFence(Ticker ticker) {
 		this.ticker = ticker;
 	}
