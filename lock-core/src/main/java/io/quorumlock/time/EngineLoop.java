@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * </ul>
  * <p>
  * After {@link #close()}, new tasks are rejected and timers that are not yet due never
- * fire. At most one thread may stand in at a time.
+ * fire. While locks are moved between two such stores, both workers may stand in. Only
+ * the later one is woken for a task, and the watchdog once either has left.
  */
 public final class EngineLoop implements Timers, AutoCloseable {
 

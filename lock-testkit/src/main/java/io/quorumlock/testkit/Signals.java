@@ -37,9 +37,26 @@ final class Signals {
 
 	static long kill(Process process) {
 		long sentAt = System.nanoTime();
-		process.destroyForcibly().onExit().join();
+		process.destroyForcibly();
+		awaitEnd(process);
 		paused.remove(process);
 		return sentAt;
+	}
+
+	/** Needs no other thread, which may not get to run while the JVM shuts down. */
+	private static void awaitEnd(Process process) {
+		boolean wasInterrupted = false;
+		while (process.isAlive()) {
+			try {
+				process.waitFor();
+			}
+			catch (InterruptedException ex) {
+				wasInterrupted = true;
+			}
+		}
+		if (wasInterrupted) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	static void killWithChildren(Process process) {

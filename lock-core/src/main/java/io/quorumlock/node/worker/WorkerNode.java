@@ -112,6 +112,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 				(other) -> refuses, List::of);
 	}
 
+	/** Creates a thread that does not keep the JVM running. */
 	public static Thread daemon(Runnable task, String name) {
 		Thread thread = new Thread(task, name);
 		thread.setDaemon(true);
@@ -233,7 +234,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	}
 
 	/** Asks the store on the worker. The result completes on the engine's thread. */
-	final <T> CompletionStage<T> ask(Question<T> question) {
+	public final <T> CompletionStage<T> ask(Question<T> question) {
 		CompletableFuture<T> result = new CompletableFuture<>();
 		execute(() -> {
 			C current = this.connection;
@@ -447,8 +448,9 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	}
 
 	/** A request that is not a lock operation. */
-	interface Question<T> {
+	public interface Question<T> {
 
+		/** Sends the request, and returns its result. */
 		T ask(WorkerConnection connection) throws Exception;
 
 	}

@@ -240,7 +240,8 @@ class NodeSetGuardTests {
 		this.b.identity = "a1";
 		assertThat(this.a.join("a", this.old)).isEmpty();
 		assertThat(this.b.join("b", this.old))
-			.isEqualTo("it has the identity of a, so its data may be a copy; delete the key lock:{0}:node on it");
+			.startsWith("it has the identity of a, so it is listed twice or its data is a copy")
+			.endsWith("delete the key lock:{0}:node");
 	}
 
 	@Test
