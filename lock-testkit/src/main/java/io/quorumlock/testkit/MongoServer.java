@@ -175,7 +175,10 @@ public final class MongoServer implements AutoCloseable {
 
 	private synchronized void closeClient() {
 		if (this.client != null) {
-			this.client.close();
+			// The driver may wait for the dead server, in order to end its sessions
+			Thread closing = new Thread(this.client::close, "mongodb-client-close");
+			closing.setDaemon(true);
+			closing.start();
 			this.client = null;
 		}
 	}
