@@ -58,18 +58,18 @@ public final class Faults {
 	private static final String SECOND_METHOD = """
 			The same faults and the same method, for a single MongoDB server and one member of etcd. Both libraries on
 			MongoDB wait for the journal and for a majority, so the fault "Lagging replica" does not apply. The
-			transactions of Quorum Lock are fenced. Several faults run at the same time, each on servers of its own.
+			transactions of Quorum Lock are fenced. Two faults run at the same time, each on servers of its own.
 			""";
 
-	/** How many faults the second field faces at once. Two cores are enough for that. */
-	private static final int AT_ONCE = 4;
+	/** How many faults the second field faces at once. Each needs most of a core. */
+	private static final int AT_ONCE = 2;
 
 	private Faults() {
 	}
 
 	/**
 	 * Takes about 25 minutes, which include {@link Overloads}. For MongoDB and etcd, it
-	 * takes about four minutes, and does not include them.
+	 * takes about six minutes, and does not include them.
 	 */
 	public static void run(Field field, Report report) throws Exception {
 		boolean isFirst = field == Field.REDIS_AND_DATABASES;
