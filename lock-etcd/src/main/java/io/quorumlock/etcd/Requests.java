@@ -1,10 +1,11 @@
 package io.quorumlock.etcd;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Write;
@@ -33,23 +34,34 @@ final class Requests {
 	 * in its answer, provided that it reads at least one key.
 	 */
 	String read(List<String> keys) {
-		return "{\"success\":[" + String.join(",", keys.stream().map(this::range).toList()) + "]}";
+		return "{\"success\":[" + join(ranges(keys)) + "]}";
+	}
+
+	/**
+	 * Returns a transaction that makes either all writes or none.
+	 * @param thenRead the keys that are read after the writes
+	 * @param elseRead the keys that are read if no write is made
+	 */
+	String writeAll(List<Write> writes, List<String> thenRead, List<String> elseRead) {
+		return "{\"compare\":[" + join(writes.stream().map(this::unchanged)) + "],\"success\":["
+				+ join(Stream.concat(writes.stream().map(this::change), ranges(thenRead))) + "],\"failure\":["
+				+ join(ranges(elseRead)) + "]}";
 	}
 
 	/**
 	 * Returns a transaction that makes writes, and then reads keys. Each write is a
 	 * nested transaction, so that it fails alone.
 	 */
-	String write(List<Write> writes, List<String> thenRead) {
-		List<String> operations = new ArrayList<>();
-		writes.forEach((write) -> operations.add(conditional(write, !thenRead.isEmpty())));
-		thenRead.forEach((key) -> operations.add(range(key)));
-		return asWrite(String.join(",", operations));
+	String writeEach(List<Write> writes, List<String> thenRead) {
+		Stream<String> nested = writes.stream()
+			.map((write) -> writeAll(List.of(write), List.of(), thenRead.isEmpty() ? List.of() : List.of(write.key())))
+			.map((transaction) -> "{\"request_txn\":" + transaction + "}");
+		return asWrite(join(Stream.concat(nested, ranges(thenRead))));
 	}
 
 	/** Returns a transaction that changes nothing, and fails if a write would fail. */
 	String trialWrite() {
-		return asWrite(range(MESSAGES));
+		return asWrite(join(ranges(List.of(MESSAGES))));
 	}
 
 	/**
@@ -61,18 +73,23 @@ final class Requests {
 		return "{\"success\":[" + operations + "],\"failure\":[{\"request_put\":" + put(MESSAGES, "") + "}]}";
 	}
 
-	private String conditional(Write write, boolean readIfRefused) {
-		String change = (write.text() != null) ? "{\"request_put\":" + put(write.key(), write.text()) + "}"
-				: "{\"request_delete_range\":{\"key\":" + key(write.key()) + "}}";
+	private String unchanged(Write write) {
 		// A missing key has the revision 0
 		String version = Json.quote((write.version() != null) ? write.version() : "0");
-		return "{\"request_txn\":{\"compare\":[{\"key\":" + key(write.key()) + ",\"target\":\"MOD\",\"mod_revision\":"
-				+ version + "}],\"success\":[" + change + "],\"failure\":[" + (readIfRefused ? range(write.key()) : "")
-				+ "]}}";
+		return "{\"key\":" + key(write.key()) + ",\"target\":\"MOD\",\"mod_revision\":" + version + "}";
 	}
 
-	private String range(String key) {
-		return "{\"request_range\":{\"key\":" + key(key) + "}}";
+	private String change(Write write) {
+		return (write.text() != null) ? "{\"request_put\":" + put(write.key(), write.text()) + "}"
+				: "{\"request_delete_range\":{\"key\":" + key(write.key()) + "}}";
+	}
+
+	private Stream<String> ranges(List<String> keys) {
+		return keys.stream().map((key) -> "{\"request_range\":{\"key\":" + key(key) + "}}");
+	}
+
+	private static String join(Stream<String> values) {
+		return values.collect(Collectors.joining(","));
 	}
 
 	String put(String key, String text) {

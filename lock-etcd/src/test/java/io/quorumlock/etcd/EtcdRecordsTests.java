@@ -3,11 +3,15 @@ package io.quorumlock.etcd;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordStore;
@@ -15,6 +19,7 @@ import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.junit.Installed;
@@ -49,6 +54,47 @@ class EtcdRecordsTests {
 				new Stored(written.versions().get("free"), "mine"), RecordStore.MARK, new Stored(mark, "text")));
 		assertThat(written.after().origin()).isEqualTo(store.read(Clients.ONLY_MARK).origin()).isNotEmpty();
 		assertThat(written.after().clock().name()).isEmpty();
+	}
+
+	@Test
+	void writesAreMadeAlikeWithAndWithoutEarlierConflicts() {
+		EtcdRecords store = this.clients.open(this.settings);
+		Random random = new Random(Cases.seed());
+		Map<String, Stored> expected = new HashMap<>();
+		for (int round = 0; round < 60; round++) {
+			List<Write> writes = new ArrayList<>();
+			Set<String> made = new HashSet<>();
+			for (int i = random.nextInt(4); i < 4; i++) {
+				Stored present = expected.get("key" + i);
+				boolean isStale = random.nextInt(5) == 0;
+				String version = isStale ? "1" : (present != null) ? present.version() : null;
+				writes.add(new Write("key" + i, version, (version != null && random.nextBoolean()) ? null : "t" + round));
+				made.addAll(isStale ? Set.of() : Set.of("key" + i));
+			}
+			Written written = store.write(writes, Clients.ONLY_MARK);
+			assertThat(written.versions().keySet()).as("seed %d", Cases.seed()).isEqualTo(made);
+			for (Write write : writes) {
+				String key = write.key();
+				if (made.contains(key)) {
+					expected.compute(key, (ignored, former) -> (write.text() == null) ? null
+							: new Stored(written.versions().get(key), write.text()));
+				}
+				else {
+					assertThat(written.after().records().get(key)).isEqualTo(expected.get(key));
+				}
+			}
+			assertThat(store.list("key", "").records()).as("seed %d", Cases.seed()).isEqualTo(expected);
+		}
+	}
+
+	@Test
+	void largestRequestWithAConflictIsAccepted() {
+		EtcdRecords store = this.clients.open(this.settings.withPrefix(this.clients.prefix() + "ä".repeat(180) + "/"));
+		String text = "t".repeat(RecordStore.MAX_WRITE_BYTES / store.maxKeys() - 1200);
+		List<Write> writes = IntStream.range(1, store.maxKeys())
+			.mapToObj((i) -> new Write("k".repeat(1197) + i, (i == 1) ? "1" : null, text))
+			.toList();
+		assertThat(store.write(writes, Clients.ONLY_MARK).versions()).hasSize(writes.size() - 1);
 	}
 
 	@Test
