@@ -44,6 +44,15 @@ lock:
     multiplier: 2
     jitter: 0.5
     max-interval: 300ms
+  etcd:
+    prefix: bank/
+    username: lock
+    password: p1anted-etcd
+    ssl:
+      bundle: etcd
+  mongodb:
+    database: bank
+    collection: bank_locks
   jdbc:
     initialize-schema: always
     table-prefix: bank_lock_
