@@ -68,7 +68,8 @@ class EtcdRecordsTests {
 				Stored present = expected.get("key" + i);
 				boolean isStale = random.nextInt(5) == 0;
 				String version = isStale ? "1" : (present != null) ? present.version() : null;
-				writes.add(new Write("key" + i, version, (version != null && random.nextBoolean()) ? null : "t" + round));
+				writes
+					.add(new Write("key" + i, version, (version != null && random.nextBoolean()) ? null : "t" + round));
 				made.addAll(isStale ? Set.of() : Set.of("key" + i));
 			}
 			Written written = store.write(writes, Clients.ONLY_MARK);
