@@ -1,6 +1,6 @@
 /**
  * Auto-configuration for fenced MongoDB transactions, whichever store keeps the locks.
- * Internal: may change in any version.
+ * Applications may exclude it by its name.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.transaction;
