@@ -1,5 +1,8 @@
 package io.quorumlock.etcd;
 
+import java.net.URI;
+import java.util.List;
+
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.testing.RecordNodeContract;
 import io.quorumlock.testkit.EtcdServer;
@@ -14,9 +17,8 @@ class EtcdNodeContractTests extends RecordNodeContract {
 
 	@Override
 	protected RecordStore connect() {
-		return new EtcdRecords(EtcdSettings.of(EtcdServer.shared().uri().toString())
-			.withPrefix("node-contract/")
-			.withTimeout(Patience.LIMIT));
+		List<URI> members = List.of(EtcdServer.shared().uri());
+		return new EtcdRecords(new EtcdSettings(members, "node-contract/", null, null, null, Patience.LIMIT));
 	}
 
 }

@@ -37,6 +37,7 @@ class EtcdSettingsTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withPrefix("locks"));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withPrefix("x".repeat(200) + "/"));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withUser("shop", null));
+		// Holds at any speed: the timeout is refused, and never used.
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withTimeout(Duration.ZERO));
 	}
 
