@@ -11,18 +11,25 @@ import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Write;
 
 /**
- * Builds the bodies of the requests to etcd. The key of a record is the prefix followed
- * by the record's own key. Keys and values travel in Base64, so they need no escaping.
+ * Builds the bodies of the requests to etcd. The key of a record is the prefix, a
+ * separator and the record's own key. Keys and values travel in Base64, so they need no
+ * escaping.
  */
 final class Requests {
 
 	/** The key whose changes are the messages. It sorts before all records. */
 	static final String MESSAGES = "!messages";
 
+	/**
+	 * Follows the prefix, which must not contain it. Otherwise, the records under
+	 * {@code locks/staging/} would look like sessions under {@code locks/}.
+	 */
+	static final char SEPARATOR = '~';
+
 	private final String prefix;
 
 	Requests(String prefix) {
-		this.prefix = prefix;
+		this.prefix = prefix + SEPARATOR;
 	}
 
 	static String login(String username, String password) {

@@ -81,7 +81,7 @@ final class Clients implements AfterEachCallback {
 
 	static void assertProblem(Runnable call, Kind kind, String reason) {
 		assertThatExceptionOfType(RecordStoreException.class).isThrownBy(call::run).satisfies((failure) -> {
-			assertThat(failure.problem().reason()).contains(reason).doesNotContain("secret");
+			assertThat(failure.problem().reason()).contains(reason).doesNotContain("p1anted");
 			assertThat(failure.problem().kind()).isEqualTo(kind);
 		});
 	}

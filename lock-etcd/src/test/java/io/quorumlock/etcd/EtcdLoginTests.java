@@ -31,13 +31,13 @@ class EtcdLoginTests {
 	private final EtcdSettings anonymous = this.clients.settings(server.uri())
 		.withPrefix("shop/" + this.clients.prefix());
 
-	private final EtcdSettings settings = this.anonymous.withUser("shop", "secret ä");
+	private final EtcdSettings settings = this.anonymous.withUser("shop", "p1anted ä");
 
 	@BeforeAll
 	static void startServer() {
 		server = EtcdServer.start("--bcrypt-cost=4", "--auth-token-ttl=2");
-		server.addUser("shop", "secret ä", "READWRITE", "shop/");
-		server.addUser("reader", "secret", "READ", "shop/");
+		server.addUser("shop", "p1anted ä", "READWRITE", "shop/");
+		server.addUser("reader", "p1anted", "READ", "shop/");
 		server.enableAuthentication();
 	}
 
@@ -72,7 +72,7 @@ class EtcdLoginTests {
 	@Test
 	void wrongOrMissingLoginIsExplained() {
 		Clients.assertProblem(() -> this.clients.open(this.anonymous), Kind.CREDENTIALS, "Set lock.etcd.username");
-		Clients.assertProblem(() -> this.clients.open(this.anonymous.withUser("shop", "wrong \"secret\"")),
+		Clients.assertProblem(() -> this.clients.open(this.anonymous.withUser("shop", "wrong \"p1anted\"")),
 				Kind.CREDENTIALS, "rejected the user name or the password");
 	}
 
@@ -80,13 +80,13 @@ class EtcdLoginTests {
 	void missingRightIsExplained() {
 		Clients.assertProblem(() -> this.clients.open(this.settings.withPrefix("other/")), Kind.PERMISSION,
 				"--prefix=true readwrite other/");
-		Clients.assertProblem(() -> this.clients.open(this.anonymous.withUser("reader", "secret")), Kind.PERMISSION,
+		Clients.assertProblem(() -> this.clients.open(this.anonymous.withUser("reader", "p1anted")), Kind.PERMISSION,
 				"readwrite shop/");
 	}
 
 	@Test
 	void userIsHarmlessBeforeAuthenticationIsEnabled() {
-		EtcdSettings open = this.clients.settings(EtcdServer.shared().uri()).withUser("shop", "secret");
+		EtcdSettings open = this.clients.settings(EtcdServer.shared().uri()).withUser("shop", "p1anted");
 		assertThat(Clients.create(this.clients.open(open), "key")).isNotEmpty();
 	}
 

@@ -21,12 +21,12 @@ class EtcdProblemsTests {
 			429 | {"message":"etcdserver: too many requests"}       | REFUSED     | too many requests
 			400 | {"message":"etcdserver: request is too large"}    | REFUSED     | --max-request-bytes
 			503 | {"message":"connection closed"}                   | UNREACHABLE | allows client authentication
-			400 | Cannot handle {"name":"shop","password":"secret"} | OTHER       | HTTP status 400
+			400 | Cannot handle {"name":"shop","password":"p1anted"} | OTHER       | HTTP status 400
 			""")
 	void sortsAnErrorAndRepeatsNoForeignText(int status, String body, Kind kind, String reason) {
 		NodeProblem problem = EtcdProblems.refusal(URI.create("https://one:1"), status, body, "locks/").problem();
 		assertThat(problem.kind()).isEqualTo(kind);
-		assertThat(problem.reason()).contains(reason).doesNotContain("secret");
+		assertThat(problem.reason()).contains(reason).doesNotContain("p1anted");
 	}
 
 	@ParameterizedTest

@@ -99,6 +99,15 @@ class EtcdRecordsTests {
 	}
 
 	@Test
+	void prefixWithinAnotherPrefixHasItsOwnRecords() {
+		EtcdRecords outer = this.clients.open(this.settings);
+		EtcdRecords inner = this.clients.open(this.settings.withPrefix(this.clients.prefix() + "staging/"));
+		Clients.create(inner, "session");
+		assertThat(inner.list("s", "").records()).containsOnlyKeys("session");
+		assertThat(outer.list("s", "").records()).isEmpty();
+	}
+
+	@Test
 	void markThatWasCopiedHasAnotherOrigin() {
 		EtcdRecords store = this.clients.open(this.settings);
 		Clients.create(store, RecordStore.MARK);

@@ -22,12 +22,12 @@ class EtcdSettingsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "one:2379", "etcd://one", "http://user:secret@one", "http://user:secret ^@one",
-			"http://one/secret", "http://one?password=secret", "http://one:70000", "http:secret", "" })
+	@ValueSource(strings = { "one:2379", "etcd://one", "http://user:p1anted@one", "http://user:p1anted ^@one",
+			"http://one/p1anted", "http://one?password=p1anted", "http://one:70000", "http:p1anted", "" })
 	void invalidMemberIsRefusedWithoutBeingQuoted(String member) {
 		assertThatIllegalArgumentException().isThrownBy(() -> EtcdSettings.of(member))
 			.withMessageContaining("a scheme, a host and a port")
-			.withMessageNotContaining("secret")
+			.withMessageNotContaining("p1anted")
 			.withNoCause();
 	}
 
@@ -35,6 +35,7 @@ class EtcdSettingsTests {
 	void otherInvalidSettingsAreRefused() {
 		assertThatIllegalArgumentException().isThrownBy(EtcdSettings::of);
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withPrefix("locks"));
+		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withPrefix("locks/~s/"));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withPrefix("x".repeat(200) + "/"));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.settings.withUser("shop", null));
 		// Holds at any speed: the timeout is refused, and never used.
@@ -43,7 +44,7 @@ class EtcdSettingsTests {
 
 	@Test
 	void textHidesThePassword() {
-		assertThat(this.settings.withUser("shop", "secret").toString()).contains("shop").doesNotContain("secret");
+		assertThat(this.settings.withUser("shop", "p1anted").toString()).contains("shop").doesNotContain("p1anted");
 	}
 
 }

@@ -98,14 +98,14 @@ class EtcdTlsTests {
 	@Test
 	void withAuthenticationTheCertificateMustHaveNoCommonName() {
 		EtcdServer guarded = this.clients.closeLater(EtcdServer.startWithTls(certificates));
-		guarded.addUser("locks", "secret", "READWRITE", this.clients.prefix());
+		guarded.addUser("locks", "p1anted", "READWRITE", this.clients.prefix());
 		guarded.enableAuthentication();
 		Clients.assertProblem(
-				() -> this.clients.open(settings(guarded, EtcdCertificates.NAMED_CLIENT).withUser("locks", "secret")),
+				() -> this.clients.open(settings(guarded, EtcdCertificates.NAMED_CLIENT).withUser("locks", "p1anted")),
 				Kind.TLS, "without a common name");
 		EtcdSettings unnamed = settings(guarded, EtcdCertificates.CLIENT);
 		Clients.assertProblem(() -> this.clients.open(unnamed), Kind.CREDENTIALS, "Set lock.etcd.username");
-		assertThat(Clients.create(this.clients.open(unnamed.withUser("locks", "secret")), "key")).isNotEmpty();
+		assertThat(Clients.create(this.clients.open(unnamed.withUser("locks", "p1anted")), "key")).isNotEmpty();
 	}
 
 	private EtcdSettings settings(EtcdServer target, String client) {
