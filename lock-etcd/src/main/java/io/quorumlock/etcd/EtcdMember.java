@@ -21,6 +21,8 @@ final class EtcdMember {
 
 	private static final Duration SCHEME_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
+	private static final int TLS_CHECKS = 5;
+
 	private final URI uri;
 
 	private final EtcdSettings settings;
@@ -131,24 +133,55 @@ final class EtcdMember {
 	private RecordStoreException explain(IOException failure) throws InterruptedException {
 		boolean isClear = this.hasResponded || failure instanceof ConnectException
 				|| failure instanceof HttpTimeoutException || EtcdProblems.comesFromTls(failure);
-		return (!isClear && speaksOtherScheme()) ? EtcdProblems.otherScheme(this.uri)
-				: EtcdProblems.noResponse(this.uri, failure, this.settings.timeout());
+		if (isClear) {
+			return EtcdProblems.noResponse(this.uri, failure, this.settings.timeout());
+		}
+		// etcd just closes the connection if only one side uses TLS, as a member does
+		// that is going down
+		boolean isSecure = EtcdProblems.isSecure(this.uri);
+		IOException overTls = findTlsFailure();
+		if (isSecure ? overTls == null && answers("http") : overTls != null || answers("https")) {
+			return EtcdProblems.otherScheme(this.uri);
+		}
+		return EtcdProblems.noResponse(this.uri, (overTls != null) ? overTls : failure, this.settings.timeout());
 	}
 
 	/**
-	 * Returns whether only one side uses TLS. etcd then just closes the connection, as a
-	 * member does that is going down. The question carries no password and no token.
+	 * Returns a failure that proves that the member speaks TLS. It takes several
+	 * attempts, because a reset of the connection can overtake the member's alert.
 	 */
-	private boolean speaksOtherScheme() throws InterruptedException {
-		boolean isSecure = EtcdProblems.isSecure(this.uri);
-		URI version = URI.create((isSecure ? "http://" : "https://") + this.uri.getRawAuthority() + "/version");
+	private @Nullable IOException findTlsFailure() throws InterruptedException {
+		for (int i = 0; i < TLS_CHECKS; i++) {
+			try {
+				askForVersion("https");
+				return null;
+			}
+			catch (ConnectException | HttpTimeoutException ex) {
+				return null;
+			}
+			catch (IOException ex) {
+				if (EtcdProblems.comesFromTls(ex)) {
+					return ex;
+				}
+			}
+		}
+		return null;
+	}
+
+	private boolean answers(String scheme) throws InterruptedException {
 		try {
-			HttpRequest request = HttpRequest.newBuilder(version).timeout(SCHEME_CHECK_TIMEOUT).build();
-			return this.transport.send(request, null).statusCode() == 200;
+			return askForVersion(scheme) == 200;
 		}
 		catch (IOException ex) {
-			return !isSecure && EtcdProblems.comesFromTls(ex);
+			return false;
 		}
+	}
+
+	/** Returns the status of a request that carries no password and no token. */
+	private int askForVersion(String scheme) throws IOException, InterruptedException {
+		URI version = URI.create(scheme + "://" + this.uri.getRawAuthority() + "/version");
+		return this.transport.send(HttpRequest.newBuilder(version).timeout(SCHEME_CHECK_TIMEOUT).build(), null)
+			.statusCode();
 	}
 
 }

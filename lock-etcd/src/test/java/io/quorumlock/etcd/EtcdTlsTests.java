@@ -68,7 +68,7 @@ class EtcdTlsTests {
 		AtomicReference<SSLContext> context = new AtomicReference<>(certificates.context(null));
 		EtcdRecords store = this.clients
 			.closeLater(new EtcdRecords(this.clients.settings(server.uri()).withSsl(context::get)));
-		for (int i = 0; i < 10; i++) {
+		for (int i = 0; i < 20; i++) {
 			Clients.assertProblem(store::open, Kind.TLS, "client certificate");
 		}
 		context.set(certificates.context(EtcdCertificates.CLIENT));
