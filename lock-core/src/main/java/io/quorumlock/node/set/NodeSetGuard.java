@@ -176,8 +176,8 @@ public final class NodeSetGuard {
 		this.nodes.forEach((name, used) -> {
 			if (used.identity.equals(peers.identity())) {
 				throw new UnfitServerException(Kind.NODE_SET, "it has the identity of " + name
-						+ ", so it is listed twice or its data is a copy; remove one of the two from lock.nodes, or, on "
-						+ "a copy of a Redis server, delete the key lock:{0}:node");
+						+ ", so it is listed twice or its data is a copy; remove one of the two from lock.nodes, or, "
+						+ "on a copy of a Redis server, delete the key lock:{0}:node");
 			}
 		});
 		PeerNodeSet other = conflictOf(with(node, peers.identity()));

@@ -64,7 +64,7 @@ final class EtcdNodes {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidLockPropertyException("lock.etcd.prefix", properties.prefix(),
-					"it must end with a slash, and have at most 200 characters",
+					"it must end with a slash, contain no '~', and have at most 200 characters",
 					"Write a prefix such as 'quorum-lock/'");
 		}
 	}
