@@ -83,7 +83,7 @@ final class EtcdCluster implements AutoCloseable {
 				.forEach((failure) -> logger.warn("One etcd member cannot be used: {}", failure.getMessage()));
 		}
 		else if (!former.uri().equals(chosen)) {
-			logger.info("Moved from the etcd member {} to {}", former.uri().getAuthority(), chosen.getAuthority());
+			logger.debug("Moved from the etcd member {} to {}", former.uri().getAuthority(), chosen.getAuthority());
 		}
 	}
 

@@ -25,6 +25,9 @@ final class RecordConnection implements WorkerConnection {
 	/** The voter rules out late writes itself, so all connections have one number. */
 	private static final long NUMBER = 1;
 
+	/** The guard registers twice before the first operation of a connection runs. */
+	private static final int REGISTRATIONS_TO_CONNECT = 2;
+
 	private static final Set<NodeProblem.Kind> REFUSALS = Set.of(NodeProblem.Kind.PERMISSION, NodeProblem.Kind.REFUSED);
 
 	private final RecordStore store;
@@ -38,6 +41,8 @@ final class RecordConnection implements WorkerConnection {
 	private final Runnable onMessages;
 
 	private boolean hasFailed;
+
+	private long registrations;
 
 	/**
 	 * Opens the store.
@@ -64,7 +69,8 @@ final class RecordConnection implements WorkerConnection {
 
 	@Override
 	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) {
-		return ask(() -> this.instances.meet(self, identity, own));
+		boolean isConnecting = own != null && this.registrations++ < REGISTRATIONS_TO_CONNECT;
+		return ask(() -> this.instances.meet(self, identity, own, isConnecting));
 	}
 
 	@Override

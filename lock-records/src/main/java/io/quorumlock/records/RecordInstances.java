@@ -69,15 +69,18 @@ public final class RecordInstances {
 	 * Finds the other instances for an instance that keeps its locks in this store.
 	 * @param proposal the identity that the store gets if it has none
 	 * @param own the node set to register first, or {@code null} to register nothing
+	 * @param isInAHurry whether to leave a recent entry as it is, because renewals may be
+	 * waiting for a store that has just come back
 	 */
-	RegisteredPeers meet(Member self, String proposal, @Nullable PeerNodeSet own) {
+	RegisteredPeers meet(Member self, String proposal, @Nullable PeerNodeSet own, boolean isInAHurry) {
 		for (int i = 0; i < MAX_TRIES; i++) {
 			Reading reading = read(self);
 			String identity = identityIn(reading);
 			if (identity == null) {
 				write(new Write(Keys.IDENTITY, null, Fields.join(List.of(proposal))));
 			}
-			else if (own == null || register(self, own, false, reading)) {
+			else if (own == null || (isInAHurry && hasRecentEntry(self, own, reading))
+					|| register(self, own, false, reading)) {
 				return new RegisteredPeers(identity,
 						others(self, reading, (id, entry) -> !entry.isElsewhere() || self.mustShareStoreWith(id)));
 			}
@@ -109,6 +112,14 @@ public final class RecordInstances {
 		catch (UnreadableRecordException ex) {
 			throw new RecordStoreException(NodeProblem.Kind.OTHER, ex.reason(), null);
 		}
+	}
+
+	private boolean hasRecentEntry(Member self, PeerNodeSet own, Reading reading) {
+		Stored stored = reading.records().get(key(self));
+		Entry entry = (stored != null) ? Entry.of(stored) : null;
+		return entry != null && !entry.isElsewhere() && entry.nodes().equals(own.inFormat(PeerNodeSet.TODAY).text())
+				&& entry.expiresAt()
+						- nowMillis(reading) > self.lifetime().minus(self.lifetime().dividedBy(3)).toMillis();
 	}
 
 	private boolean register(Member self, PeerNodeSet own, boolean isElsewhere, Reading reading) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.testing.ManualTicker;
 import io.quorumlock.records.testing.MemoryRecords;
 import org.junit.jupiter.api.Test;
@@ -28,21 +29,37 @@ class RecordInstancesTests {
 
 	@Test
 	void instancesOfANamespaceSeeEachOtherUnderTheFirstIdentity() {
-		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
-		RegisteredPeers seen = this.instances.meet(BOB, "def", null);
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
+		RegisteredPeers seen = this.instances.meet(BOB, "def", null, false);
 		assertThat(seen).isEqualTo(new RegisteredPeers("abc", List.of(nodes("ann", "abc"))));
-		assertThat(this.instances.meet(ANN, "abc", null).others()).isEmpty();
-		assertThat(this.instances.meet(new Member("sho", "cat/0c", Duration.ZERO), "abc", null).others()).isEmpty();
+		assertThat(this.instances.meet(ANN, "abc", null, false).others()).isEmpty();
+		assertThat(this.instances.meet(new Member("sho", "cat/0c", Duration.ZERO), "abc", null, false).others())
+			.isEmpty();
 	}
 
 	@Test
 	void instanceInAnotherStoreSeesAndIsSeen() {
-		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
 		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).containsExactly(nodes("ann", "abc"));
-		assertThat(this.instances.meet(ANN, "abc", null).others())
+		assertThat(this.instances.meet(ANN, "abc", null, false).others())
 			.containsExactly(nodes("bob", "def").foundElsewhere());
 		this.instances.leave(BOB);
-		assertThat(this.instances.meet(ANN, "abc", null).others()).isEmpty();
+		assertThat(this.instances.meet(ANN, "abc", null, false).others()).isEmpty();
+	}
+
+	@Test
+	void reconnectingInstanceWritesOnlyIfItsEntryIsOldOrDiffers() {
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), true);
+		Map<String, Stored> before = Map.copyOf(this.records.records());
+		this.time.advance(Duration.ofSeconds(59));
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), true);
+		assertThat(this.records.records()).isEqualTo(before);
+		this.instances.meet(ANN, "abc", nodes("ann", "def"), true);
+		assertThat(this.instances.look(BOB, null).others()).containsExactly(nodes("ann", "def"));
+		before = Map.copyOf(this.records.records());
+		this.time.advance(Duration.ofSeconds(60));
+		this.instances.meet(ANN, "abc", nodes("ann", "def"), true);
+		assertThat(this.records.records()).isNotEqualTo(before);
 	}
 
 	@Test
@@ -54,7 +71,7 @@ class RecordInstancesTests {
 
 	@Test
 	void entryExpiresAndIsRemoved() {
-		this.instances.meet(ANN, "abc", nodes("ann", "abc"));
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
 		this.time.advance(Duration.ofMinutes(3).minusMillis(1));
 		this.instances.purge();
 		assertThat(this.instances.look(BOB, null).others()).hasSize(1);

@@ -49,10 +49,10 @@ final class EtcdNodes {
 	static EtcdSettings settings(List<StoreTypes.Entry> entries, EtcdLockProperties properties,
 			@Nullable SslBundles bundles, Duration timeout) {
 		if (properties.username() == null && properties.password() != null) {
-			throw InvalidLockPropertyException.notSet("lock.etcd.username", "'lock.etcd.password' is", "Set both");
+			throw InvalidLockPropertyException.notSet("lock.etcd.username", "'lock.etcd.password' is set", "Set both");
 		}
 		if (properties.username() != null && properties.password() == null) {
-			throw InvalidLockPropertyException.notSet("lock.etcd.password", "'lock.etcd.username' is", "Set both");
+			throw InvalidLockPropertyException.notSet("lock.etcd.password", "'lock.etcd.username' is set", "Set both");
 		}
 		String bundle = properties.ssl().bundle();
 		Supplier<SSLContext> ssl = StringUtils.hasText(bundle) ? ssl(bundle, bundles) : null;
