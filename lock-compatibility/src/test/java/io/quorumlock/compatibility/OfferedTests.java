@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Project;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,8 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * what in it is internal.
  */
 class OfferedTests {
-
-	private static final Path ROOT = Path.of("..");
 
 	private static final String PACKAGE = ".package-info";
 
@@ -89,8 +88,8 @@ class OfferedTests {
 	@Test
 	void whatTheReferenceNamesIsOffered() throws IOException {
 		Set<String> words = new TreeSet<>();
-		try (Stream<Path> pages = Files.list(ROOT.resolve("src/docs"))) {
-			for (Path page : Stream.concat(pages, Stream.of(ROOT.resolve("README.md"))).toList()) {
+		try (Stream<Path> pages = Files.list(Project.ROOT.resolve("src/docs"))) {
+			for (Path page : Stream.concat(pages, Stream.of(Project.ROOT.resolve("README.md"))).toList()) {
 				if (page.toString().matches(".*\\.(adoc|txt|md)")
 						&& !OTHER_PAGES.contains(page.getFileName().toString())) {
 					words.addAll(code(Files.readString(page)));
@@ -120,15 +119,13 @@ class OfferedTests {
 		assertThat(signatures.leaks()).as("Offer the type, or mark the member as internal").isEmpty();
 	}
 
-	static Stream<Path> packages() throws IOException {
-		try (Stream<Path> files = Files.walk(ROOT)) {
-			return files.filter((file) -> file.endsWith("package-info.java"))
-				.filter((file) -> !file.startsWith(ROOT.resolve("target")))
-				.filter((file) -> NAMES.stream().anyMatch((name) -> file.endsWith(pathOf(name))))
-				.sorted()
-				.toList()
-				.stream();
-		}
+	static Stream<Path> packages() {
+		return Project.modules()
+			.stream()
+			.flatMap((module) -> NAMES.stream().map((name) -> module.resolve(pathOf(name))))
+			.distinct()
+			.filter(Files::exists)
+			.sorted();
 	}
 
 	private static Path pathOf(String type) {

@@ -20,7 +20,7 @@ final class Recording {
 			+ "has had may go: then remove its line by hand";
 
 	private static final String ADDED = "%s: something new is offered. If it is meant to stay, record it: "
-			+ "mvn -q -pl lock-compatibility -am test -Dtest='*RecordTests' " + "-Doffered.record=true";
+			+ "mvn -q -pl :lock-compatibility -am test -Dtest='*RecordTests' " + "-Doffered.record=true";
 
 	private Recording() {
 	}

@@ -17,7 +17,7 @@ class GeneratedPageTests {
 	private static final String RECORD = "docs.record";
 
 	private static final String ADVICE = "Properties, attributes or their Javadoc have changed. Write the page anew: "
-			+ "mvn -q -pl lock-docs -am test -Dtest=GeneratedPageTests " + "-Ddocs.record=true";
+			+ "mvn -q -pl :lock-docs -am test -Dtest=GeneratedPageTests " + "-Ddocs.record=true";
 
 	static Stream<Page> pages() {
 		return Stream

@@ -10,6 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.testkit.Project;
+
 /**
  * A page that readers see: one of the reference, or one at the root of the repository.
  *
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  */
 record Page(Path path, String text) {
 
-	static final Path ROOT = Path.of("..");
+	static final Path ROOT = Project.ROOT;
 
 	static final Path FOLDER = ROOT.resolve("src/docs");
 

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.testkit.Project;
+
 /**
  * What stands between {@code tag::name[]} and {@code end::name[]} in the sources of all
  * modules, which are compiled.
@@ -48,12 +50,7 @@ final class Regions {
 	}
 
 	static List<Path> sources() {
-		try (Stream<Path> modules = Files.list(Page.ROOT)) {
-			return modules.map((module) -> module.resolve("src")).flatMap(Regions::sources).toList();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return Project.modules().stream().map((module) -> module.resolve("src")).flatMap(Regions::sources).toList();
 	}
 
 	private static Stream<Path> sources(Path folder) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.lettuce.core.RedisURI;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 
@@ -18,7 +19,7 @@ import io.quorumlock.testkit.RedisServer;
  */
 record AclRule(List<String> words) {
 
-	private static final Path PAGE = Path.of("..", "src", "docs", "redis.adoc");
+	private static final Path PAGE = Project.ROOT.resolve("src/docs/redis.adoc");
 
 	static AclRule documented() {
 		try (var lines = Files.lines(PAGE)) {

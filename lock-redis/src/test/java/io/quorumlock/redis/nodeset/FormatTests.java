@@ -31,8 +31,8 @@ class FormatTests {
 
 	private static final String ADVICE = "The keys, the messages or the dialogue of format " + LeaseScript.FORMAT
 			+ " have changed. Instances of both versions run side by side during a rolling upgrade. If older ones can "
-			+ "do without what is new, record it: mvn -pl lock-redis -am test -Dtest=FormatTests -Dformat.record=true. "
-			+ "If not, raise LeaseScript.FORMAT first, which makes it a new record";
+			+ "do without what is new, record it: mvn -pl :lock-redis -am test -Dtest=FormatTests "
+			+ "-Dformat.record=true. If not, raise LeaseScript.FORMAT first, which makes it a new record";
 
 	private static final SessionId ANN = new SessionId("ann");
 

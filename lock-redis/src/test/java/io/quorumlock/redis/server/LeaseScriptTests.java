@@ -19,6 +19,7 @@ import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.ScriptClock;
 import io.quorumlock.redis.TestClient;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,7 +271,7 @@ class LeaseScriptTests extends OnVotingServer {
 
 	@Test
 	void hasTheNamesAndTheOrderOfTheRulesInJava() throws IOException {
-		Path rules = Path.of("../lock-core/src/main/java/io/quorumlock/node");
+		Path rules = Project.ROOT.resolve("lock-core/src/main/java/io/quorumlock/node");
 		String java = Files.readString(rules.resolve("NodeRules.java"))
 				+ Files.readString(rules.resolve("StatusRules.java"));
 		List<String> functions = Pattern.compile("(?:private|final) Decision (?!noting)(\\w+)\\(")

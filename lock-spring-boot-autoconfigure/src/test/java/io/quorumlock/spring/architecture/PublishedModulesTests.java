@@ -8,6 +8,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
 
+import io.quorumlock.testkit.Project;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
@@ -30,7 +31,11 @@ class PublishedModulesTests {
 	private static List<String> published() throws Exception {
 		List<String> modules = texts("pom.xml", "//modules/module");
 		assertThat(modules).contains("lock-bom", "lock-core");
-		return modules.stream().filter((module) -> !module.equals("lock-bom") && !isKeptBack(module)).sorted().toList();
+		return modules.stream()
+			.filter((module) -> !module.equals("lock-bom") && !isKeptBack(module))
+			.map((module) -> Path.of(module).getFileName().toString())
+			.sorted()
+			.toList();
 	}
 
 	private static boolean isKeptBack(String module) {
@@ -45,7 +50,7 @@ class PublishedModulesTests {
 	private static List<String> texts(String file, String path) throws Exception {
 		Document document = DocumentBuilderFactory.newInstance()
 			.newDocumentBuilder()
-			.parse(Path.of("..", file).toFile());
+			.parse(Project.ROOT.resolve(file).toFile());
 		NodeList found = (NodeList) XPathFactory.newInstance()
 			.newXPath()
 			.evaluate(path, document, XPathConstants.NODESET);

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import io.micrometer.common.docs.KeyName;
 import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class OperationsFilesTests {
 
-	private static final Path SRC = Path.of("..", "src");
+	private static final Path SRC = Project.ROOT.resolve("src");
 
 	private static final Path RULES = SRC.resolve("ops/prometheus/lock-rules.yml");
 

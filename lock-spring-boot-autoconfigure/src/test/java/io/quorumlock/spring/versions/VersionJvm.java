@@ -19,6 +19,7 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Assumptions;
 
@@ -29,8 +30,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 final class VersionJvm implements AutoCloseable {
-
-	private static final Path SOURCES = Path.of("..");
 
 	/** What the script answers if the commit is not there. */
 	private static final int NO_HISTORY = 3;
@@ -62,7 +61,7 @@ final class VersionJvm implements AutoCloseable {
 	 * compiling that version, this waits for its result.
 	 */
 	static Path jar(String version) throws IOException, InterruptedException {
-		Path folder = Files.createDirectories(SOURCES.resolve("target/released"));
+		Path folder = Files.createDirectories(Project.ROOT.resolve("target/released"));
 		try (FileChannel file = FileChannel.open(folder.resolve(version + ".lock"), StandardOpenOption.CREATE,
 				StandardOpenOption.WRITE)) {
 			// Closing the channel releases the lock
@@ -72,7 +71,7 @@ final class VersionJvm implements AutoCloseable {
 	}
 
 	private static Path compile(String version, Path folder) throws IOException, InterruptedException {
-		ProcessBuilder builder = new ProcessBuilder(SOURCES.resolve("src/release/released").toString(), version,
+		ProcessBuilder builder = new ProcessBuilder(Project.ROOT.resolve("src/release/released").toString(), version,
 				folder.toString())
 			.redirectErrorStream(true);
 		builder.environment().put("CLASSPATH", dependencies());

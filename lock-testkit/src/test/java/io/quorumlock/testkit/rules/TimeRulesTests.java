@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.testkit.Project;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TimeRulesTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Project.ROOT;
 
 	@Test
 	void onlyRealTimeTestsDependOnTheSpeedOfTheMachine() throws IOException {
@@ -50,14 +51,16 @@ class TimeRulesTests {
 			TimeRules.realTimeHelpers(source).forEach((use) -> helpers.put(use, file));
 		}
 		List<String> offences = new ArrayList<>();
-		helpers.forEach((use, helper) -> code.forEach((file, text) -> {
-			// Only the core shares its test classes with other modules
-			boolean isVisible = helper.startsWith(ROOT.resolve("lock-core"))
-					|| helper.getName(1).equals(file.getName(1));
-			if (isVisible && use.matcher(text).find()) {
-				offences.add(ROOT.relativize(file) + " uses " + helper.getFileName() + " outside @RealTime");
-			}
-		}));
+		helpers.forEach((use, helper) -> {
+			Path module = Project.moduleOf(helper);
+			code.forEach((file, text) -> {
+				// Only the core shares its test classes with other modules
+				boolean isVisible = module.endsWith("lock-core") || file.startsWith(module);
+				if (isVisible && use.matcher(text).find()) {
+					offences.add(ROOT.relativize(file) + " uses " + helper.getFileName() + " outside @RealTime");
+				}
+			});
+		});
 		assertThat(helpers.values()).anyMatch((file) -> file.endsWith("MarkContract.java"));
 		assertThat(offences).isEmpty();
 	}
@@ -65,13 +68,14 @@ class TimeRulesTests {
 	/** The examples of the reference, and programs that stay as they were written. */
 	private static boolean isExampleApplication(Path file, String source) {
 		return file.toString().contains(Path.of("com", "example").toString())
-				&& (!source.contains("@Test") || file.startsWith(ROOT.resolve("lock-compatibility")));
+				&& (!source.contains("@Test") || Project.moduleOf(file).endsWith("lock-compatibility"));
 	}
 
 	private static List<Path> testSources() throws IOException {
 		List<Path> sources = new ArrayList<>();
-		try (Stream<Path> modules = Files.list(ROOT)) {
-			for (Path tests : modules.map((each) -> each.resolve("src/test")).filter(Files::isDirectory).toList()) {
+		for (Path module : Project.modules()) {
+			Path tests = module.resolve("src/test");
+			if (Files.isDirectory(tests)) {
 				try (Stream<Path> files = Files.walk(tests)) {
 					files.filter((file) -> file.toString().matches(".*\\.(java|kt)")).forEach(sources::add);
 				}

@@ -15,6 +15,7 @@ import java.util.Set;
 
 import javax.imageio.ImageIO;
 
+import io.quorumlock.testkit.Project;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
@@ -25,7 +26,7 @@ final class Screenshots {
 
 	private static final Path DIRECTORY = Path.of("target", "screenshots");
 
-	private static final Path PUBLISHED = Path.of("..", "src", "docs", "images");
+	private static final Path PUBLISHED = Project.ROOT.resolve("src/docs/images");
 
 	private static final Set<String> DOCUMENTED = Set.of("overview", "console");
 

@@ -23,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class OperationsWalkTests {
 
-	private static final Path PAGE = Path.of("..", "src", "docs", "operations.adoc");
+	private static final Path PAGE = Project.ROOT.resolve("src/docs/operations.adoc");
 
 	private static final String LOCKS = "/actuator/locks";
 

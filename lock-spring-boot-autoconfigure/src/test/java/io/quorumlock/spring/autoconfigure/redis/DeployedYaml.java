@@ -3,12 +3,12 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 
+import io.quorumlock.testkit.Project;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
@@ -23,7 +23,7 @@ record DeployedYaml(Object value) {
 		LoaderOptions options = new LoaderOptions();
 		options.setAllowDuplicateKeys(false);
 		try {
-			String text = Files.readString(Path.of("..", file));
+			String text = Files.readString(Project.ROOT.resolve(file));
 			return StreamSupport.stream(new Yaml(options).loadAll(text).spliterator(), false)
 				.map(DeployedYaml::new)
 				.toList();
