@@ -47,7 +47,7 @@ s/(mayBeUsed\(\) \? Stream\.of\("postgresql", "mariadb"), "mysql"\)/\1)/
 /[mM]aintNotificationsConfig/d
 
 # Programs for Spring Boot 4, and the module for Spring Integration 7
-/<module>(sample-app|lock-compatibility|lock-spring-integration)</d
+/<module>.*(sample-app|lock-compatibility|lock-spring-integration)</d
 /<dependencyManagement>/,/<\/dependencyManagement>/!s/<artifactId>lock-spring-integration</<artifactId>lock-core</
 
 # What Lettuce brings has configurations in the one jar of Spring Boot 3.5: for its meters, for Netty and for Reactor

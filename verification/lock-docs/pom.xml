@@ -7,6 +7,7 @@
 		<groupId>io.quorumlock</groupId>
 		<artifactId>quorum-lock-parent</artifactId>
 		<version>0.5.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
 	<artifactId>lock-docs</artifactId>

@@ -7,12 +7,13 @@
 		<groupId>io.quorumlock</groupId>
 		<artifactId>quorum-lock-parent</artifactId>
 		<version>0.5.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>lock-mongodb</artifactId>
+	<artifactId>lock-etcd</artifactId>
 
-	<name>Quorum Lock MongoDB</name>
-	<description>Keeps locks in MongoDB</description>
+	<name>Quorum Lock etcd</name>
+	<description>Keeps locks in an etcd cluster</description>
 
 	<properties>
 		<skipTests>${tests.springOnly}</skipTests>
@@ -37,13 +38,6 @@
 		<dependency>
 			<groupId>org.slf4j</groupId>
 			<artifactId>slf4j-api</artifactId>
-		</dependency>
-
-		<!-- Optional, because the starter contains this module and must not bring a driver -->
-		<dependency>
-			<groupId>org.mongodb</groupId>
-			<artifactId>mongodb-driver-sync</artifactId>
-			<optional>true</optional>
 		</dependency>
 
 		<!-- Test -->

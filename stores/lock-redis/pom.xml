@@ -7,12 +7,13 @@
 		<groupId>io.quorumlock</groupId>
 		<artifactId>quorum-lock-parent</artifactId>
 		<version>0.5.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>lock-etcd</artifactId>
+	<artifactId>lock-redis</artifactId>
 
-	<name>Quorum Lock etcd</name>
-	<description>Keeps locks in an etcd cluster</description>
+	<name>Quorum Lock Redis</name>
+	<description>Voting nodes that are Redis servers, reached through Lettuce</description>
 
 	<properties>
 		<skipTests>${tests.springOnly}</skipTests>
@@ -26,9 +27,13 @@
 			<version>${project.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>io.quorumlock</groupId>
-			<artifactId>lock-records</artifactId>
-			<version>${project.version}</version>
+			<groupId>io.github.resilience4j</groupId>
+			<artifactId>resilience4j-core</artifactId>
+			<version>${resilience4j.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>io.lettuce</groupId>
+			<artifactId>lettuce-core</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>
@@ -54,15 +59,14 @@
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
-			<artifactId>lock-records</artifactId>
+			<artifactId>lock-testkit</artifactId>
 			<version>${project.version}</version>
-			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>io.quorumlock</groupId>
-			<artifactId>lock-testkit</artifactId>
-			<version>${project.version}</version>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit</artifactId>
+			<version>${archunit.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -76,4 +80,16 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<forkCount>${tests.forks}</forkCount>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
 </project>

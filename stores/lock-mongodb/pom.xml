@@ -7,12 +7,13 @@
 		<groupId>io.quorumlock</groupId>
 		<artifactId>quorum-lock-parent</artifactId>
 		<version>0.5.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>lock-redis</artifactId>
+	<artifactId>lock-mongodb</artifactId>
 
-	<name>Quorum Lock Redis</name>
-	<description>Voting nodes that are Redis servers, reached through Lettuce</description>
+	<name>Quorum Lock MongoDB</name>
+	<description>Keeps locks in MongoDB</description>
 
 	<properties>
 		<skipTests>${tests.springOnly}</skipTests>
@@ -26,13 +27,9 @@
 			<version>${project.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>io.github.resilience4j</groupId>
-			<artifactId>resilience4j-core</artifactId>
-			<version>${resilience4j.version}</version>
-		</dependency>
-		<dependency>
-			<groupId>io.lettuce</groupId>
-			<artifactId>lettuce-core</artifactId>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-records</artifactId>
+			<version>${project.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>
@@ -41,6 +38,13 @@
 		<dependency>
 			<groupId>org.slf4j</groupId>
 			<artifactId>slf4j-api</artifactId>
+		</dependency>
+
+		<!-- Optional, because the starter contains this module and must not bring a driver -->
+		<dependency>
+			<groupId>org.mongodb</groupId>
+			<artifactId>mongodb-driver-sync</artifactId>
+			<optional>true</optional>
 		</dependency>
 
 		<!-- Test -->
@@ -58,14 +62,15 @@
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
-			<artifactId>lock-testkit</artifactId>
+			<artifactId>lock-records</artifactId>
 			<version>${project.version}</version>
+			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<version>${archunit.version}</version>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -79,16 +84,4 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
-
-	<build>
-		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<forkCount>${tests.forks}</forkCount>
-				</configuration>
-			</plugin>
-		</plugins>
-	</build>
 </project>

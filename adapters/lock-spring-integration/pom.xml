@@ -7,12 +7,18 @@
 		<groupId>io.quorumlock</groupId>
 		<artifactId>quorum-lock-parent</artifactId>
 		<version>0.5.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>lock-shedlock</artifactId>
+	<artifactId>lock-spring-integration</artifactId>
 
-	<name>Quorum Lock for ShedLock</name>
-	<description>A lock provider for ShedLock</description>
+	<name>Quorum Lock for Spring Integration</name>
+	<description>A lock registry for Spring Integration</description>
+
+	<properties>
+		<!-- It needs Spring Integration 7 -->
+		<spring-boot.version>${spring-boot-4.version}</spring-boot.version>
+	</properties>
 
 	<dependencies>
 		<!-- Compile -->
@@ -22,24 +28,12 @@
 			<version>${project.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-core</artifactId>
-			<version>${shedlock.version}</version>
+			<groupId>org.springframework.integration</groupId>
+			<artifactId>spring-integration-core</artifactId>
+			<version>${spring-integration.version}</version>
 		</dependency>
 
 		<!-- Compile, and only used where the application has it -->
-		<dependency>
-			<groupId>io.quorumlock</groupId>
-			<artifactId>lock-spring-boot-autoconfigure</artifactId>
-			<version>${project.version}</version>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-spring</artifactId>
-			<version>${shedlock.version}</version>
-			<optional>true</optional>
-		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-autoconfigure</artifactId>
@@ -47,12 +41,6 @@
 		</dependency>
 
 		<!-- Test -->
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-provider-jdbc-template</artifactId>
-			<version>${shedlock.version}</version>
-			<scope>test</scope>
-		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-core</artifactId>
@@ -99,12 +87,6 @@
 							<version>${spring-boot.version}</version>
 						</path>
 					</annotationProcessorPaths>
-				</configuration>
-			</plugin>
-			<plugin>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<forkCount>${tests.forks}</forkCount>
 				</configuration>
 			</plugin>
 		</plugins>
