@@ -1,9 +1,12 @@
 package io.quorumlock.spring.schedule.simulation;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.JobStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,6 +152,67 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		instance.stop();
 		assertThat(instance.log()).noneMatch((line) -> line.contains("no instance ran it"));
 		assertThat(instance.errors()).isEmpty();
+	}
+
+	@Test
+	void tasksForSeveralTenantsThatCallOneMethodAllRun() {
+		List<Instance> instances = this.deployment.start(2, ForEachTenant.class);
+		this.deployment.runTo("08:21");
+		for (String tenant : List.of("a", "b", "c")) {
+			assertThat(this.deployment.executions(tenant)).as(tenant)
+				.anyMatch((run) -> run.startedAt().isBefore(at("08:11")))
+				.anyMatch((run) -> run.startedAt().isAfter(at("08:19")));
+		}
+		assertThat(instances.get(0).log()).filteredOn((line) -> line.contains("runs on every instance")).hasSize(1);
+	}
+
+	@Test
+	void stepsOfATaskInCodeRunInTheirOrderOnOneInstance() {
+		this.deployment.takes("load", seconds(5));
+		this.deployment.start(3, TwoStepsInCode.class);
+		this.deployment.runTo("08:11");
+		assertThat(this.deployment.executions()).extracting(Execution::what).containsExactly("load", "publish");
+		assertThat(this.deployment.executions().get(1).startedAt()).isAfter(at("08:10:05"));
+	}
+
+	@Test
+	void jobWhoseLockAnotherJobHoldsTakesNoThreadOfTheScheduler() {
+		this.deployment.takes("long", minutes(5));
+		this.deployment.takes("beat", Duration.ZERO);
+		this.deployment.start(LongHolder.class);
+		this.deployment.start(WithHeartbeat.class);
+		this.deployment.runTo("08:13");
+		assertThat(this.deployment.executions("beat")).filteredOn((beat) -> beat.startedAt().isAfter(at("08:11")))
+			.hasSizeBetween(239, 241);
+		this.deployment.runTo("08:14:05");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"));
+	}
+
+	@Test
+	void frequentJobThatRetainsItsLockIsNeverOverdue() {
+		this.deployment.takes("report", Duration.ofMillis(900));
+		List<Instance> instances = this.deployment.start(2, ReportsAtARate.class, "rate=1s",
+				"lock.locks.report.retain=5s");
+		for (int second = 0; second < 60; second++) {
+			this.deployment.runFor(seconds(1));
+			assertThat(instances).allSatisfy(
+					(instance) -> assertThat(instance.bean(JobCoordinator.class).status("report").overdue()).isNull());
+		}
+	}
+
+	@Test
+	void jobOfABeanThatNobodyCreatesIsOverdue() {
+		Instance instance = this.deployment.start(LazyReports.class);
+		this.deployment.runTo("08:12");
+		assertThat(instance.status("report").state()).isEqualTo(JobStatus.State.OVERDUE);
+		assertThat(instance.log()).noneMatch((line) -> line.contains("No task"));
+	}
+
+	@Test
+	void jobThatSpringSchedulesWithoutItsProxyIsReported() {
+		Instance instance = this.deployment.start(InACycle.class);
+		assertThat(instance.log()).anyMatch((line) -> line.contains("WITHOUT its lock"));
+		assertThat(this.deployment.start(Reports.class).log()).noneMatch((line) -> line.contains("WITHOUT"));
 	}
 
 	private List<Execution> items() {
