@@ -21,18 +21,21 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import static io.quorumlock.spring.schedule.simulation.Deployment.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests that a locked job gets from Spring what it would get without the lock. */
+/**
+ * Tests that a locked job gets from Spring what it would get without the lock. These are
+ * the cases that the tests on Spring's real scheduler, in the package {@code scheduler},
+ * do not cover.
+ */
 class SpringSchedulerTests extends AbstractScenarioTests {
 
-	@ParameterizedTest
-	@ValueSource(classes = { Reports.class, ReportsOfLeader.class })
-	void catchUpTakeOverAndOperatorsRunAreTheSchedulers(Class<?> jobs) {
+	@Test
+	void catchUpTakeOverAndOperatorsRunOfALeaderAreTheSchedulers() {
 		this.deployment.fails("report");
-		Instance first = this.deployment.start(jobs);
+		Instance first = this.deployment.start(ReportsOfLeader.class);
 		this.deployment.runTo("08:01");
 		first.stop();
 		this.deployment.runTo("08:15");
-		List<Instance> instances = this.deployment.start(2, jobs);
+		List<Instance> instances = this.deployment.start(2, ReportsOfLeader.class);
 		this.deployment.runTo("08:19");
 		Instance killed = this.deployment.runUntilNext("report").instance();
 		killed.kill();
@@ -60,18 +63,6 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		assertThat(this.deployment.runUntilNext("report").startedAt()).isBetween(at("08:35"), at("08:35:01"));
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void shutdownWaitsForARunIfTheSchedulerDoes(boolean locks) {
-		this.deployment.takes("report", seconds(50));
-		Instance instance = this.deployment.start(Reports.class, "lock.enabled=" + locks,
-				"await-termination-seconds=60");
-		Execution run = this.deployment.runUntilNext("report");
-		instance.stop();
-		assertThat(run.end()).isEqualTo(Execution.End.SUCCEEDED);
-		assertThat(instance.endedAt()).isBefore(at("08:10:51"));
-	}
-
 	@Test
 	void shutdownWaitsForRunningItemsAndLeavesTheOthers() {
 		this.deployment.takes("sync/a", seconds(50));
@@ -88,23 +79,12 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void itemsGetTheDecoratorAndTheirFirstFailureReachesTheErrorHandler() {
+	void onlyTheFirstFailureOfTheItemsReachesTheErrorHandler() {
 		this.deployment.fails("sync/a", "sync/b");
 		Instance instance = this.deployment.start(Tenants.class);
 		this.deployment.runTo("08:11");
-		assertThat(items()).hasSize(3).allMatch(Execution::isDecorated);
+		assertThat(items()).hasSize(3);
 		assertThat(instance.errors()).hasSize(1);
-	}
-
-	@Test
-	void oneTimeScheduleBesideACronRunsAfterEachStart() {
-		for (int i = 0; i < 2; i++) {
-			Instance instance = this.deployment.start(AlsoAtStart.class);
-			this.deployment.runFor(minutes(1));
-			instance.stop();
-		}
-		assertThat(this.deployment.executions()).extracting((run) -> run.instance().name())
-			.containsExactly("pod-0", "pod-1");
 	}
 
 	@Test
@@ -217,17 +197,6 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 
 	private List<Execution> items() {
 		return this.deployment.executions().stream().filter((each) -> each.what().startsWith("sync/")).toList();
-	}
-
-	static class AlsoAtStart extends JobBean {
-
-		@Scheduled(initialDelay = 500)
-		@Scheduled(cron = "0 0 1 * * *", zone = "UTC")
-		@DistributedLock("report")
-		void report() {
-			this.work.perform("report");
-		}
-
 	}
 
 	@Lazy
