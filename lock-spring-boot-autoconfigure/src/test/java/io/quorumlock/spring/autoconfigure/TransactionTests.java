@@ -4,23 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.annotation.OnLeaseLost;
+import io.quorumlock.spring.fake.FakeLeaderElection;
+import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,13 +31,19 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for locks around, and within, transactions of a real database.
+ * Tests for locked methods and methods of the leader around, and within, transactions of
+ * a real database.
  */
 class TransactionTests {
 
-	private static final LockName COUNTER = LockName.of("counter");
-
 	private static final int TIMES = 40;
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	private final FakeLockManager locks = new FakeLockManager();
+
+	private final FakeLeaderElection election = new FakeLeaderElection();
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
@@ -52,14 +59,13 @@ class TransactionTests {
 	@ValueSource(strings = { "lockOutside", "lockWithin" })
 	void noUpdateIsLostBetweenTwoInstances(String way) {
 		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
-			String nodes = "lock.nodes=" + quorum.nodes();
 			List<CompletableFuture<Void>> workers = new ArrayList<>();
 			for (int i = 0; i < 2; i++) {
-				Consumer<Orders> call = way.equals("lockOutside") ? Orders::lockOutside : Orders::lockWithin;
-				Orders orders = start(nodes).getBean(Orders.class);
+				Orders orders = run(application(Kind.LOCK, "lock.nodes=" + quorum.nodes()));
+				Consumer<Runnable> call = way.equals("lockOutside") ? orders::outside : orders::within;
 				workers.add(CompletableFuture.runAsync(() -> {
 					for (int time = 0; time < TIMES; time++) {
-						call.accept(orders);
+						call.accept(NOTHING);
 					}
 				}));
 			}
@@ -68,206 +74,222 @@ class TransactionTests {
 		}
 	}
 
-	@Test
-	void lockTakenWithinATransactionIsKeptUntilThatIsCommitted() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks).getBean(Orders.class);
-		boolean[] held = new boolean[1];
-		orders.within(() -> held[0] = locks.isHeld(COUNTER));
-		assertThat(held[0]).isTrue();
-		assertThat(locks.isHeld(COUNTER)).isFalse();
-		assertThat(locks.lastLease().releases()).isOne();
+	@ParameterizedTest
+	@EnumSource
+	void leaseSurroundsTheTransactionOfTheMethod(Kind kind) {
+		start(kind).outside(() -> assertThat(onlyLease().releases()).isZero());
+		assertThat(onlyLease().releases()).isOne();
 		assertThat(this.database.count()).isOne();
 	}
 
-	@Test
-	void lockTakenWithinATransactionIsKeptUntilThatIsRolledBack() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks).getBean(Orders.class);
+	@ParameterizedTest
+	@EnumSource
+	void leaseTakenWithinATransactionIsKeptUntilTheCommit(Kind kind) {
+		start(kind).within(() -> assertThat(onlyLease().releases()).isZero());
+		assertThat(onlyLease().releases()).isOne();
+		assertThat(this.database.count()).isOne();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void leaseTakenWithinATransactionIsKeptUntilTheRollback(Kind kind) {
+		Orders orders = start(kind);
 		assertThatIllegalStateException().isThrownBy(() -> orders.within(() -> {
-			assertThat(locks.isHeld(COUNTER)).isTrue();
+			assertThat(onlyLease().releases()).isZero();
 			throw new IllegalStateException("body");
 		})).withMessage("body");
-		assertThat(locks.isHeld(COUNTER)).isFalse();
+		assertThat(onlyLease().releases()).isOne();
 		assertThat(this.database.count()).isZero();
 	}
 
-	@Test
-	void severalCallsInOneTransactionHoldOneLease() {
-		FakeLockManager locks = new FakeLockManager();
-		ConfigurableApplicationContext context = start(locks);
-		Counter counter = context.getBean(Counter.class);
-		context.getBean(Orders.class).within(counter::increment);
-		assertThat(locks.leases).hasSize(1);
-		assertThat(locks.lastLease().releases()).isOne();
+	@ParameterizedTest
+	@EnumSource
+	void severalCallsInOneTransactionHoldOneLeaseEvenAfterAStepDown(Kind kind) {
+		Orders orders = start(kind);
+		orders.within(() -> {
+			this.election.led.clear();
+			orders.within(NOTHING);
+		});
+		assertThat(onlyLease().releases()).isOne();
 		assertThat(this.database.count()).isEqualTo(2);
 	}
 
-	@Test
-	void transactionWithinTheTransactionHoldsTheSameLease() {
-		FakeLockManager locks = new FakeLockManager();
-		ConfigurableApplicationContext context = start(locks);
-		Orders orders = context.getBean(Orders.class);
-		Separate separate = context.getBean(Separate.class);
+	@ParameterizedTest
+	@EnumSource
+	void transactionWithinTheTransactionHoldsTheSameLease(Kind kind) {
+		Orders orders = start(kind);
 		orders.within(() -> {
-			separate.read();
-			separate.read();
-			assertThat(locks.lastLease().releases()).isZero();
+			orders.readSeparately();
+			orders.readSeparately();
+			assertThat(onlyLease().releases()).isZero();
 		});
-		assertThat(locks.leases).hasSize(1);
-		assertThat(locks.lastLease().releases()).isOne();
-		separate.read();
-		assertThat(locks.leases).hasSize(2).allMatch((lease) -> lease.releases() == 1);
+		assertThat(onlyLease().releases()).isOne();
+		orders.readSeparately();
+		assertThat(leases()).hasSize(2).allMatch((lease) -> lease.releases() == 1);
 	}
 
-	@Test
-	void lossBeforeTheOuterCommitRollsBack() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks).getBean(Orders.class);
-		assertThatExceptionOfType(LeaseLostException.class)
-			.isThrownBy(() -> orders.within(() -> locks.lastLease().lose()));
-		assertThat(this.database.count()).isZero();
-		assertThat(locks.lastLease().releases()).isOne();
-	}
-
-	@Test
-	void lossBeforeTheCommitOfTheMethodItselfRollsBack() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks).getBean(Orders.class);
-		orders.beforeEnd(() -> locks.lastLease().lose());
-		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(orders::lockOutside);
+	@ParameterizedTest
+	@EnumSource
+	void lossBeforeTheOuterCommitRollsBack(Kind kind) {
+		Orders orders = start(kind);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> orders.within(() -> onlyLease().lose()));
+		assertThat(onlyLease().releases()).isOne();
 		assertThat(this.database.count()).isZero();
 	}
 
-	@Test
-	void refuseSaysWhatToChangeAndTakesNothing() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks, "lock.transaction=refuse").getBean(Orders.class);
-		assertThatIllegalStateException().isThrownBy(() -> orders.within(() -> {
-		})).withMessageContaining("'counter' is taken within a transaction").withMessageContaining("lock.transaction");
-		assertThat(locks.leases).isEmpty();
-		orders.lockOutside();
+	@ParameterizedTest
+	@EnumSource
+	void lossBeforeTheCommitOfTheMethodItselfRollsBack(Kind kind) {
+		Orders orders = start(kind);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> orders.outside(() -> onlyLease().lose()));
+		assertThat(onlyLease().releases()).isOne();
+		assertThat(this.database.count()).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void refuseSaysWhatToChangeAndTakesNothing(Kind kind) {
+		Orders orders = start(kind, "lock.transaction=refuse");
+		assertThatIllegalStateException().isThrownBy(() -> orders.within(NOTHING))
+			.withMessageContaining("'" + kind.lock + "' is taken within a transaction")
+			.withMessageContaining("lock.transaction");
+		assertThat(leases()).isEmpty();
+		orders.outside(NOTHING);
 		assertThat(this.database.count()).isOne();
 	}
 
-	@Test
-	void immediateReleasesTheLockBeforeTheCommit() {
-		FakeLockManager locks = new FakeLockManager();
-		Orders orders = start(locks, "lock.transaction=immediate").getBean(Orders.class);
-		boolean[] held = new boolean[1];
-		orders.within(() -> held[0] = locks.isHeld(COUNTER));
-		assertThat(held[0]).isFalse();
+	@ParameterizedTest
+	@EnumSource
+	void immediateReleasesTheLeaseBeforeTheCommit(Kind kind) {
+		start(kind, "lock.transaction=immediate").within(() -> assertThat(onlyLease().releases()).isOne());
+		assertThat(this.database.count()).isOne();
 	}
 
-	private ConfigurableApplicationContext start(String... properties) {
-		return start(null, properties);
+	private List<FakeLease> leases() {
+		return Stream.concat(this.locks.leases.stream(), this.election.entered.stream()).toList();
 	}
 
-	private ConfigurableApplicationContext start(FakeLockManager locks, String... properties) {
-		SpringApplicationBuilder builder = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+	private FakeLease onlyLease() {
+		assertThat(leases()).hasSize(1);
+		return leases().get(0);
+	}
+
+	private Orders start(Kind kind, String... properties) {
+		this.election.led.add("default");
+		return run(application(kind, properties).initializers((context) -> {
+			context.getBeanFactory().registerSingleton("locks", this.locks);
+			context.getBeanFactory().registerSingleton("election", this.election);
+		}));
+	}
+
+	private SpringApplicationBuilder application(Kind kind, String... properties) {
+		return new SpringApplicationBuilder(TransactionalApplication.class, Orders.class, kind.guard)
+			.web(WebApplicationType.NONE)
 			.initializers(new Unhurried())
 			.properties(properties)
 			.properties(this.database.property(), "logging.level.root=warn", "spring.main.banner-mode=off");
-		if (locks != null) {
-			builder.initializers((context) -> context.getBeanFactory().registerSingleton("locks", locks));
-		}
-		ConfigurableApplicationContext context = builder.run();
+	}
+
+	private Orders run(SpringApplicationBuilder application) {
+		ConfigurableApplicationContext context = application.run();
 		this.applications.add(context);
-		return context;
+		return context.getBean(Orders.class);
 	}
 
-	@Import(TransactionalApplication.class)
-	@Configuration(proxyBeanMethods = false)
-	static class Application {
+	enum Kind {
 
-		@Bean
-		Counter counter(JdbcTemplate jdbc) {
-			return new Counter(jdbc);
-		}
+		LOCK(Locked.class, "counter"), LEADER(OfLeader.class, "@role/default");
 
-		@Bean
-		Separate separate(Counter counter) {
-			return new Separate(counter);
-		}
+		final Class<? extends Guard> guard;
 
-		@Bean
-		Orders orders(Counter counter) {
-			return new Orders(counter);
+		final String lock;
+
+		Kind(Class<? extends Guard> guard, String lock) {
+			this.guard = guard;
+			this.lock = lock;
 		}
 
 	}
 
-	static class Separate {
+	/** Runs work in a method with one of the two annotations. */
+	interface Guard {
 
-		private final Counter counter;
+		void run(Runnable work);
 
-		Separate(Counter counter) {
-			this.counter = counter;
-		}
-
-		@Transactional(propagation = Propagation.REQUIRES_NEW)
-		public void read() {
-			this.counter.read();
-		}
+		void runInTransaction(Runnable work);
 
 	}
 
-	static class Counter {
+	static class Locked implements Guard {
 
-		private final JdbcTemplate jdbc;
-
-		Counter(JdbcTemplate jdbc) {
-			this.jdbc = jdbc;
-		}
-
+		@Override
 		@DistributedLock("counter")
-		public void increment() {
-			update();
+		public void run(Runnable work) {
+			work.run();
 		}
 
+		@Override
 		@DistributedLock("counter")
-		public void read() {
-			this.jdbc.queryForObject("select n from counter", Integer.class);
+		@Transactional
+		public void runInTransaction(Runnable work) {
+			work.run();
 		}
 
-		void update() {
-			Integer before = this.jdbc.queryForObject("select n from counter", Integer.class);
-			this.jdbc.update("update counter set n = ?", before + 1);
+	}
+
+	static class OfLeader implements Guard {
+
+		@Override
+		@LeaderOnly
+		public void run(Runnable work) {
+			work.run();
+		}
+
+		// An interrupt would end the connection before the commit is tried
+		@Override
+		@LeaderOnly(onLeaseLost = OnLeaseLost.CONTINUE)
+		@Transactional
+		public void runInTransaction(Runnable work) {
+			work.run();
 		}
 
 	}
 
 	static class Orders {
 
-		private Runnable beforeEnd = () -> {
-		};
+		private final Guard guard;
 
-		private final Counter counter;
+		private final JdbcTemplate jdbc;
 
-		Orders(Counter counter) {
-			this.counter = counter;
+		Orders(Guard guard, JdbcTemplate jdbc) {
+			this.guard = guard;
+			this.jdbc = jdbc;
 		}
 
-		void beforeEnd(Runnable action) {
-			this.beforeEnd = action;
-		}
-
-		@DistributedLock("counter")
-		@Transactional
-		public void lockOutside() {
-			this.counter.increment();
-			this.beforeEnd.run();
-		}
-
-		@Transactional
-		public void lockWithin() {
-			this.counter.increment();
+		public void outside(Runnable afterwards) {
+			this.guard.runInTransaction(() -> {
+				increment();
+				afterwards.run();
+			});
 		}
 
 		@Transactional
 		public void within(Runnable afterwards) {
-			this.counter.increment();
+			increment();
 			afterwards.run();
+		}
+
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		public void readSeparately() {
+			this.guard.run(this::read);
+		}
+
+		private void increment() {
+			this.guard.run(() -> this.jdbc.update("update counter set n = ?", read() + 1));
+		}
+
+		private int read() {
+			return this.jdbc.queryForObject("select n from counter", Integer.class);
 		}
 
 	}

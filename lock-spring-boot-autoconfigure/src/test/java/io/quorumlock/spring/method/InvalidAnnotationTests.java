@@ -1,45 +1,41 @@
 package io.quorumlock.spring.method;
 
+import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.annotation.OnContention;
-import io.quorumlock.annotation.OnLeaseLost;
-import io.quorumlock.annotation.OnLost;
-import io.quorumlock.annotation.OnUnavailable;
+import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.NamePattern;
 import io.quorumlock.spring.fake.NoScheduledRuns;
+import io.quorumlock.spring.leader.LeaderDefinitionReader;
+import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.Manager;
 import io.quorumlock.spring.lock.LockTimes;
 import io.quorumlock.spring.schedule.JobDefinitionReader;
-import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.mock.env.MockEnvironment;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 /**
- * Tests for what is refused at startup.
+ * Tests for the uses of {@link DistributedLock} and {@link LeaderOnly} with which an
+ * application fails to start.
  */
 class InvalidAnnotationTests {
 
@@ -47,123 +43,168 @@ class InvalidAnnotationTests {
 			List.of(new NamePattern("a"), new NamePattern("b"), new NamePattern("order*")), null);
 
 	static Stream<Arguments> mistakes() {
-		return Stream.of(arguments("noName", "the lock has no name", "@DistributedLock(\"orders\")"),
-				arguments("noPermits", "'permits' must be from 1 to 100", "permits = 3"),
-				arguments("fencedPermits", "its transaction cannot be fenced", "Remove permits"),
-				arguments("scheduledPermits", "has no use for permits", "Remove permits"),
-				arguments("blankName", "the lock has no name", "@DistributedLock(\"orders\")"),
-				arguments("illegalName", "name = \"my orders\" cannot be used", "put values of arguments"),
-				arguments("expressionInName", "name = \"#{order}\" cannot be used", "into 'key'"),
-				arguments("unknownPlaceholder", "Could not resolve placeholder 'absent'", "Write a name"),
-				arguments("badKey", "no argument is named 'ordr'", "Correct the key"),
-				arguments("unknownProperty", "String has no 'nam'", "Correct the key"),
-				arguments("blankKey", "not a SpEL expression", "Correct the key"),
-				arguments("badLeaseTime", "leaseTime = \"soon\" cannot be used", "such as \"30s\""),
-				arguments("noUnit", "waitTime = \"5\" cannot be used: it has no unit", "such as \"30s\""),
-				arguments("zeroLeaseTime", "'leaseTime' must be more than zero", "such as \"30s\""),
-				arguments("negativeWaitTime", "'waitTime' must be between zero", "such as \"30s\""),
-				arguments("skipPrimitive", "return type is the primitive int", "onContention = THROW"),
-				arguments("future", "it returns Future", "Return a CompletionStage"),
-				arguments("skipPrimitiveIfUnavailable", "return type is the primitive long", "onUnavailable = THROW"),
-				arguments("cancelPlain", "onLeaseLost = CANCEL has nothing to cancel", "onLeaseLost = INTERRUPT"),
-				arguments("interruptPublisher", "onLeaseLost = INTERRUPT has no thread", "onLeaseLost = CANCEL"),
-				arguments("contradiction", "onLost = SIGNAL contradicts onLeaseLost = INTERRUPT", "Remove onLost"),
-				arguments("noFallback", "fallbackMethod = \"absent\" is not found", "with the same parameters"),
-				arguments("fallbackOfOtherArguments", "fallbackMethod = \"number\" is not found", "in this class"),
-				arguments("fallbackOfOtherResult", "fallbackMethod = \"text\" is not found",
+		return Stream.of(arguments(Kind.LOCK, "noName", "the lock has no name", "@DistributedLock(\"orders\")"),
+				arguments(Kind.LOCK, "noPermits", "'permits' must be from 1 to 100", "permits = 3"),
+				arguments(Kind.LOCK, "fencedPermits", "its transaction cannot be fenced", "Remove permits"),
+				arguments(Kind.LOCK, "scheduledPermits", "has no use for permits", "Remove permits"),
+				arguments(Kind.LOCK, "blankName", "the lock has no name", "@DistributedLock(\"orders\")"),
+				arguments(Kind.LOCK, "illegalName", "name = \"my orders\" cannot be used", "put values of arguments"),
+				arguments(Kind.LOCK, "expressionInName", "name = \"#{order}\" cannot be used", "into 'key'"),
+				arguments(Kind.LOCK, "unknownPlaceholder", "Could not resolve placeholder 'absent'", "Write a name"),
+				arguments(Kind.LOCK, "badKey", "no argument is named 'ordr'", "Correct the key"),
+				arguments(Kind.LOCK, "unknownProperty", "String has no 'nam'", "Correct the key"),
+				arguments(Kind.LOCK, "blankKey", "not a SpEL expression", "Correct the key"),
+				arguments(Kind.LOCK, "badLeaseTime", "leaseTime = \"soon\" cannot be used", "such as \"30s\""),
+				arguments(Kind.LOCK, "noUnit", "waitTime = \"5\" cannot be used: it has no unit", "such as \"30s\""),
+				arguments(Kind.LOCK, "zeroLeaseTime", "'leaseTime' must be more than zero", "such as \"30s\""),
+				arguments(Kind.LOCK, "negativeWaitTime", "'waitTime' must be between zero", "such as \"30s\""),
+				arguments(Kind.LOCK, "skipPrimitive", "return type is the primitive int", "onContention = THROW"),
+				arguments(Kind.LOCK, "future", "it returns Future", "Return a CompletionStage"),
+				arguments(Kind.LOCK, "skipPrimitiveIfUnavailable", "return type is the primitive long", "onUnavailable = THROW"),
+				arguments(Kind.LOCK, "cancelPlain", "onLeaseLost = CANCEL has nothing to cancel", "onLeaseLost = INTERRUPT"),
+				arguments(Kind.LOCK, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread", "onLeaseLost = CANCEL"),
+				arguments(Kind.LOCK, "contradiction", "onLost = SIGNAL contradicts onLeaseLost = INTERRUPT", "Remove onLost"),
+				arguments(Kind.LOCK, "noFallback", "fallbackMethod = \"absent\" is not found", "with the same parameters"),
+				arguments(Kind.LOCK, "fallbackOfOtherArguments", "fallbackMethod = \"number\" is not found", "in this class"),
+				arguments(Kind.LOCK, "fallbackOfOtherResult", "fallbackMethod = \"text\" is not found",
 						"with the return type Integer"),
-				arguments("minOverMax", "its minHold, PT1M, is longer than its maxHold, PT10S", "Lower minHold"),
-				arguments("shortLease", "its lease time cannot be used: too short", "lock.locks.a.lease-time"),
-				arguments("forbiddenName", "Lock 'stock' is not allowed by lock.policy.names = [a, b, order*]",
+				arguments(Kind.LOCK, "minOverMax", "its minHold, PT1M, is longer than its maxHold, PT10S", "Lower minHold"),
+				arguments(Kind.LOCK, "shortLease", "its lease time cannot be used: too short", "lock.locks.a.lease-time"),
+				arguments(Kind.LOCK, "forbiddenName", "Lock 'stock' is not allowed by lock.policy.names = [a, b, order*]",
 						"add 'stock' to lock.policy.names"),
-				arguments("longLease", "A lease time of PT2H is longer than lock.policy.max-lease-time = PT1H",
+				arguments(Kind.LOCK, "longLease", "A lease time of PT2H is longer than lock.policy.max-lease-time = PT1H",
 						"raise lock.policy.max-lease-time"),
-				arguments("longWait", "A wait time of PT2M is longer than lock.policy.max-wait-time = PT1M",
+				arguments(Kind.LOCK, "longWait", "A wait time of PT2M is longer than lock.policy.max-wait-time = PT1M",
 						"raise lock.policy.max-wait-time"),
-				arguments("overflowingLeaseTime", "leaseTime = \"99999999999999999d\" cannot be used",
+				arguments(Kind.LOCK, "overflowingLeaseTime", "leaseTime = \"99999999999999999d\" cannot be used",
 						"such as \"30s\""),
-				arguments("ownFuture", "it returns OwnFuture", "Return a CompletionStage"),
-				arguments("isPrivate", "the method is private", "Make it public"),
-				arguments("isStatic", "the method is static", "Make it an instance method"),
-				arguments("afterConstruction", "Spring calls the method directly", "ApplicationReadyEvent"),
-				arguments("isFinal", "the method is final", "Remove final from the method"));
+				arguments(Kind.LOCK, "ownFuture", "it returns OwnFuture", "Return a CompletionStage"),
+				arguments(Kind.LOCK, "isPrivate", "the method is private", "Make it public"),
+				arguments(Kind.LOCK, "isStatic", "the method is static", "Make it an instance method"),
+				arguments(Kind.LOCK, "afterConstruction", "Spring calls the method directly", "ApplicationReadyEvent"),
+				arguments(Kind.LOCK, "isFinal", "the method is final", "Remove final from the method"),
+arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Write a role"),
+				arguments(Kind.LEADER, "unknownPlaceholder", "Could not resolve placeholder 'absent'", "Write a role"),
+				arguments(Kind.LEADER, "skipPrimitive", "onFollower = SKIP has no result", "onFollower = THROW"),
+				arguments(Kind.LEADER, "future", "it returns Future", "Return a CompletionStage"),
+				arguments(Kind.LEADER, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread", "onLeaseLost = CANCEL"),
+				arguments(Kind.LEADER, "contradiction", "onLoss = CANCEL contradicts onLeaseLost = CONTINUE", "Remove onLoss"),
+				arguments(Kind.LEADER, "skippedFallback", "fallbackMethod = \"instead\" is never called", "onFollower = THROW"),
+				arguments(Kind.LEADER, "noFallback", "fallbackMethod = \"absent\" is not found", "followed by a NotLeaderException"),
+				arguments(Kind.LEADER, "fallbackOfOtherException", "fallbackMethod = \"refused\" is not found", "in this class"),
+				arguments(Kind.LEADER, "runOnGrantWithParameter", "runOnGrant = true has no arguments", "Remove the parameters"),
+				arguments(Kind.LEADER, "whenReady", "it is called while the application starts", "runOnGrant = true"),
+				arguments(Kind.LEADER, "whenStarted", "no instance leads yet", "runOnGrant = true"),
+				arguments(Kind.LEADER, "afterConstruction", "Spring calls the method directly", "runOnGrant = true"),
+				arguments(Kind.LEADER, "isPrivate", "the method is private", "Make it public"),
+				arguments(Kind.LEADER, "isStatic", "the method is static", "Make it an instance method"),
+				arguments(Kind.LEADER, "isFinal", "the method is final", "Remove final from the method"));
 	}
 
-	@ParameterizedTest(name = "{0}")
+	@ParameterizedTest(name = "{0} {1}")
 	@MethodSource("mistakes")
-	void isFoundAndSaysWhatToDo(String method, String problem, String remedy) {
-		found().assertHas(method, problem, remedy);
+	void isFoundAndSaysWhatToDo(Kind kind, String method, String problem, String remedy) {
+		assertThat(kind.inspect(kind.wrong))
+			.filteredOn((mistake) -> mistake.where().startsWith(kind.wrong.getName() + "." + method + "("))
+			.singleElement()
+			.satisfies((mistake) -> {
+				assertThat(mistake.problem()).contains(problem);
+				assertThat(mistake.remedy()).contains(remedy);
+			});
 	}
 
-	@Test
-	void eachMistakeIsInTheTable() {
-		found().assertEachIsIn(mistakes(), DistributedLock.class);
+	@ParameterizedTest
+	@EnumSource
+	void eachMistakeIsInTheTable(Kind kind) {
+		assertThat(kind.inspect(kind.wrong)).hasSameSizeAs(mistakes().filter((row) -> row.get()[0] == kind).toList())
+			.hasSameSizeAs(Arrays.stream(kind.wrong.getDeclaredMethods())
+				.filter((method) -> method.isAnnotationPresent(kind.annotation))
+				.toList());
 	}
 
 	@Test
 	void rightUseIsNotAMistake() {
-		assertThat(inspect(Right.class, true)).isEmpty();
+		assertThat(Kind.LOCK.inspect(LockedBeans.Right.class)).isEmpty();
+		assertThat(Kind.LEADER.inspect(LeaderBeans.Right.class)).isEmpty();
+		assertThat(Kind.LEADER.inspect(LeaderBeans.RightType.class)).isEmpty();
+		assertThat(Kind.LEADER.inspect(LeaderBeans.PayloadListener.class)).isEmpty();
 	}
 
-	@Test
-	void finalClassIsReportedAndNotProxied() {
-		assertThat(inspect(FinalClass.class, true)).singleElement()
+	@ParameterizedTest
+	@EnumSource
+	void finalClassIsReportedAndNotProxied(Kind kind) {
+		assertThat(kind.inspect(kind.finalClass)).singleElement()
 			.satisfies((mistake) -> assertThat(mistake.problem()).contains("the class is final"));
-		AnnotatedMethodPointcut pointcut = new AnnotatedMethodPointcut(DistributedLock.class, true);
-		assertThat(pointcut.getClassFilter().matches(FinalClass.class)).isFalse();
+		AnnotatedMethodPointcut pointcut = new AnnotatedMethodPointcut(kind.annotation, true);
+		assertThat(pointcut.getClassFilter().matches(kind.finalClass)).isFalse();
 	}
 
-	@Test
-	void finalClassBehindItsInterfaceIsFine() {
-		assertThat(inspect(FinalTask.class, false)).isEmpty();
-		AnnotatedMethodPointcut pointcut = new AnnotatedMethodPointcut(DistributedLock.class, false);
-		assertThat(pointcut.getClassFilter().matches(FinalTask.class)).isTrue();
-	}
-
-	@Test
-	void methodThatIsNotOnTheInterfaceIsReportedWhereInterfacesAreProxied() {
-		assertThat(inspect(HiddenTask.class, true)).isEmpty();
-		assertThat(inspect(HiddenTask.class, false)).singleElement()
+	@ParameterizedTest
+	@EnumSource
+	void methodThatIsNotOnTheInterfaceIsReportedWhereInterfacesAreProxied(Kind kind) {
+		assertThat(kind.inspect(kind.hiding)).isEmpty();
+		assertThat(kind.inspect(kind.hiding, false, true)).singleElement()
 			.satisfies((mistake) -> assertThat(mistake.problem()).contains("none of them has the method"));
 	}
 
 	@Test
+	void missingLockManagerIsReported() {
+		assertThat(Kind.LOCK.inspect(LockedBeans.Task.class, true, false)).singleElement()
+			.satisfies((mistake) -> assertThat(mistake.problem()).contains("there is no LockManager"));
+	}
+
+	@Test
+	void missingElectionIsReported() {
+		assertThat(Kind.LEADER.inspect(LeaderBeans.RightType.class, true, false)).singleElement()
+			.satisfies((mistake) -> assertThat(mistake.problem()).contains("there is no LeaderElection"));
+	}
+
+	@Test
+	void finalClassBehindItsInterfaceIsFine() {
+		assertThat(Kind.LOCK.inspect(LockedBeans.FinalTask.class, false, true)).isEmpty();
+		AnnotatedMethodPointcut pointcut = new AnnotatedMethodPointcut(DistributedLock.class, false);
+		assertThat(pointcut.getClassFilter().matches(LockedBeans.FinalTask.class)).isTrue();
+	}
+
+	@Test
 	void jdkProxyAsABeanIsReadThroughItsInterfaces() {
-		Object bean = new ProxyFactory(new FinalTask()).getProxy();
-		assertThat(AnnotatedMethods.typesToSearch(bean.getClass())).contains(Task.class);
-		assertThat(inspect(Task.class, true)).isEmpty();
+		Object bean = new ProxyFactory(new LockedBeans.FinalTask()).getProxy();
+		assertThat(AnnotatedMethods.typesToSearch(bean.getClass())).contains(LockedBeans.Task.class);
+		assertThat(Kind.LOCK.inspect(LockedBeans.Task.class)).isEmpty();
 	}
 
 	@Test
 	void inheritedMethodsAreRead() {
-		assertThat(inspect(SubWrong.class, true)).extracting(InvalidAnnotation::where)
-			.contains(SubWrong.class.getName() + ".isPrivate()", SubWrong.class.getName() + ".isStatic()");
+		assertThat(Kind.LOCK.inspect(LockedBeans.SubWrong.class)).extracting(InvalidAnnotation::where)
+			.contains(LockedBeans.SubWrong.class.getName() + ".isPrivate()", LockedBeans.SubWrong.class.getName() + ".isStatic()");
 	}
 
 	@Test
 	void mistakeOfAnInheritedAnnotationNamesThePlaceToChange() {
-		assertThat(inspect(MisspeltImpl.class, true)).singleElement().satisfies((mistake) -> {
+		assertThat(Kind.LOCK.inspect(LockedBeans.MisspeltImpl.class)).singleElement().satisfies((mistake) -> {
 			assertThat(mistake.where()).contains("MisspeltImpl.pay(String)");
 			assertThat(mistake.problem()).contains("no argument is named 'ordr'", "#order",
-					"The annotation is on " + Misspelt.class.getName() + ".pay(String)");
+					"The annotation is on " + LockedBeans.Misspelt.class.getName() + ".pay(String)");
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { LeaderBeans.Runner.class, LeaderBeans.ReadyListener.class, LeaderBeans.Started.class })
+	void callbackThatSpringCallsAtTheStartIsReported(Class<?> type) {
+		assertThat(Kind.LEADER.inspect(type)).singleElement()
+			.satisfies((mistake) -> assertThat(mistake.toString()).contains("no instance leads yet", "runOnGrant"));
+	}
+
 	@Test
-	void missingLockManagerIsReported() {
-		List<InvalidAnnotation> found = new ArrayList<>();
-		LockInspection inspection = inspection(new ProxyReach(true), false);
-		AnnotatedMethods.of(Task.class, DistributedLock.class)
-			.forEach((method) -> inspection.inspect(Task.class, method, found::add));
-		assertThat(found).singleElement()
-			.satisfies((mistake) -> assertThat(mistake.toString()).contains("there is no LockManager"));
+	void methodsOfATypeAreCheckedEachForItself() {
+		assertThat(Kind.LEADER.inspect(LeaderBeans.WrongType.class)).extracting(InvalidAnnotation::toString)
+			.hasSize(3)
+			.anyMatch((text) -> text.contains("WrongType.count()") && text.contains("onFollower = SKIP has no result"))
+			.anyMatch((text) -> text.contains("WrongType.fixed()") && text.contains("the method is final"))
+			.anyMatch((text) -> text.contains("WrongType.later()") && text.contains("it returns Future"));
 	}
 
-	private static FoundMistakes found() {
-		return new FoundMistakes(Wrong.class, inspect(Wrong.class, true));
-	}
-
-	private static LockInspection inspection(ProxyReach proxies, boolean lockManager) {
+	private static LockInspection lockInspection(ProxyReach proxies, boolean lockManager) {
 		LockDefinitionReader reader = new LockDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
 				new JobDefinitionReader((value) -> value), () -> (name) -> LockTimes.UNSET,
 				() -> new DeclaredNames(Set.of()));
@@ -189,281 +230,46 @@ class InvalidAnnotationTests {
 		}, POLICY, NoScheduledRuns.create());
 	}
 
-	private static List<InvalidAnnotation> inspect(Class<?> type, boolean classProxies) {
-		List<InvalidAnnotation> found = new ArrayList<>();
-		LockInspection inspection = inspection(new ProxyReach(classProxies), true);
-		AnnotatedMethods.of(type, DistributedLock.class)
-			.forEach((method) -> inspection.inspect(type, method, found::add));
-		return found;
+	private static LeaderInspection leaderInspection(ProxyReach proxies, boolean election) {
+		LeaderDefinitionReader reader = new LeaderDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
+				new JobDefinitionReader((value) -> value));
+		return new LeaderInspection(reader, proxies, () -> election, NoScheduledRuns.create());
 	}
 
-	static class Wrong {
+	enum Kind {
 
-		@DistributedLock
-		public void noName() {
+		LOCK(DistributedLock.class, LockedBeans.Wrong.class, LockedBeans.FinalClass.class, LockedBeans.HiddenTask.class),
+
+		LEADER(LeaderOnly.class, LeaderBeans.Wrong.class, LeaderBeans.FinalType.class, LeaderBeans.HiddenType.class);
+
+		final Class<? extends Annotation> annotation;
+
+		/** A class in which each annotated method has one mistake. */
+		final Class<?> wrong;
+
+		final Class<?> finalClass;
+
+		/** A class with an annotated method that its interface lacks. */
+		final Class<?> hiding;
+
+		Kind(Class<? extends Annotation> annotation, Class<?> wrong, Class<?> finalClass, Class<?> hiding) {
+			this.annotation = annotation;
+			this.wrong = wrong;
+			this.finalClass = finalClass;
+			this.hiding = hiding;
 		}
 
-		@DistributedLock("  ")
-		public void blankName() {
+		List<InvalidAnnotation> inspect(Class<?> type) {
+			return inspect(type, true, true);
 		}
 
-		@DistributedLock(name = "a", permits = 0)
-		public void noPermits() {
+		List<InvalidAnnotation> inspect(Class<?> type, boolean classProxies, boolean hasStore) {
+			ProxyReach proxies = new ProxyReach(classProxies);
+			var inspection = (this == LOCK) ? lockInspection(proxies, hasStore) : leaderInspection(proxies, hasStore);
+			List<InvalidAnnotation> found = new ArrayList<>();
+			AnnotatedMethods.of(type, this.annotation).forEach((method) -> inspection.inspect(type, method, found::add));
+			return found;
 		}
-
-		@Transactional
-		@DistributedLock(name = "a", permits = 2)
-		public void fencedPermits() {
-		}
-
-		@Scheduled(fixedRate = 1000)
-		@DistributedLock(name = "a", permits = 2)
-		public void scheduledPermits() {
-		}
-
-		@DistributedLock("my orders")
-		public void illegalName() {
-		}
-
-		@DistributedLock("#{order}")
-		public void expressionInName() {
-		}
-
-		@DistributedLock("${absent}")
-		public void unknownPlaceholder() {
-		}
-
-		@DistributedLock(name = "a", key = "#ordr.id")
-		public void badKey(String order) {
-		}
-
-		@DistributedLock(name = "a", key = "#order.nam")
-		public void unknownProperty(String order) {
-		}
-
-		@DistributedLock(name = "a", key = " ")
-		public void blankKey(String order) {
-		}
-
-		@DistributedLock(name = "a", leaseTime = "soon")
-		public void badLeaseTime() {
-		}
-
-		@DistributedLock(name = "a", waitTime = "5")
-		public void noUnit() {
-		}
-
-		@DistributedLock(name = "a", leaseTime = "0s")
-		public void zeroLeaseTime() {
-		}
-
-		@DistributedLock(name = "a", waitTime = "-1s")
-		public void negativeWaitTime() {
-		}
-
-		@DistributedLock(name = "a", onContention = OnContention.SKIP)
-		public int skipPrimitive() {
-			return 0;
-		}
-
-		@DistributedLock("a")
-		public Future<String> future() {
-			return null;
-		}
-
-		@DistributedLock(name = "a", onUnavailable = OnUnavailable.SKIP)
-		public long skipPrimitiveIfUnavailable() {
-			return 0;
-		}
-
-		@DistributedLock(name = "a", onLeaseLost = OnLeaseLost.CANCEL)
-		public String cancelPlain() {
-			return null;
-		}
-
-		@DistributedLock(name = "a", onLeaseLost = OnLeaseLost.INTERRUPT)
-		public Mono<String> interruptPublisher() {
-			return null;
-		}
-
-		@SuppressWarnings("deprecation")
-		@DistributedLock(name = "a", onLeaseLost = OnLeaseLost.INTERRUPT, onLost = OnLost.SIGNAL)
-		public void contradiction() {
-		}
-
-		@DistributedLock(name = "a", fallbackMethod = "absent")
-		public void noFallback() {
-		}
-
-		@DistributedLock(name = "a", fallbackMethod = "number")
-		public Integer fallbackOfOtherArguments(int given) {
-			return 0;
-		}
-
-		@DistributedLock(name = "a", fallbackMethod = "text")
-		public Integer fallbackOfOtherResult() {
-			return 0;
-		}
-
-		@DistributedLock(name = "a", minHold = "60s", maxHold = "10s")
-		public void minOverMax() {
-		}
-
-		@DistributedLock(name = "a", leaseTime = "1ms")
-		public void shortLease() {
-		}
-
-		@DistributedLock(name = "a", leaseTime = "99999999999999999d")
-		public void overflowingLeaseTime() {
-		}
-
-		@DistributedLock("stock")
-		public void forbiddenName() {
-		}
-
-		@DistributedLock(name = "a", leaseTime = "2h")
-		public void longLease() {
-		}
-
-		@DistributedLock(name = "a", waitTime = "2m")
-		public void longWait() {
-		}
-
-		@DistributedLock("a")
-		public OwnFuture ownFuture() {
-			return null;
-		}
-
-		@SuppressWarnings("UnusedMethod")
-		@DistributedLock("a")
-		private void isPrivate() {
-		}
-
-		@DistributedLock("a")
-		public static void isStatic() {
-		}
-
-		Integer number(String given) {
-			return 0;
-		}
-
-		String text() {
-			return "";
-		}
-
-		@PostConstruct
-		@DistributedLock("a")
-		public void afterConstruction() {
-		}
-
-		@DistributedLock("a")
-		public final void isFinal() {
-		}
-
-	}
-
-	static class SubWrong extends Wrong {
-
-	}
-
-	static class Right {
-
-		@DistributedLock("a")
-		public int primitive() {
-			return 0;
-		}
-
-		@DistributedLock(name = "a", onContention = OnContention.SKIP)
-		void packagePrivateVoid() {
-		}
-
-		@DistributedLock(name = "a", onContention = OnContention.SKIP, waitTime = "PT1S", leaseTime = "30s")
-		protected Integer wrapper() {
-			return 0;
-		}
-
-		@DistributedLock("a")
-		public CompletableFuture<String> future() {
-			return null;
-		}
-
-		@DistributedLock(name = "a", onLeaseLost = OnLeaseLost.CANCEL, onUnavailable = OnUnavailable.SKIP)
-		public Flux<String> publisher() {
-			return null;
-		}
-
-		@DistributedLock(name = "a", fallbackMethod = "instead")
-		public Number withFallback(String argument) {
-			return 0;
-		}
-
-		// Found by its name and its parameters
-		@SuppressWarnings({ "UnusedMethod", "UnusedVariable" })
-		private Integer instead(String argument, LockNotAcquiredException ex) {
-			return 0;
-		}
-
-		@DistributedLock("${name:orders}")
-		public void placeholder() {
-		}
-
-		@SuppressWarnings("UnusedMethod")
-		private void notAnnotated() {
-		}
-
-	}
-
-	static final class FinalClass {
-
-		@DistributedLock("a")
-		public void run() {
-		}
-
-	}
-
-	interface Task {
-
-		@DistributedLock("a")
-		void run();
-
-	}
-
-	interface Misspelt {
-
-		@DistributedLock(name = "a", key = "#ordr")
-		void pay(String order);
-
-	}
-
-	static class MisspeltImpl implements Misspelt {
-
-		@Override
-		public void pay(String o) {
-		}
-
-	}
-
-	static final class FinalTask implements Task {
-
-		@Override
-		public void run() {
-		}
-
-	}
-
-	static class HiddenTask implements Task {
-
-		@Override
-		public void run() {
-		}
-
-		@DistributedLock("b")
-		public void hidden() {
-		}
-
-	}
-
-	static class OwnFuture extends CompletableFuture<String> {
 
 	}
 
