@@ -1,18 +1,18 @@
 package io.quorumlock.sample.browser;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import org.openqa.selenium.By;
+import org.openqa.selenium.NotFoundException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
  * The page in the browser, as tests see it.
@@ -75,10 +75,17 @@ final class Page {
 	}
 
 	void await(String what, BooleanSupplier condition) {
-		new WebDriverWait(this.driver, Patience.LIMIT, Duration.ofMillis(100))
-			.ignoring(StaleElementReferenceException.class)
-			.withMessage(what)
-			.until((ignored) -> condition.getAsBoolean());
+		Await.sparinglyUntil(what, () -> script("return document.body.innerText"), (text) -> holds(condition));
+	}
+
+	private static boolean holds(BooleanSupplier condition) {
+		try {
+			return condition.getAsBoolean();
+		}
+		catch (NotFoundException | StaleElementReferenceException ex) {
+			// The page is being refreshed
+			return false;
+		}
 	}
 
 	/**

@@ -27,6 +27,8 @@ final class PageClient {
 
 	private final int port;
 
+	private volatile String lastResponse = "no response";
+
 	PageClient(int port) {
 		this.port = port;
 	}
@@ -41,12 +43,15 @@ final class PageClient {
 
 	HttpResponse<String> send(HttpRequest.Builder request) {
 		try {
-			return this.http.send(request.build(), BodyHandlers.ofString());
+			HttpResponse<String> response = this.http.send(request.build(), BodyHandlers.ofString());
+			this.lastResponse = response + "\n" + response.body();
+			return response;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
 		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 			throw new IllegalStateException(ex);
 		}
 	}
@@ -86,13 +91,19 @@ final class PageClient {
 	}
 
 	void await(String what, Predicate<PageClient> condition) {
-		Await.sparinglyUntil(what, () -> condition.test(this));
+		Await.sparinglyUntil(what, () -> this, condition);
 	}
 
 	void awaitCalm() {
 		await("everything runs",
 				(page) -> !page.state().get("processes").toString().matches(".*\"state\":\"(?!running).*"));
 		await("leaders", (page) -> !page.leader("reports").isEmpty() && !page.leader("settlement").isEmpty());
+	}
+
+	/** Returns the last response, which a failed wait prints. */
+	@Override
+	public String toString() {
+		return this.lastResponse;
 	}
 
 }

@@ -43,6 +43,8 @@ public final class ChildJvm implements AutoCloseable {
 
 	private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
+	private volatile String lastLine = "(none)";
+
 	private ChildJvm(String name, Process process, Predicate<String> listener) {
 		this.name = name;
 		this.process = process;
@@ -108,7 +110,12 @@ public final class ChildJvm implements AutoCloseable {
 
 	private void read(Predicate<String> listener) {
 		try (BufferedReader reader = this.process.inputReader(StandardCharsets.UTF_8)) {
-			reader.lines().filter((line) -> !listener.test(line)).forEach(this.replies::add);
+			reader.lines().forEach((line) -> {
+				this.lastLine = line;
+				if (!listener.test(line)) {
+					this.replies.add(line);
+				}
+			});
 		}
 		catch (IOException | UncheckedIOException ex) {
 			// The process was killed
@@ -149,14 +156,18 @@ public final class ChildJvm implements AutoCloseable {
 		try {
 			String reply = this.replies.poll(Patience.MILLIS, TimeUnit.MILLISECONDS);
 			if (reply == null) {
-				throw new AssertionError(this.name + " did not reply within " + Patience.LIMIT);
+				throw new AssertionError(describeSilence());
 			}
 			return reply;
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IllegalStateException(ex);
+			throw new IllegalStateException(describeSilence(), ex);
 		}
+	}
+
+	private String describeSilence() {
+		return this.name + " did not reply. Its last line was: " + this.lastLine;
 	}
 
 	/**
