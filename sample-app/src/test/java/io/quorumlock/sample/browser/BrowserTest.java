@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * Marks tests of the page in a real browser. They are skipped where no browser is. One
- * JDK is enough for them: {@code once}.
+ * Marks tests of the page in a real browser. They are skipped where no browser is.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

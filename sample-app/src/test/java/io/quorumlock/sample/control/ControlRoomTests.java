@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the control room, on real processes and without a browser. One JDK is enough
- * for them: {@code once}.
+ * Tests for the control room, on real processes and without a browser.
+ * {@code ControlRoomPageTests} shows what the pause of a holder does to the books.
  */
 @Tag("once")
 @RealTime
@@ -44,7 +44,6 @@ class ControlRoomTests {
 			foreignPagesAreRefused();
 			unknownAndImpossibleActionsAreRefused();
 			killedLeaderIsReplaced();
-			pausedInstanceHarmsTheUnguardedBooksOnly();
 			wipedNodeIsQuarantined();
 			nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused(launcher);
 		}
@@ -125,18 +124,7 @@ class ControlRoomTests {
 		assertThat(this.page.press(leader, "kill").statusCode()).isEqualTo(202);
 		this.page.await("another leader", (page) -> !List.of("", leader).contains(page.leader("reports")));
 		this.page.awaitCalm();
-	}
-
-	private void pausedInstanceHarmsTheUnguardedBooksOnly() {
 		assertThat(this.page.total("unguarded")).isEqualTo(MONEY);
-		assertThat(this.page.press("B", "pause").statusCode()).isEqualTo(202);
-		this.page.await("the pause", (page) -> page.process("B").equals("paused"));
-		assertThat(this.page.press("B", "pause").statusCode()).isEqualTo(409);
-		this.page.await("the refusal", (page) -> page.state().get("news").toString().contains("A transfer of B"));
-		this.page.await("the loss", (page) -> page.locks().contains("expired while this process was paused"));
-		assertThat(this.page.total("unguarded")).isNotEqualTo(MONEY);
-		assertThat(this.page.total("guarded")).isEqualTo(MONEY);
-		this.page.awaitCalm();
 	}
 
 	private void wipedNodeIsQuarantined() {
@@ -147,8 +135,9 @@ class ControlRoomTests {
 
 	private void nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused(LauncherProcess launcher) throws Exception {
 		this.page.press("redis-3", "pause");
-		this.page.press("C", "pause");
+		assertThat(this.page.press("C", "pause").statusCode()).isEqualTo(202);
 		this.page.await("the pause", (page) -> page.process("C").equals("paused"));
+		assertThat(this.page.press("C", "pause").statusCode()).isEqualTo(409);
 		List<ProcessHandle> processes = launcher.process().descendants().toList();
 		assertThat(processes).hasSizeGreaterThan(6);
 		launcher.process().destroyForcibly();
