@@ -14,10 +14,6 @@
 	<name>Quorum Lock Core</name>
 	<description>The engine: leases, quorum, renewal and election. No I/O, no Spring</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>
@@ -116,19 +112,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<!-- The optimizing compiler pays off from about a thousand histories -->
-		<profile>
-			<id>many-histories</id>
-			<activation>
-				<property>
-					<name>histories</name>
-				</property>
-			</activation>
-			<properties>
-				<argLine>-XX:+UseSerialGC</argLine>
-			</properties>
-		</profile>
-	</profiles>
 </project>

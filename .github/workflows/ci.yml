@@ -4,18 +4,24 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 240
+    env:
+      # Each change passes the gate. All areas of the deep run follow every night, and on request.
+      SCRIPT: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '.ci/deep' || '.ci/run' }}
     container:
       # .ci/install takes its servers from Debian 12. The tests create user and network namespaces.
       image: debian:12
@@ -30,10 +36,6 @@ jobs:
         with:
           # The tests build the released versions from the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -42,12 +44,16 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - name: Run all checks and tests
+      - name: Run the gate or the deep run
         env:
           LOCAL_REPOSITORY: /root/.m2/repository
-        run: |
-          # The build runs on JDK 17, and finds the second JDK beside it.
-          ln -s "$JAVA_HOME" /usr/lib/jvm/second
-          export JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64
-          export PATH="$JAVA_HOME/bin:$PATH"
-          .ci/run
+        run: $SCRIPT
+      - name: Keep what the tests have printed
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports
+          path: |
+            target/deep
+            **/target/surefire-reports
+            **/target/*simulation-*.txt

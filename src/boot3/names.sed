@@ -39,15 +39,11 @@ s/"masterreplica\.nodes=127.0.0.1:" \+ gone \+ ",/"url=redis:\/\//
 s/redis\.masterreplica/redis.cluster/g
 /assertShown\(context, "curl .localhost:8080.actuator.auditevents/,/;$/d
 
-# MariaDB stands for MySQL here, see left-out.txt
-/Programs\.find\("mysqld"\)\.ifPresent.*installed\.put/d
-s/(mayBeUsed\(\) \? Stream\.of\("postgresql", "mariadb"), "mysql"\)/\1)/
-
 # Lettuce 6 lacks this class, and NodeOptions does without it at run time
 /[mM]aintNotificationsConfig/d
 
 # Programs for Spring Boot 4, and the module for Spring Integration 7
-/<module>.*(sample-app|lock-compatibility|lock-spring-integration)</d
+/<module>.*(sample-app|lock-benchmarks|lock-compatibility|lock-spring-integration)</d
 /<dependencyManagement>/,/<\/dependencyManagement>/!s/<artifactId>lock-spring-integration</<artifactId>lock-core</
 
 # What Lettuce brings has configurations in the one jar of Spring Boot 3.5: for its meters, for Netty and for Reactor

@@ -15,10 +15,6 @@
 	<name>Quorum Lock etcd</name>
 	<description>Keeps locks in an etcd cluster</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -15,10 +15,6 @@
 	<name>Quorum Lock JDBC</name>
 	<description>A voting node that is a database of the application</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -15,10 +15,6 @@
 	<name>Quorum Lock MongoDB</name>
 	<description>Keeps locks in MongoDB</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

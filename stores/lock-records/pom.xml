@@ -15,10 +15,6 @@
 	<name>Quorum Lock Records</name>
 	<description>The base of the stores that offer compare-and-set on a single record</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -15,10 +15,6 @@
 	<name>Quorum Lock Redis</name>
 	<description>Voting nodes that are Redis servers, reached through Lettuce</description>
 
-	<properties>
-		<skipTests>${tests.springOnly}</skipTests>
-	</properties>
-
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -20,7 +20,6 @@
 		<maven.install.skip>true</maven.install.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 		<maven.source.skip>true</maven.source.skip>
-		<skipTests>${tests.springOnly}</skipTests>
 		<!-- The version that embedded-postgres brings for x86-64 -->
 		<postgres-binaries.version>14.22.0</postgres-binaries.version>
 	</properties>

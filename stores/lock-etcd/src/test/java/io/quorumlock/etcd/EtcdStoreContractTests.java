@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 /** Runs {@link RecordStoreContract} on a real etcd. */
 @Installed("etcd")
 @Tag("once")
+@Tag("gate")
 class EtcdStoreContractTests extends RecordStoreContract {
 
 	@Override

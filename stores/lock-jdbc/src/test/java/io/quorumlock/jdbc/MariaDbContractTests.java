@@ -14,6 +14,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
  */
 @Installed("mariadbd")
 @Tag("once")
+@Tag("gate")
 class MariaDbContractTests extends DatabaseNodeContract {
 
 	@Override

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Installed("mysqld")
 @Tag("once")
+@Tag("gate")
 class MySqlContractTests extends DatabaseNodeContract {
 
 	static DataSource dataSource(String url) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 /** Runs {@link RecordNodeContract} on a replica set. */
 @Tag("once")
 @Installed("mongod")
+@Tag("gate")
 class MongoNodeContractTests extends RecordNodeContract {
 
 	@Override

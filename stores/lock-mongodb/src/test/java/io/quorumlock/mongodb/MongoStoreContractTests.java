@@ -4,9 +4,11 @@ import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.testing.RecordStoreContract;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 
 /** Runs {@link RecordStoreContract} on a replica set. */
 @Installed("mongod")
+@Tag("gate")
 class MongoStoreContractTests extends RecordStoreContract {
 
 	@Override

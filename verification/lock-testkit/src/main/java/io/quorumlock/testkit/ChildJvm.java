@@ -24,10 +24,7 @@ public final class ChildJvm implements AutoCloseable {
 	/** The last reply, once the process has ended. */
 	public static final String ENDED = "(ended)";
 
-	/**
-	 * JVM options for a quick start, including those in the environment variable
-	 * {@code QUICK_JVM_OPTIONS}, which need not work on every platform.
-	 */
+	/** JVM options for a quick start. */
 	public static final List<String> QUICK = quickOptionsAnd();
 
 	/** JVM options for a quick start and little memory. */
@@ -55,11 +52,7 @@ public final class ChildJvm implements AutoCloseable {
 	}
 
 	private static List<String> quickOptionsAnd(String... more) {
-		List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-		String fromEnvironment = System.getenv().getOrDefault("QUICK_JVM_OPTIONS", "").strip();
-		if (!fromEnvironment.isEmpty()) {
-			options.addAll(List.of(fromEnvironment.split("\\s+")));
-		}
+		List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=512m", "-Dspring.backgroundpreinitializer.ignore=true"));
 		options.addAll(List.of(more));
 		return List.copyOf(options);
 	}

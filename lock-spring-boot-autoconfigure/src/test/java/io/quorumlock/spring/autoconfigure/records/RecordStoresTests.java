@@ -70,6 +70,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests a small application on a real MongoDB and on a real etcd. */
 @Installed({ "mongod", "etcd" })
+@Tag("gate")
 class RecordStoresTests {
 
 	/** Names the database, or the prefix, and the namespace of one test. */

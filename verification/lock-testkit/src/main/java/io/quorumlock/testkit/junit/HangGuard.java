@@ -48,9 +48,7 @@ public final class HangGuard extends AroundTestCode implements BeforeAllCallback
 
 	/** Creates the extension for JUnit, which finds it as a service. */
 	public HangGuard() {
-		// Not a logger, because applications in tests reconfigure logging, or switch it
-		// off
-		this(Patience.LIMIT, (text) -> System.err.println(text), () -> Runtime.getRuntime().halt(1));
+		this(Patience.LIMIT, BuildLog::print, () -> Runtime.getRuntime().halt(1));
 	}
 
 	HangGuard(Duration limit, Consumer<String> log, Runnable endJvm) {

@@ -33,7 +33,7 @@ public final class PlatformSkips extends AroundTestCode {
 
 	private static TestAbortedException skip(String reason) {
 		if (reasons.add(reason)) {
-			System.err.println("Some tests are skipped. " + reason);
+			BuildLog.print("Some tests are skipped. " + reason);
 		}
 		return new TestAbortedException(reason);
 	}

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import io.quorumlock.testkit.Project;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class TimeRulesTests {
 
 	@Test
 	void onlyRealTimeTestsDependOnTheSpeedOfTheMachine() throws IOException {
-		List<Path> sources = testSources();
+		List<Path> sources = TestSources.all();
 		List<String> offences = new ArrayList<>();
 		for (Path file : sources) {
 			String source = Files.readString(file);
@@ -45,7 +44,7 @@ class TimeRulesTests {
 	void onlyRealTimeTestsUseRealTimeHelpers() throws IOException {
 		Map<Path, String> code = new TreeMap<>();
 		Map<Pattern, Path> helpers = new HashMap<>();
-		for (Path file : testSources()) {
+		for (Path file : TestSources.all()) {
 			String source = Files.readString(file);
 			code.put(file, TimeRules.ordinaryCode(source));
 			TimeRules.realTimeHelpers(source).forEach((use) -> helpers.put(use, file));
@@ -69,19 +68,6 @@ class TimeRulesTests {
 	private static boolean isExampleApplication(Path file, String source) {
 		return file.toString().contains(Path.of("com", "example").toString())
 				&& (!source.contains("@Test") || Project.moduleOf(file).endsWith("lock-compatibility"));
-	}
-
-	private static List<Path> testSources() throws IOException {
-		List<Path> sources = new ArrayList<>();
-		for (Path module : Project.modules()) {
-			Path tests = module.resolve("src/test");
-			if (Files.isDirectory(tests)) {
-				try (Stream<Path> files = Files.walk(tests)) {
-					files.filter((file) -> file.toString().matches(".*\\.(java|kt)")).forEach(sources::add);
-				}
-			}
-		}
-		return sources.stream().sorted().toList();
 	}
 
 	@ParameterizedTest
