@@ -9,6 +9,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
@@ -32,7 +33,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 			try {
 				found.begin(transaction);
 			}
-			catch (RuntimeException ex) {
+			catch (RuntimeException | Error ex) {
 				// Do not throw here, because nobody would end the transaction. Fail its
 				// commit instead
 				found.rollBack(transaction);
@@ -90,11 +91,11 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	}
 
 	/** Makes the commit of a transaction fail with the given exception. */
-	private record Refusal(RuntimeException reason) implements TransactionSynchronization {
+	private record Refusal(Throwable reason) implements TransactionSynchronization {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			throw this.reason;
+			ReflectionUtils.rethrowRuntimeException(this.reason);
 		}
 
 	}

@@ -21,6 +21,8 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
+import io.quorumlock.jdbc.store.Commits;
+import io.quorumlock.jdbc.store.Commits.Work;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FencePassage;
 import io.quorumlock.jdbc.store.FenceTable;
@@ -148,7 +150,7 @@ public final class TransactionFence {
 	 */
 	public void prepare(DataSource dataSource) throws SQLException {
 		this.beans.add(dataSource);
-		withAutoCommit(dataSource, (connection) -> {
+		withConnection(dataSource, (connection) -> {
 			this.fence.createTable(connection);
 			String schema = this.fence.schemaOfTable(connection);
 			if (schema != null) {
@@ -159,16 +161,9 @@ public final class TransactionFence {
 		});
 	}
 
-	private static void withAutoCommit(DataSource dataSource, Work work) throws SQLException {
+	private static void withConnection(DataSource dataSource, Work work) throws SQLException {
 		try (Connection connection = dataSource.getConnection()) {
-			boolean autoCommit = connection.getAutoCommit();
-			connection.setAutoCommit(true);
-			try {
-				work.run(connection);
-			}
-			finally {
-				connection.setAutoCommit(autoCommit);
-			}
+			Commits.around(connection, work);
 		}
 	}
 
@@ -197,9 +192,7 @@ public final class TransactionFence {
 	private void prepare(DataSource dataSource, Connection connection) throws SQLException {
 		DataSource target = DataSourceIdentity.target(dataSource);
 		if (this.only == null && !this.tidied.containsKey(target) && this.schemaOfLocks.apply(dataSource) == null) {
-			connection.setAutoCommit(true);
-			this.fence.createTable(connection);
-			connection.setAutoCommit(false);
+			Commits.around(connection, this.fence::createTable);
 		}
 		long now = this.ticker.nanos();
 		Long last = this.tidied.get(target);
@@ -211,7 +204,7 @@ public final class TransactionFence {
 
 	private void tidy(DataSource dataSource) {
 		try {
-			withAutoCommit(dataSource,
+			withConnection(dataSource,
 					(connection) -> this.fence.forget(connection, this.ticker.now().minus(RETENTION)));
 		}
 		catch (SQLException | RuntimeException ex) {
@@ -276,7 +269,8 @@ public final class TransactionFence {
 				ending.run(connection);
 			}
 		}
-		catch (SQLException | RuntimeException ex) {
+		catch (SQLException | RuntimeException | Error ex) {
+			// If this method threw, Spring would skip its own rollback
 			logger.debug("Could not roll back a fenced transaction; the database may have done so already", ex);
 		}
 		finally {
@@ -437,17 +431,10 @@ public final class TransactionFence {
 			boolean isNew) {
 	}
 
-	/** Something to do with a connection. */
-	private interface Work {
-
-		void run(Connection connection) throws SQLException;
-
-	}
-
 	private static void explain(Lease lease, Connection waiting, DataSource dataSource) {
-		String blockers = "";
-		try (Connection other = dataSource.getConnection()) {
-			blockers = Fence.blockers(waiting, other);
+		StringBuilder blockers = new StringBuilder();
+		try {
+			withConnection(dataSource, (other) -> blockers.append(Fence.blockers(waiting, other)));
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The database does not tell what a transaction waits for", ex);

@@ -74,7 +74,7 @@ public final class Fence {
 		this.prefix = prefix;
 	}
 
-	/** Creates the table if it is missing. */
+	/** Creates the table if it is missing, which ends an open transaction. */
 	public void createTable(Connection connection) throws SQLException {
 		try {
 			requireTable(connection);
@@ -83,10 +83,14 @@ public final class Fence {
 			if (!Schema.isMissing(ex)) {
 				throw ex;
 			}
+			// On PostgreSQL, a failed statement aborts the transaction
+			Commits.rollBack(connection);
 			try {
 				Schema.run(connection, Schema.fenceScript(Dialect.of(connection), this.prefix));
+				Commits.commit(connection);
 			}
 			catch (SQLException refused) {
+				Commits.rollBack(connection);
 				// Succeeds only if another instance has created the table at the same
 				// moment
 				requireTable(connection);
@@ -117,23 +121,32 @@ public final class Fence {
 	}
 
 	/**
-	 * Deletes the rows whose token was last raised before the given time. It deletes them
-	 * one by one, because a database may lock all rows that a statement scans.
+	 * Deletes the rows whose token was last raised before the given time. It deletes and
+	 * commits them one by one, because a database may lock all rows that a statement
+	 * scans.
 	 */
 	public void forget(Connection connection, Instant oldest) throws SQLException {
 		try (PreparedStatement old = connection
 			.prepareStatement(named("select name from lock_fence where raised_at < ?"));
 				PreparedStatement delete = connection
 					.prepareStatement(named("delete from lock_fence where name = ? and raised_at < ?"))) {
-			delete.setQueryTimeout(1);
+			// H2 would keep the timeout for all later statements of the connection
+			if (Dialect.of(connection) != Dialect.H2) {
+				delete.setQueryTimeout(1);
+			}
 			delete.setTimestamp(2, Timestamp.from(oldest));
 			old.setMaxRows(MAX_FORGOTTEN);
 			old.setTimestamp(1, Timestamp.from(oldest));
+			List<String> names = new ArrayList<>();
 			try (ResultSet rows = old.executeQuery()) {
 				while (rows.next()) {
-					delete.setString(1, rows.getString(1));
-					delete.executeUpdate();
+					names.add(rows.getString(1));
 				}
+			}
+			for (String name : names) {
+				delete.setString(1, name);
+				delete.executeUpdate();
+				Commits.commit(connection);
 			}
 		}
 	}
