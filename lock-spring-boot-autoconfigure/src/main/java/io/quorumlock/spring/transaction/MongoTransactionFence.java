@@ -30,6 +30,7 @@ import org.springframework.data.mongodb.MongoDatabaseUtils;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Fences the transactions of {@code MongoTransactionManager} that run under a lock.
@@ -131,6 +132,9 @@ public final class MongoTransactionFence implements FurtherFence {
 		catch (RuntimeException ex) {
 			transaction.refusal = translate(factory, ex);
 		}
+		catch (Error ex) {
+			transaction.refusal = ex;
+		}
 	}
 
 	private void enter(Transaction transaction, List<Lease> leases) {
@@ -182,8 +186,9 @@ public final class MongoTransactionFence implements FurtherFence {
 				}
 			}
 			catch (RuntimeException ex) {
-				transaction.refusal = translate(transaction.factory, ex);
-				throw transaction.refusal;
+				RuntimeException translated = translate(transaction.factory, ex);
+				transaction.refusal = translated;
+				throw translated;
 			}
 		}
 	}
@@ -231,7 +236,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		/** The tokens that this transaction has raised, but not yet committed. */
 		private final Set<Token> joined = new HashSet<>();
 
-		private @Nullable RuntimeException refusal;
+		private @Nullable Throwable refusal;
 
 		Transaction(MongoDatabaseFactory factory) {
 			this.factory = factory;
@@ -273,7 +278,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		@Override
 		public void beforeCommit(boolean readOnly) {
 			if (this.refusal != null) {
-				throw this.refusal;
+				ReflectionUtils.rethrowRuntimeException(this.refusal);
 			}
 		}
 
