@@ -85,7 +85,9 @@ record JobObserver(JobStore store) {
 
 	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {
 		Claim holder = report.holder();
-		return holder == null || !holder.instanceId().startsWith(run.instance());
+		// The history has only the beginning of a long id
+		return holder == null
+				|| !HistoryEntry.firstLine(holder.instanceId(), HistoryEntry.MAX_INSTANCE_BYTES).equals(run.instance());
 	}
 
 	private CompletableFuture<?> progress(JobState job) {

@@ -60,7 +60,7 @@ final class JobRegistry {
 			return put(new JobState(job, lock, method, this.host.store()));
 		}
 		this.ambiguous.add(job.method());
-		this.jobs.remove(job.method());
+		close(this.jobs.remove(job.method()));
 		if (job.isEnabled()) {
 			logger.warn(
 					isPrototype
@@ -87,9 +87,15 @@ final class JobRegistry {
 		return put(new JobState(job, new JobLock(null, lock, null, false), null, this.host.store()));
 	}
 
+	private static void close(@Nullable JobWatch removed) {
+		if (removed != null) {
+			removed.close();
+		}
+	}
+
 	private JobWatch put(JobState job) {
 		JobWatch watch = new JobWatch(job, this.host);
-		this.jobs.put(job.job().method(), watch);
+		close(this.jobs.put(job.job().method(), watch));
 		if (job.declared().name() != null || job.job().explicitName() != null) {
 			identify();
 		}

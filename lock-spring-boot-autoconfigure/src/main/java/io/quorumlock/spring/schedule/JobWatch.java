@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.boot.BootLine;
@@ -14,6 +15,7 @@ import io.quorumlock.spring.scheduler.TaskSlot;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Polls the stored state of one job, and submits an extra call to Spring's scheduler when
@@ -101,6 +103,9 @@ final class JobWatch {
 
 	/** Whether an operator has asked for a run while the application was stopped. */
 	private boolean requested;
+
+	/** Whether an error has been logged since the last look that succeeded. */
+	private volatile boolean hasLoggedError;
 
 	JobWatch(JobState job, JobHost host) {
 		this.job = job;
@@ -256,10 +261,26 @@ final class JobWatch {
 			.thenCompose((done) -> this.copier.copyIfNeeded())
 			.thenCompose((done) -> isWanted() ? awaitLock() : CompletableFuture.completedFuture(false))
 			.thenApplyAsync(this::act, ownThread)
-			.exceptionally((failure) -> {
-				logger.debug("Job {} could not be read from the store", this.job.name(), failure);
-				return WAITING;
+			.handle((delay, failure) -> {
+				if (failure != null) {
+					logFailure(JobStore.cause(failure));
+					return WAITING;
+				}
+				this.hasLoggedError = false;
+				return delay;
 			});
+	}
+
+	private void logFailure(Throwable failure) {
+		if (failure instanceof LockException || this.host.isEnding()) {
+			logger.debug("Job {} could not be read from the store", this.job.name(), failure);
+			return;
+		}
+		logger.atLevel(this.hasLoggedError ? Level.DEBUG : Level.ERROR)
+			.addKeyValue("job", this.job.name())
+			.setCause(failure)
+			.log("Unexpected error while checking whether job {} is due. The library keeps trying", this.job.name());
+		this.hasLoggedError = true;
 	}
 
 	private CompletableFuture<?> refresh() {
@@ -340,11 +361,17 @@ final class JobWatch {
 			this.unanswered = true;
 			this.historyAtCall = history;
 		}
-		if (slot == null || !slot.call(CallReason.CATCH_UP, this::called)) {
-			synchronized (this) {
-				this.unanswered = false;
+		boolean isSubmitted = false;
+		try {
+			isSubmitted = slot != null && slot.call(CallReason.CATCH_UP, this::called);
+		}
+		finally {
+			if (!isSubmitted) {
+				synchronized (this) {
+					this.unanswered = false;
+					this.calling = false;
+				}
 			}
-			called();
 		}
 	}
 
