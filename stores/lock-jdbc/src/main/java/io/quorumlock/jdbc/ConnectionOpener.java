@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -60,12 +61,12 @@ final class ConnectionOpener {
 		}
 	}
 
-	private static Connection await(CompletableFuture<Connection> result, Duration readTimeout) throws SQLException {
+	static Connection await(CompletableFuture<Connection> result, Duration readTimeout) throws SQLException {
 		try {
 			return result.get(readTimeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof SQLException failure) ? failure : new SQLException(ex.getCause());
+			throw causeOf(ex);
 		}
 		catch (TimeoutException | InterruptedException ex) {
 			if (ex instanceof InterruptedException) {
@@ -76,8 +77,18 @@ final class ConnectionOpener {
 			if (result.completeExceptionally(failure)) {
 				throw failure;
 			}
-			return result.join();
+			// The attempt has ended in the meantime
+			try {
+				return result.join();
+			}
+			catch (CompletionException late) {
+				throw causeOf(late);
+			}
 		}
+	}
+
+	private static SQLException causeOf(Exception wrapper) {
+		return (wrapper.getCause() instanceof SQLException failure) ? failure : new SQLException(wrapper.getCause());
 	}
 
 }

@@ -1,0 +1,31 @@
+package io.quorumlock.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.quorumlock.testkit.Patience;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class ConnectionOpenerTests {
+
+	@Test
+	void failureJustAfterTheTimeoutIsAnSqlException() {
+		SQLException refused = new SQLException("on purpose");
+		CompletableFuture<Connection> late = new CompletableFuture<>() {
+
+			@Override
+			public Connection get(long timeout, TimeUnit unit) throws TimeoutException {
+				completeExceptionally(refused);
+				throw new TimeoutException();
+			}
+
+		};
+		assertThatThrownBy(() -> ConnectionOpener.await(late, Patience.LIMIT)).isSameAs(refused);
+	}
+
+}
