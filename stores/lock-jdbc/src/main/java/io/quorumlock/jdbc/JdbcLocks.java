@@ -61,19 +61,27 @@ public final class JdbcLocks {
 		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
 		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
 		CallbackPool callbacks = new CallbackPool((task) -> WorkerNode.daemon(task, "lock-callback"));
-		node.start().toCompletableFuture().join();
-		QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
-				Entropy.system(), callbacks);
-		// Use the tables at once: they count as new, and need no quarantine, only until
-		// other instances are connected
-		manager.health().toCompletableFuture().join();
-		// Until the other instances have confirmed this one, its leases would be short
-		manager.engine().rollCall().introduction().join();
-		return manager.onClose(() -> {
+		Runnable close = () -> {
 			node.close();
 			thread.close();
 			callbacks.shutdown();
-		});
+		};
+		try {
+			node.start().toCompletableFuture().join();
+			QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
+					Entropy.system(), callbacks);
+			// Use the tables at once: they count as new, and need no quarantine, only
+			// until other instances are connected
+			manager.health().toCompletableFuture().join();
+			// Until the other instances have confirmed this one, its leases would be
+			// short
+			manager.engine().rollCall().introduction().join();
+			return manager.onClose(close);
+		}
+		catch (RuntimeException | Error ex) {
+			close.run();
+			throw ex;
+		}
 	}
 
 	/**

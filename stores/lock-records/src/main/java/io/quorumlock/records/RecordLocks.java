@@ -48,13 +48,20 @@ public final class RecordLocks {
 		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
 		RecordLeaseNode node = new RecordLeaseNode(name, store, nodeSettings, guard, Ticker.system(), thread);
 		CallbackPool callbacks = new CallbackPool((task) -> WorkerNode.daemon(task, "lock-callback"));
-		node.start().toCompletableFuture().join();
-		return new QuorumLockManager(List.of(node), settings, Ticker.system(), thread, Entropy.system(), callbacks)
-			.onClose(() -> {
-				node.close();
-				thread.close();
-				callbacks.shutdown();
-			});
+		Runnable close = () -> {
+			node.close();
+			thread.close();
+			callbacks.shutdown();
+		};
+		try {
+			node.start().toCompletableFuture().join();
+			return new QuorumLockManager(List.of(node), settings, Ticker.system(), thread, Entropy.system(), callbacks)
+				.onClose(close);
+		}
+		catch (RuntimeException | Error ex) {
+			close.run();
+			throw ex;
+		}
 	}
 
 }
