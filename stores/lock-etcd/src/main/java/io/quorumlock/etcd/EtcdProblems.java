@@ -91,6 +91,12 @@ final class EtcdProblems {
 		return failure((status >= 500) ? Kind.UNREACHABLE : Kind.OTHER, answered);
 	}
 
+	/** Returns the failure for the line with which a member has ended a watch. */
+	static RecordStoreException watchCancelled(URI member, String line, String prefix) {
+		return ETCD_ERROR.matcher(line).find() ? refusal(member, 200, line, prefix) : failure(Kind.UNREACHABLE,
+				name(member) + " has cancelled the watch, for example because of a shutdown or a compaction");
+	}
+
 	/** Returns the failure for a request that got no response. */
 	static RecordStoreException noResponse(URI member, IOException cause, Duration timeout) {
 		if (isCausedBy(cause, UnresolvedAddressException.class)) {

@@ -194,7 +194,7 @@ public final class EtcdRecords implements RecordStore {
 
 	@Override
 	public void listen(Runnable started, Consumer<String> listener) {
-		EtcdWatch watch = new EtcdWatch(cluster(), this.requests, this.settings.timeout());
+		EtcdWatch watch = new EtcdWatch(cluster(), this.requests, this.settings);
 		this.watches.add(watch);
 		try {
 			watch.run(started, listener);

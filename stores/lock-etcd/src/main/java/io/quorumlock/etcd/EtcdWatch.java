@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStoreException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One watch of the messages and the mark, on one member.
@@ -36,21 +38,30 @@ final class EtcdWatch {
 
 	private final long quietNanos;
 
+	private final String prefix;
+
 	private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+	/** Why the stream has broken. It is set before the end is queued. */
+	private volatile @Nullable RecordStoreException failure;
 
 	private boolean hasStarted;
 
 	/** The revision up to which all changes have arrived. */
 	private long received;
 
-	EtcdWatch(EtcdCluster cluster, Requests requests, Duration timeout) {
+	EtcdWatch(EtcdCluster cluster, Requests requests, EtcdSettings settings) {
 		this.cluster = cluster;
 		this.member = cluster.current();
 		this.requests = requests;
-		this.quietNanos = Math.min(QUIET_PERIOD.toNanos(), timeout.toNanos());
+		this.quietNanos = Math.min(QUIET_PERIOD.toNanos(), settings.timeout().toNanos());
+		this.prefix = settings.prefix();
 	}
 
-	/** Passes on the messages until the watch ends or the mark is deleted. */
+	/**
+	 * Passes on the messages until the watch ends or the mark is deleted.
+	 * @throws RecordStoreException if the watch is refused, cancelled, broken or silent
+	 */
 	void run(Runnable started, Consumer<String> listener) {
 		// The probe also renews the token, which a watch needs only at its start
 		this.received = probe().revision();
@@ -59,6 +70,10 @@ final class EtcdWatch {
 			try {
 				this.member.watch(request, (line) -> this.lines.size() < MAX_BACKLOG && this.lines.add(line));
 				return true;
+			}
+			catch (RuntimeException | Error ex) {
+				this.failure = EtcdCluster.asFailure(ex);
+				return false;
 			}
 			finally {
 				end();
@@ -83,7 +98,17 @@ final class EtcdWatch {
 				List<Json> latest = probe().body().get("kvs").items();
 				expected = latest.isEmpty() ? 0 : latest.get(0).get("mod_revision").number();
 			}
-			else if (line == null || END.equals(line) || !handle(line, started, listener)) {
+			else if (line == null) {
+				throw EtcdProblems.silent(EtcdProblems.name(this.member.uri()), Duration.ofNanos(this.quietNanos));
+			}
+			else if (END.equals(line)) {
+				RecordStoreException broken = this.failure;
+				if (broken != null) {
+					throw broken;
+				}
+				return;
+			}
+			else if (!handle(line, started, listener)) {
 				return;
 			}
 		}
@@ -96,9 +121,7 @@ final class EtcdWatch {
 		}
 		Json result = JsonReader.read(line).get("result");
 		if (!result.exists() || result.get("canceled").isTrue()) {
-			// The member has lost its leader, or has compacted changes that it had not
-			// yet sent
-			return false;
+			throw EtcdProblems.watchCancelled(this.member.uri(), line, this.prefix);
 		}
 		if (!this.hasStarted) {
 			this.hasStarted = true;

@@ -12,6 +12,8 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.time.Timers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -20,6 +22,8 @@ import org.slf4j.event.Level;
  * because the end of listening is the first sign that the store was emptied.
  */
 final class Inbox {
+
+	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
 
 	private final Map<String, Consumer<String>> subscribers = new ConcurrentHashMap<>();
 
@@ -87,6 +91,7 @@ final class Inbox {
 		catch (RecordStoreException ex) {
 			// Waiting callers ask again by themselves, so only a missing right is news
 			problem = ex.problem();
+			logger.debug("Listening for messages has ended: {}", problem.reason());
 			this.failures.failed((problem.kind() == NodeProblem.Kind.PERMISSION) ? Level.WARN : Level.DEBUG,
 					"listening for messages", ex);
 		}
