@@ -13,6 +13,7 @@ import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,6 +166,18 @@ class TransactionTests {
 		assertThat(this.database.count()).isOne();
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void errorInTheFenceReleasesTheLease(Kind kind) {
+		FurtherFence broken = (lease) -> {
+			throw new LinkageError("driver");
+		};
+		Orders orders = run(withFakes(kind).initializers((context) -> context.getBeanFactory().registerSingleton("fence", broken)));
+		assertThatExceptionOfType(LinkageError.class).isThrownBy(() -> orders.within(NOTHING));
+		assertThat(onlyLease().releases()).isOne();
+		assertThat(this.database.count()).isZero();
+	}
+
 	private List<FakeLease> leases() {
 		return Stream.concat(this.locks.leases.stream(), this.election.entered.stream()).toList();
 	}
@@ -175,11 +188,15 @@ class TransactionTests {
 	}
 
 	private Orders start(Kind kind, String... properties) {
+		return run(withFakes(kind, properties));
+	}
+
+	private SpringApplicationBuilder withFakes(Kind kind, String... properties) {
 		this.election.led.add("default");
-		return run(application(kind, properties).initializers((context) -> {
+		return application(kind, properties).initializers((context) -> {
 			context.getBeanFactory().registerSingleton("locks", this.locks);
 			context.getBeanFactory().registerSingleton("election", this.election);
-		}));
+		});
 	}
 
 	private SpringApplicationBuilder application(Kind kind, String... properties) {

@@ -156,7 +156,7 @@ final class BlockingCall {
 		try {
 			return this.transaction.keep(shared);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			new LeaseUse(shared, null, observation).endAfter(ex);
 			throw ex;
 		}
