@@ -24,6 +24,7 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonString;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.data.mongodb.MongoDatabaseFactory;
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * fail each command in turn.
  */
 @Installed("mongod")
+@Tag("gate")
 class MongoFenceFailureTests {
 
 	/** Stands for an error that is thrown in the client. */

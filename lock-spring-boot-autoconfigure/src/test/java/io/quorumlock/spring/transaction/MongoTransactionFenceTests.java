@@ -33,6 +33,7 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonDocument;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -62,6 +63,7 @@ import static org.mockito.Mockito.mock;
  * fence can keep it from committing.
  */
 @Installed("mongod")
+@Tag("gate")
 class MongoTransactionFenceTests {
 
 	private static final LockName LOCK = LockName.of("account");
