@@ -172,7 +172,8 @@ class TransactionTests {
 		FurtherFence broken = (lease) -> {
 			throw new LinkageError("driver");
 		};
-		Orders orders = run(withFakes(kind).initializers((context) -> context.getBeanFactory().registerSingleton("fence", broken)));
+		Orders orders = run(
+				withFakes(kind).initializers((context) -> context.getBeanFactory().registerSingleton("fence", broken)));
 		assertThatExceptionOfType(LinkageError.class).isThrownBy(() -> orders.within(NOTHING));
 		assertThat(onlyLease().releases()).isOne();
 		assertThat(this.database.count()).isZero();

@@ -60,19 +60,29 @@ class InvalidAnnotationTests {
 				arguments(Kind.LOCK, "negativeWaitTime", "'waitTime' must be between zero", "such as \"30s\""),
 				arguments(Kind.LOCK, "skipPrimitive", "return type is the primitive int", "onContention = THROW"),
 				arguments(Kind.LOCK, "future", "it returns Future", "Return a CompletionStage"),
-				arguments(Kind.LOCK, "skipPrimitiveIfUnavailable", "return type is the primitive long", "onUnavailable = THROW"),
-				arguments(Kind.LOCK, "cancelPlain", "onLeaseLost = CANCEL has nothing to cancel", "onLeaseLost = INTERRUPT"),
-				arguments(Kind.LOCK, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread", "onLeaseLost = CANCEL"),
-				arguments(Kind.LOCK, "contradiction", "onLost = SIGNAL contradicts onLeaseLost = INTERRUPT", "Remove onLost"),
-				arguments(Kind.LOCK, "noFallback", "fallbackMethod = \"absent\" is not found", "with the same parameters"),
-				arguments(Kind.LOCK, "fallbackOfOtherArguments", "fallbackMethod = \"number\" is not found", "in this class"),
+				arguments(Kind.LOCK, "skipPrimitiveIfUnavailable", "return type is the primitive long",
+						"onUnavailable = THROW"),
+				arguments(Kind.LOCK, "cancelPlain", "onLeaseLost = CANCEL has nothing to cancel",
+						"onLeaseLost = INTERRUPT"),
+				arguments(Kind.LOCK, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread",
+						"onLeaseLost = CANCEL"),
+				arguments(Kind.LOCK, "contradiction", "onLost = SIGNAL contradicts onLeaseLost = INTERRUPT",
+						"Remove onLost"),
+				arguments(Kind.LOCK, "noFallback", "fallbackMethod = \"absent\" is not found",
+						"with the same parameters"),
+				arguments(Kind.LOCK, "fallbackOfOtherArguments", "fallbackMethod = \"number\" is not found",
+						"in this class"),
 				arguments(Kind.LOCK, "fallbackOfOtherResult", "fallbackMethod = \"text\" is not found",
 						"with the return type Integer"),
-				arguments(Kind.LOCK, "minOverMax", "its minHold, PT1M, is longer than its maxHold, PT10S", "Lower minHold"),
-				arguments(Kind.LOCK, "shortLease", "its lease time cannot be used: too short", "lock.locks.a.lease-time"),
-				arguments(Kind.LOCK, "forbiddenName", "Lock 'stock' is not allowed by lock.policy.names = [a, b, order*]",
+				arguments(Kind.LOCK, "minOverMax", "its minHold, PT1M, is longer than its maxHold, PT10S",
+						"Lower minHold"),
+				arguments(Kind.LOCK, "shortLease", "its lease time cannot be used: too short",
+						"lock.locks.a.lease-time"),
+				arguments(Kind.LOCK, "forbiddenName",
+						"Lock 'stock' is not allowed by lock.policy.names = [a, b, order*]",
 						"add 'stock' to lock.policy.names"),
-				arguments(Kind.LOCK, "longLease", "A lease time of PT2H is longer than lock.policy.max-lease-time = PT1H",
+				arguments(Kind.LOCK, "longLease",
+						"A lease time of PT2H is longer than lock.policy.max-lease-time = PT1H",
 						"raise lock.policy.max-lease-time"),
 				arguments(Kind.LOCK, "longWait", "A wait time of PT2M is longer than lock.policy.max-wait-time = PT1M",
 						"raise lock.policy.max-wait-time"),
@@ -83,16 +93,22 @@ class InvalidAnnotationTests {
 				arguments(Kind.LOCK, "isStatic", "the method is static", "Make it an instance method"),
 				arguments(Kind.LOCK, "afterConstruction", "Spring calls the method directly", "ApplicationReadyEvent"),
 				arguments(Kind.LOCK, "isFinal", "the method is final", "Remove final from the method"),
-arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Write a role"),
+				arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Write a role"),
 				arguments(Kind.LEADER, "unknownPlaceholder", "Could not resolve placeholder 'absent'", "Write a role"),
 				arguments(Kind.LEADER, "skipPrimitive", "onFollower = SKIP has no result", "onFollower = THROW"),
 				arguments(Kind.LEADER, "future", "it returns Future", "Return a CompletionStage"),
-				arguments(Kind.LEADER, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread", "onLeaseLost = CANCEL"),
-				arguments(Kind.LEADER, "contradiction", "onLoss = CANCEL contradicts onLeaseLost = CONTINUE", "Remove onLoss"),
-				arguments(Kind.LEADER, "skippedFallback", "fallbackMethod = \"instead\" is never called", "onFollower = THROW"),
-				arguments(Kind.LEADER, "noFallback", "fallbackMethod = \"absent\" is not found", "followed by a NotLeaderException"),
-				arguments(Kind.LEADER, "fallbackOfOtherException", "fallbackMethod = \"refused\" is not found", "in this class"),
-				arguments(Kind.LEADER, "runOnGrantWithParameter", "runOnGrant = true has no arguments", "Remove the parameters"),
+				arguments(Kind.LEADER, "interruptPublisher", "onLeaseLost = INTERRUPT has no thread",
+						"onLeaseLost = CANCEL"),
+				arguments(Kind.LEADER, "contradiction", "onLoss = CANCEL contradicts onLeaseLost = CONTINUE",
+						"Remove onLoss"),
+				arguments(Kind.LEADER, "skippedFallback", "fallbackMethod = \"instead\" is never called",
+						"onFollower = THROW"),
+				arguments(Kind.LEADER, "noFallback", "fallbackMethod = \"absent\" is not found",
+						"followed by a NotLeaderException"),
+				arguments(Kind.LEADER, "fallbackOfOtherException", "fallbackMethod = \"refused\" is not found",
+						"in this class"),
+				arguments(Kind.LEADER, "runOnGrantWithParameter", "runOnGrant = true has no arguments",
+						"Remove the parameters"),
 				arguments(Kind.LEADER, "whenReady", "it is called while the application starts", "runOnGrant = true"),
 				arguments(Kind.LEADER, "whenStarted", "no instance leads yet", "runOnGrant = true"),
 				arguments(Kind.LEADER, "afterConstruction", "Spring calls the method directly", "runOnGrant = true"),
@@ -176,7 +192,8 @@ arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Writ
 	@Test
 	void inheritedMethodsAreRead() {
 		assertThat(Kind.LOCK.inspect(LockedBeans.SubWrong.class)).extracting(InvalidAnnotation::where)
-			.contains(LockedBeans.SubWrong.class.getName() + ".isPrivate()", LockedBeans.SubWrong.class.getName() + ".isStatic()");
+			.contains(LockedBeans.SubWrong.class.getName() + ".isPrivate()",
+					LockedBeans.SubWrong.class.getName() + ".isStatic()");
 	}
 
 	@Test
@@ -238,7 +255,8 @@ arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Writ
 
 	enum Kind {
 
-		LOCK(DistributedLock.class, LockedBeans.Wrong.class, LockedBeans.FinalClass.class, LockedBeans.HiddenTask.class),
+		LOCK(DistributedLock.class, LockedBeans.Wrong.class, LockedBeans.FinalClass.class,
+				LockedBeans.HiddenTask.class),
 
 		LEADER(LeaderOnly.class, LeaderBeans.Wrong.class, LeaderBeans.FinalType.class, LeaderBeans.HiddenType.class);
 
@@ -267,7 +285,8 @@ arguments(Kind.LEADER, "illegalRole", "role = \"my role\" cannot be used", "Writ
 			ProxyReach proxies = new ProxyReach(classProxies);
 			var inspection = (this == LOCK) ? lockInspection(proxies, hasStore) : leaderInspection(proxies, hasStore);
 			List<InvalidAnnotation> found = new ArrayList<>();
-			AnnotatedMethods.of(type, this.annotation).forEach((method) -> inspection.inspect(type, method, found::add));
+			AnnotatedMethods.of(type, this.annotation)
+				.forEach((method) -> inspection.inspect(type, method, found::add));
 			return found;
 		}
 

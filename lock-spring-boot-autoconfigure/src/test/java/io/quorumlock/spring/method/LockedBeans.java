@@ -16,7 +16,9 @@ import reactor.core.publisher.Mono;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Right and wrong uses of {@link DistributedLock}, for {@link InvalidAnnotationTests}. */
+/**
+ * Right and wrong uses of {@link DistributedLock}, for {@link InvalidAnnotationTests}.
+ */
 final class LockedBeans {
 
 	private LockedBeans() {

@@ -48,11 +48,15 @@ public final class Await {
 	 * second. Use it if asking keeps the processors busy, as rendering a page does, and
 	 * the condition does not pass quickly.
 	 */
-	public static <T extends @Nullable Object> void sparinglyUntil(String what, Supplier<T> value, Predicate<T> expected) {
+	public static <T extends @Nullable Object> void sparinglyUntil(String what, Supplier<T> value,
+			Predicate<T> expected) {
 		until(what, value, expected, LONG_PAUSE);
 	}
 
-	/** Waits like {@link #until(String, BooleanSupplier)}, but asks only ten times a second. */
+	/**
+	 * Waits like {@link #until(String, BooleanSupplier)}, but asks only ten times a
+	 * second.
+	 */
 	public static void sparinglyUntil(String what, BooleanSupplier condition) {
 		until(what, condition, LONG_PAUSE);
 	}
@@ -63,7 +67,8 @@ public final class Await {
 		}
 	}
 
-	private static <T extends @Nullable Object> void until(String what, Supplier<T> value, Predicate<T> expected, Duration pause) {
+	private static <T extends @Nullable Object> void until(String what, Supplier<T> value, Predicate<T> expected,
+			Duration pause) {
 		AtomicReference<@Nullable Object> lastSeen = new AtomicReference<>("nothing");
 		RuntimeException interruption = null;
 		try {

@@ -52,7 +52,8 @@ public final class ChildJvm implements AutoCloseable {
 	}
 
 	private static List<String> quickOptionsAnd(String... more) {
-		List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=512m", "-Dspring.backgroundpreinitializer.ignore=true"));
+		List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+				"-XX:MetaspaceSize=512m", "-Dspring.backgroundpreinitializer.ignore=true"));
 		options.addAll(List.of(more));
 		return List.copyOf(options);
 	}

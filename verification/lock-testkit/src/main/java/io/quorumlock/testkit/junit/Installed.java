@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test that needs programs on the {@code PATH}. It runs in {@code .ci/deep} and not in
- * {@code mvn verify}, and is skipped if one of the programs is missing.
+ * Marks a test that needs programs on the {@code PATH}. It runs in {@code .ci/deep} and
+ * not in {@code mvn verify}, and is skipped if one of the programs is missing.
  */
 @Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

@@ -82,13 +82,17 @@ class AreasTests {
 
 	@Test
 	void deepRunKnowsEachArea() throws IOException {
-		Matcher areas = Pattern.compile("\nareas=\\(([^)]+)\\)").matcher(Files.readString(Project.ROOT.resolve(".ci/deep")));
+		Matcher areas = Pattern.compile("\nareas=\\(([^)]+)\\)")
+			.matcher(Files.readString(Project.ROOT.resolve(".ci/deep")));
 		assertThat(areas.find()).isTrue();
-		assertThat(rows).map(Row::area).filteredOn((area) -> !area.equals(NO_AREA)).isSubsetOf(areas.group(1).split("\\s+"));
+		assertThat(rows).map(Row::area)
+			.filteredOn((area) -> !area.equals(NO_AREA))
+			.isSubsetOf(areas.group(1).split("\\s+"));
 	}
 
 	private static boolean hasTests(String source) {
-		return (TEST.matcher(source).find() || INHERITED_TESTS.matcher(source).find()) && !ABSTRACT.matcher(source).find();
+		return (TEST.matcher(source).find() || INHERITED_TESTS.matcher(source).find())
+				&& !ABSTRACT.matcher(source).find();
 	}
 
 	private static boolean isNamedAsATest(String path) {
