@@ -12,8 +12,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@link Timers} of an engine whose store brings no event loop, such as a database.
@@ -47,8 +45,6 @@ import org.slf4j.LoggerFactory;
  * the later one is woken for a task, and the watchdog once either has left.
  */
 public final class EngineLoop implements Timers, AutoCloseable {
-
-	private static final Logger logger = LoggerFactory.getLogger(EngineLoop.class);
 
 	/**
 	 * The most tasks that a thread runs in one turn. After that many, the watchdog checks
@@ -170,25 +166,13 @@ public final class EngineLoop implements Timers, AutoCloseable {
 		try {
 			Runnable task;
 			for (int i = 0; i < TASKS_IN_A_ROW && (task = this.tasks.poll()) != null; i++) {
-				run(task);
+				EngineTasks.run(task, this.watchdog);
 			}
 		}
 		finally {
 			this.turn.unlock();
 		}
 		wakeIfTasksAreLeft();
-	}
-
-	private void run(Runnable task) {
-		try {
-			task.run();
-		}
-		catch (Throwable ex) {
-			boolean cameTooLate = ex instanceof RejectedExecutionException && this.watchdog.isShutdown();
-			if (!cameTooLate) {
-				logger.error("A task of the lock engine failed unexpectedly. Please report this as a bug", ex);
-			}
-		}
 	}
 
 	private void wakeIfTasksAreLeft() {

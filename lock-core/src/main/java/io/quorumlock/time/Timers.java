@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 /**
  * Runs tasks and timers on the <em>engine thread</em>. The tasks run one at a time, and
  * only they touch the state of the protocol, so the engine counts votes without locks. A
- * task must never block, because the same thread renews all leases.
+ * task must never block, because the same thread renews all leases. A task that throws is
+ * logged, and does not affect other tasks.
  */
 public interface Timers {
 
