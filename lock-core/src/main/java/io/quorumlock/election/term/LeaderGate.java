@@ -2,6 +2,7 @@ package io.quorumlock.election.term;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -104,7 +105,12 @@ public class LeaderGate {
 	}
 
 	void callBack(Runnable callback) {
-		this.callbacks.accept(callback);
+		try {
+			this.callbacks.accept(callback);
+		}
+		catch (RejectedExecutionException ex) {
+			// The application has ended, and closing a work lease must not throw
+		}
 	}
 
 	/**

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * has the lock name and the token of the term's lease. It is held until the work closes
  * it, the work is cancelled, or the term's lease is lost. Closing it does not release the
  * role.
+ * <p>
+ * The gate learns of a loss through a callback, which may be late. A work lease therefore
+ * looks at the term's lease itself before it ends or says why it has ended.
  */
 final class WorkLease implements Lease {
 
@@ -27,9 +30,8 @@ final class WorkLease implements Lease {
 
 	private final List<Runnable> callbacks = new ArrayList<>(1);
 
-	private volatile boolean cancelled;
-
-	private volatile boolean released;
+	/** Changes only once, under the monitor of {@link #callbacks}. */
+	private volatile State state = State.HELD;
 
 	WorkLease(LeaderGate gate, int number) {
 		this.gate = gate;
@@ -53,18 +55,23 @@ final class WorkLease implements Lease {
 
 	@Override
 	public boolean isHeld() {
-		return !this.released && !this.cancelled && this.gate.lease().isHeld();
+		return this.state == State.HELD && this.gate.lease().isHeld();
 	}
 
 	@Override
 	public void ensureHeld() {
-		if (this.released) {
+		if (isHeld()) {
+			return;
+		}
+		// If this lease has not ended yet, the term's lease has
+		end(State.LOST);
+		if (this.state == State.RELEASED) {
 			throw lost("was released");
 		}
-		this.gate.lease().ensureHeld();
-		if (this.cancelled) {
+		if (this.state == State.REVOKED) {
 			throw lost("was revoked, as the work outlasted the drain timeout");
 		}
+		this.gate.lease().ensureHeld();
 	}
 
 	private LeaseLostException lost(String phrase) {
@@ -74,7 +81,10 @@ final class WorkLease implements Lease {
 	@Override
 	public void onLost(Runnable callback) {
 		synchronized (this.callbacks) {
-			if (!this.cancelled) {
+			if (this.state == State.RELEASED) {
+				return;
+			}
+			if (this.state == State.HELD) {
 				this.callbacks.add(callback);
 				return;
 			}
@@ -84,10 +94,17 @@ final class WorkLease implements Lease {
 
 	/** Cancels the work, because the term's lease is lost or about to be given up. */
 	void cancel() {
+		end(this.gate.lease().isHeld() ? State.REVOKED : State.LOST);
+	}
+
+	private void end(State how) {
 		List<Runnable> due;
 		synchronized (this.callbacks) {
-			this.cancelled = true;
-			due = List.copyOf(this.callbacks);
+			if (this.state != State.HELD) {
+				return;
+			}
+			this.state = how;
+			due = (how == State.RELEASED) ? List.of() : List.copyOf(this.callbacks);
 			this.callbacks.clear();
 		}
 		due.forEach(this.gate::callBack);
@@ -113,7 +130,7 @@ final class WorkLease implements Lease {
 
 	@Override
 	public void close() {
-		this.released = true;
+		end(this.gate.lease().isHeld() ? State.RELEASED : State.LOST);
 		this.gate.returned(this);
 	}
 
@@ -134,6 +151,12 @@ final class WorkLease implements Lease {
 	@Override
 	public String toString() {
 		return "WorkLease[" + this.gate.lease() + "]";
+	}
+
+	private enum State {
+
+		HELD, RELEASED, REVOKED, LOST
+
 	}
 
 }
