@@ -65,6 +65,8 @@ class CounterApplication {
 
 	static final String FAILED = "failed";
 
+	static final String PACKAGE = "io/quorumlock/";
+
 	/** What is logged must not come between the reports. */
 	private static final PrintStream reports = System.out;
 
@@ -115,6 +117,18 @@ class CounterApplication {
 					else if (words[0].equals("documents")) {
 						answer = context.getBean(Documents.class).answer(List.of(words).subList(1, words.length));
 					}
+					else if (words[0].equals("shipping")) {
+						answer = context.getBean(Shipping.class).answer(words[1]);
+					}
+					else if (words[0].equals("vault")) {
+						answer = context.getBean(Vault.class).answer(words[1]);
+					}
+					else if (words[0].equals("code-sources")) {
+						answer = ClassLoader.getSystemClassLoader()
+							.resources(PACKAGE)
+							.map(Object::toString)
+							.collect(Collectors.joining(" "));
+					}
 					else {
 						context.getBean(CounterApplication.class).run(words, number);
 					}
@@ -155,6 +169,12 @@ class CounterApplication {
 		}
 		if (List.of(properties).contains(Documents.ARGUMENT)) {
 			application.sources(Documents.class);
+		}
+		if (List.of(properties).contains(Shipping.ARGUMENT)) {
+			application.sources(Shipping.class);
+		}
+		if (List.of(properties).contains(Vault.ARGUMENT)) {
+			application.sources(Vault.class);
 		}
 		return application
 			.sources(Configurations.getClasses(AutoConfigurations.of(configurations.toArray(Class[]::new)),

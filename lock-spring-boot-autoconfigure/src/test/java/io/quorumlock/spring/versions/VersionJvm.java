@@ -1,6 +1,7 @@
 package io.quorumlock.spring.versions;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
-import io.quorumlock.LockManager;
-import io.quorumlock.jdbc.JdbcLocks;
-import io.quorumlock.redis.RedisLocks;
-import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.Project;
@@ -92,18 +89,27 @@ final class VersionJvm implements AutoCloseable {
 		return Path.of(output.get(output.size() - 1));
 	}
 
-	/** The class path without our modules. */
+	/** The class path without our modules, except for these tests and the test kit. */
 	private static String dependencies() {
-		List<Path> modules = Stream
-			.of(LockManager.class, RedisLocks.class, JdbcLocks.class, LockAutoConfiguration.class)
-			.map(VersionJvm::location)
-			.toList();
+		List<Path> tests = List.of(location(CounterApplication.class), location(Await.class));
 		return Arrays.stream(System.getProperty("java.class.path").split(":"))
-			.filter((entry) -> !modules.contains(Path.of(entry)))
+			.filter((entry) -> tests.contains(Path.of(entry)) || !hasOurClasses(Path.of(entry)))
 			.collect(Collectors.joining(":"));
 	}
 
-	private static Path location(Class<?> type) {
+	private static boolean hasOurClasses(Path entry) {
+		if (!entry.toString().endsWith(".jar")) {
+			return Files.isDirectory(entry.resolve(CounterApplication.PACKAGE));
+		}
+		try (ZipFile jar = new ZipFile(entry.toFile())) {
+			return jar.getEntry(CounterApplication.PACKAGE) != null;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	static Path location(Class<?> type) {
 		try {
 			return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
 		}
@@ -141,6 +147,17 @@ final class VersionJvm implements AutoCloseable {
 			assertThat(answer).isNotEqualTo(CounterApplication.DONE);
 			return answer.contains(reason);
 		});
+	}
+
+	/** Freezes the process while something happens. */
+	void pauseDuring(Runnable action) {
+		this.jvm.pause();
+		try {
+			action.run();
+		}
+		finally {
+			this.jvm.resume();
+		}
 	}
 
 	/** Ends the instance without a chance to release anything. */
