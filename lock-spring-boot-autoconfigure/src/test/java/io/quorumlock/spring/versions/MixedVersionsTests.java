@@ -1,6 +1,7 @@
 package io.quorumlock.spring.versions;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.versions.Store.Product;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
@@ -25,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -39,11 +41,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 @OpenEnded
-@Installed({ "mariadbd", "mysqld" })
+@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 @Tag("once")
 class MixedVersionsTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
+
+	/** Longer than the two seconds before which no quarantine is lifted. */
+	private static final Duration TIME_FOR_A_LIFT = Duration.ofSeconds(3);
 
 	private static final Map<String, VersionJvm> releases = new HashMap<>();
 
@@ -72,13 +77,29 @@ class MixedVersionsTests {
 		stores.values().forEach(Store::close);
 	}
 
-	/** Version 0.2 needs a function that MySQL 9.6 no longer has. */
 	static List<Arguments> pairs() {
-		return Stream.of("0.2", "0.3")
+		return pairsOf("0.2", "0.3", "0.4");
+	}
+
+	static List<Arguments> pairsWithItems() {
+		return pairsOf("0.3", "0.4");
+	}
+
+	private static List<Arguments> pairsOf(String... versions) {
+		return Stream.of(versions)
 			.flatMap((release) -> Stream.of(Product.values())
-				.filter((product) -> !(release.equals("0.2") && product == Product.MYSQL))
+				.filter((product) -> product.worksWith(release))
 				.map((product) -> Arguments.of(release, product)))
 			.toList();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4" })
+	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
+		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
+			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
+		assertThat(sources).containsOnly(VersionJvm.jar(release).toRealPath(),
+				VersionJvm.location(CounterApplication.class), VersionJvm.location(Await.class));
 	}
 
 	@ParameterizedTest
@@ -119,10 +140,10 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
-	void version03AndPresentShareItemsPausesHistoryAndPermits(Product product) throws Exception {
+	@MethodSource("pairsWithItems")
+	void releasedAndPresentShareItemsPausesHistoryAndPermits(String release, Product product) throws Exception {
 		for (boolean releasedFirst : List.of(true, false)) {
-			use("0.3", product, releasedFirst ? "update" : "downgrade");
+			use(release, product, releasedFirst ? "update" : "downgrade");
 			this.properties.add(Catalog.ARGUMENT);
 			start(this.released);
 			start(present);
@@ -166,7 +187,63 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD" })
+	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
+		use(release, product, "steps");
+		this.properties.add(Shipping.ARGUMENT);
+		start(present);
+		present.run("shipping fail");
+		start(this.released);
+		assertThat(this.released.ask("shipping progress")).isEqualTo(Shipping.FAILED_ROUND);
+		present.run("stop");
+		this.released.run("shipping repeat");
+		assertThat(this.released.ask("shipping work")).isEqualTo("[send piano]");
+		this.released.run("stop");
+	}
+
+	/**
+	 * The restart guard is an hour, so only a roll call can end the quarantine in time.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "0.4, REDIS, true", "0.4, REDIS, false", "0.4, POSTGRESQL, true", "0.4, POSTGRESQL, false" })
+	void rollCallWaitsForTheOtherVersionAndKeepsItsLock(String release, Product product, boolean releasedHolds)
+			throws Exception {
+		VersionJvm holder = releasedHolds ? jvmOf(release) : present;
+		VersionJvm other = releasedHolds ? present : jvmOf(release);
+		try (Store store = Store.startSealable(product)) {
+			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
+			for (VersionJvm version : List.of(other, holder)) {
+				start(version);
+				version.run("vault await-known");
+			}
+			long token = Long.parseLong(holder.ask("vault acquire"));
+			holder.pauseDuring(() -> {
+				store.loseData();
+				assertQuarantineLasts(other, "the roll call is waiting for " + id(holder));
+			});
+			Await.sparinglyUntil("the quarantine is lifted", () -> other.ask("vault health").equals(Vault.VOTING));
+			other.run("take");
+			assertThat(other.ask("vault try")).as("a second holder").isEqualTo("refused");
+			holder.run("vault ensure-held");
+			holder.run("vault release");
+			assertThat(Long.parseLong(other.ask("vault acquire"))).isGreaterThan(token);
+			other.run("vault release");
+			holder.run("stop");
+			other.run("stop");
+		}
+	}
+
+	private static void assertQuarantineLasts(VersionJvm version, String reason) {
+		Await.sparinglyUntil(reason, () -> version.ask("vault health").endsWith(reason));
+		long begin = System.nanoTime();
+		Await.sparinglyUntil("a lift would have come", () -> {
+			assertThat(version.ask("vault health")).isNotEqualTo(Vault.VOTING);
+			return System.nanoTime() - begin > TIME_FOR_A_LIFT.toNanos();
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS" })
 	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
 		use(release, product, "arrays");
 		this.properties.add(Documents.ARGUMENT);
@@ -233,17 +310,21 @@ class MixedVersionsTests {
 		this.released.run("stop");
 	}
 
-	/** Begins with nothing stored. */
-	private void use(String release, Product product, String test) throws IOException, InterruptedException {
+	private static VersionJvm jvmOf(String release) throws IOException, InterruptedException {
 		if (!releases.containsKey(release)) {
 			releases.put(release, ledger.released(release));
 		}
-		this.released = releases.get(release);
+		return releases.get(release);
+	}
+
+	/** Begins with nothing stored. */
+	private void use(String release, Product product, String test) throws IOException, InterruptedException {
+		this.released = jvmOf(release);
 		this.name = release + " on " + product + ", " + test;
 		String namespace = test + release.replace('.', '_');
 		this.properties = stores.computeIfAbsent(product, (each) -> Store.start(each, 3))
-			.arguments("--lock.namespace=" + namespace, "--lock.jdbc.table-prefix=" + namespace + "_",
-					"--lock.retry.max-interval=20ms", "--lock.leader.retry-interval=100ms");
+			.arguments("--lock.namespace=" + namespace, product.separate(namespace), "--lock.retry.max-interval=20ms",
+					"--lock.leader.retry-interval=100ms");
 		ledger.reset();
 	}
 

@@ -4,13 +4,19 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.lettuce.core.RedisClient;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FreePorts;
+import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.SharedDatabases;
 import org.h2.tools.Server;
 
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -38,7 +44,30 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 			case H2 -> h2();
 			case MARIADB -> shared(product, SharedDatabases.mariaDb());
 			case MYSQL -> shared(product, SharedDatabases.mySql());
+			case MONGODB -> {
+				MongoServer mongo = MongoServer.start();
+				yield new Store(product, mongo.uri(),
+						List.of("--lock.nodes=" + mongo.uri() + "/" + MongoState.DATABASE), mongo::close);
+			}
+			case ETCD -> {
+				EtcdServer etcd = EtcdServer.start();
+				yield new Store(product, etcd.uri().toString(), List.of("--lock.nodes=etcd://127.0.0.1:" + etcd.port()),
+						etcd::close);
+			}
 		};
+	}
+
+	/**
+	 * Provides an empty store of one server, which the first instance seals if the
+	 * product has a roll call.
+	 */
+	static Store startSealable(Product product) {
+		if (product != Product.REDIS) {
+			return start(product, 1);
+		}
+		RedisQuorum redis = RedisQuorum.shared(1);
+		redis.servers().forEach(RedisServer::letVoteWithRollCall);
+		return redis(redis);
 	}
 
 	private static Store redis(RedisQuorum redis) {
@@ -86,8 +115,31 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 		return List.of(Patience.properties()).stream().map((property) -> "--" + property).toList();
 	}
 
-	boolean isRedis() {
-		return this.product == Product.REDIS;
+	/**
+	 * Lets Redis or PostgreSQL lose its locks, its sessions and the entries of its roll
+	 * call.
+	 */
+	void loseData() {
+		if (this.product == Product.REDIS) {
+			try (RedisClient client = RedisClient.create(this.url)) {
+				client.connect().sync().flushall();
+			}
+		}
+		else {
+			Await.until("the tables are emptied", this::tryToTruncate);
+		}
+	}
+
+	private boolean tryToTruncate() {
+		try {
+			new JdbcTemplate(new DriverManagerDataSource(this.url))
+				.execute("truncate lock_name, lock_session, lock_node");
+			return true;
+		}
+		catch (PessimisticLockingFailureException ex) {
+			// An instance has locked the tables in another order
+			return false;
+		}
 	}
 
 	@Override
@@ -98,7 +150,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 	enum Product {
 
 		REDIS("Redis", null), POSTGRESQL("PostgreSQL", "postgresql"), H2("H2", "h2"), MARIADB("MariaDB", "mysql"),
-		MYSQL("MySQL", "mysql");
+		MYSQL("MySQL", "mysql"), MONGODB("MongoDB", null), ETCD("etcd", null);
 
 		private final String title;
 
@@ -109,7 +161,34 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 			this.dialect = dialect;
 		}
 
-		/** Returns what the names of its SQL scripts end with. */
+		boolean worksWith(String release) {
+			return switch (this) {
+				// Version 0.2 needs a function that MySQL 9.6 no longer has
+				case MYSQL -> !release.equals("0.2");
+				case MONGODB, ETCD -> !List.of("0.2", "0.3").contains(release);
+				default -> true;
+			};
+		}
+
+		/**
+		 * Returns the argument that gives a test tables, a collection or keys of its own.
+		 */
+		String separate(String name) {
+			return switch (this) {
+				case MONGODB -> "--lock.mongodb.collection=" + name;
+				case ETCD -> "--lock.etcd.prefix=" + name + "/";
+				default -> "--lock.jdbc.table-prefix=" + name + "_";
+			};
+		}
+
+		boolean hasRollCall() {
+			return this == REDIS || this == POSTGRESQL;
+		}
+
+		/**
+		 * Returns what the names of its SQL scripts end with, or {@code null} if it has
+		 * none.
+		 */
 		String dialect() {
 			return this.dialect;
 		}

@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -16,8 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
@@ -26,17 +29,27 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.spring.versions.Store.Product;
 
 /**
- * All that a version has stored, as text: commands for Redis, or a script for a database
- * with the tables of that version. A store has absolute times, and the text begins with
- * the time at which it was recorded. When it is loaded, all times move along, so that a
- * lease that was held then is held now.
+ * All that a version has stored, as text: commands for Redis, the records of MongoDB or
+ * etcd, or a script for a database with the tables of that version. A store has absolute
+ * times, and the text begins with the time at which it was recorded. When it is loaded,
+ * all times move along, so that a lease that was held then is held now.
  */
 final class StoredState {
 
+	/**
+	 * How old a record appears when it is loaded. The roll of the killed instance has run
+	 * out by then, so the next instance need not wait for its confirmation.
+	 */
+	private static final Duration AGE = Duration.ofMinutes(1);
+
 	private static final String BEGINNING = "-- Recorded at ";
 
-	/** Micro- or milliseconds since the epoch, between 2017 and 2033. */
-	private static final Pattern TIME = Pattern.compile("(?<![0-9a-f])1[5-9]\\d{11}(\\d{3})?(?![0-9a-f])");
+	/**
+	 * Micro- or milliseconds since the epoch, between 2017 and 2033. They may follow a
+	 * URL-encoded tab, or the zero with which version 0.4 marks a member in Redis.
+	 */
+	private static final Pattern TIME = Pattern
+		.compile("(?:(?<![0-9a-f])|(?<=%09|\t0))1[5-9]\\d{11}(\\d{3})?(?![0-9a-f])");
 
 	private static final List<String> TABLES = List.of("lock_name", "lock_session", "lock_node", "lock_usage",
 			"lock_fence", "lock_instance");
@@ -56,7 +69,12 @@ final class StoredState {
 	 * @param jar the jar of that version, with its scripts
 	 */
 	static String record(Store store, String release, Path jar) throws IOException, SQLException {
-		String state = store.isRedis() ? recordKeys(store) : script(scripts(store, release), jar) + recordRows(store);
+		String state = switch (store.product()) {
+			case REDIS -> recordKeys(store);
+			case MONGODB -> MongoState.record(store);
+			case ETCD -> new EtcdState(store).record();
+			default -> script(scripts(store, release), jar) + recordRows(store);
+		};
 		return BEGINNING + micros() + "\n" + state;
 	}
 
@@ -66,15 +84,27 @@ final class StoredState {
 			for (String key : new TreeSet<>(redis.keys("*"))) {
 				if (redis.type(key).equals("hash")) {
 					new TreeMap<>(redis.hgetall(key))
-						.forEach((field, value) -> commands.append("HSET\t%s\t%s\t%s%n".formatted(key, field, value)));
+						.forEach((field, value) -> commands.append(line("HSET", key, field, value)));
 				}
 				else {
-					commands.append("SET\t%s\t%s%n".formatted(key, redis.get(key)));
+					commands.append(line("SET", key, redis.get(key)));
 				}
 			}
 			ids(redis).forEach((name, id) -> replace(commands, id, name));
 		});
 		return commands.toString();
+	}
+
+	/** Joins words with tabs, and escapes the tabs and line breaks within them. */
+	static String line(String... words) {
+		return Stream.of(words)
+			.map((word) -> word.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n"))
+			.collect(Collectors.joining("\t", "", "\n"));
+	}
+
+	/** Returns the words that {@link #line} has joined. */
+	static String[] words(String line) {
+		return Stream.of(line.split("\t", -1)).map(String::translateEscapes).toArray(String[]::new);
 	}
 
 	private static void replace(StringBuilder text, String former, String next) {
@@ -107,10 +137,10 @@ final class StoredState {
 
 	/**
 	 * Returns the names of the scripts with which an administrator creates the tables of
-	 * a release. Redis has none.
+	 * a release. Only SQL databases have them.
 	 */
 	static List<String> scripts(Store store, String release) {
-		if (store.isRedis()) {
+		if (store.product().dialect() == null) {
 			return List.of();
 		}
 		String dialect = store.product().dialect();
@@ -126,23 +156,25 @@ final class StoredState {
 			for (String table : TABLES) {
 				// The script has added the row for the tables themselves
 				String others = table.equals("lock_instance") ? " where instance <> 'tables'" : "";
-				try (ResultSet rows = statement.executeQuery("select * from " + table + others)) {
+				try (ResultSet rows = statement.executeQuery(
+						"select " + RecordedMark.columns(store.product(), table) + " from " + table + others)) {
 					while (rows.next()) {
 						script.append(insert(store, table, rows));
 					}
 				}
 			}
 		}
+		RecordedMark.place(store).ifPresent((place) -> replace(script, place, RecordedMark.PLACE));
 		return script.toString();
 	}
 
 	private static String insert(Store store, String table, ResultSet row) throws SQLException {
-		Map<String, String> expressions = RecordedMark.expressions(store.product(), table, row.getString(1));
+		Map<String, String> expressions = RecordedMark.expressions(store.product(), table, row);
 		List<String> columns = new ArrayList<>();
 		List<String> values = new ArrayList<>();
 		for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
 			String value = row.getString(i);
-			if (value != null) {
+			if (value != null && !row.getMetaData().getColumnName(i).equals(RecordedMark.WRITER)) {
 				String column = row.getMetaData().getColumnName(i).toLowerCase(Locale.ROOT);
 				String quoted = "'" + (store.product().dialect().equals("mysql") ? value.replace("\\", "\\\\") : value)
 						+ "'";
@@ -159,18 +191,26 @@ final class StoredState {
 	 */
 	static void load(Store store, String recorded) throws SQLException {
 		long recordedAt = Long.parseLong(recorded.substring(BEGINNING.length(), recorded.indexOf('\n')));
-		long passed = micros() - recordedAt;
-		String state = TIME.matcher(recorded).replaceAll((time) -> {
+		long passed = micros() - recordedAt - TimeUnit.MICROSECONDS.convert(AGE);
+		String state = TIME.matcher(recorded.substring(recorded.indexOf('\n') + 1)).replaceAll((time) -> {
 			boolean isMicros = time.group(1) != null;
 			return Long.toString(Long.parseLong(time.group()) + (isMicros ? passed : passed / 1000));
 		});
-		if (store.isRedis()) {
-			onRedis(store, (redis) -> state.lines().skip(1).forEach((line) -> loadKey(redis, line)));
-			return;
+		switch (store.product()) {
+			case REDIS -> onRedis(store, (redis) -> state.lines().forEach((line) -> loadKey(redis, line)));
+			case MONGODB -> MongoState.load(store, state);
+			case ETCD -> new EtcdState(store).load(state);
+			default -> loadRows(store, state);
 		}
+	}
+
+	private static void loadRows(Store store, String state) throws SQLException {
+		String script = RecordedMark.place(store)
+			.map((place) -> state.replace(RecordedMark.PLACE, place))
+			.orElse(state);
 		try (Connection connection = DriverManager.getConnection(store.url());
 				Statement statement = connection.createStatement()) {
-			for (String each : state.split(";\n")) {
+			for (String each : script.split(";\n")) {
 				statement.execute(each);
 			}
 		}
@@ -181,7 +221,7 @@ final class StoredState {
 		for (Map.Entry<String, String> id : ids(redis).entrySet()) {
 			line = line.replace(id.getKey(), id.getValue());
 		}
-		String[] words = line.split("\t");
+		String[] words = words(line);
 		if (words[0].equals("HSET")) {
 			redis.hset(words[1], words[2], words[3]);
 		}

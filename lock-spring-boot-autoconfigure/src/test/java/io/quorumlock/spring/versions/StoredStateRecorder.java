@@ -13,22 +13,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Records what the last release stores, for {@link StoredStateTests}. It runs only when
- * it is named with {@code -Dtest}, and needs MariaDB and MySQL on the {@code PATH}.
+ * it is named with {@code -Dtest}, and needs MariaDB, MySQL, MongoDB and etcd on the
+ * {@code PATH}.
  */
 @RealTime
 class StoredStateRecorder {
 
-	private static final String RELEASE = "0.3";
+	private static final String RELEASE = "0.4";
 
 	@ParameterizedTest
 	@EnumSource
 	void record(Product product, @TempDir Path folder) throws Exception {
-		try (Store store = Store.start(product, 1);
+		try (Store store = Store.startSealable(product);
 				VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"),
 						CounterApplication.Job.RUN::equals)) {
-			release.run("start " + String.join(" ",
-					store.arguments("--lock.namespace=shop", "--lock.instance-id=released", Catalog.ARGUMENT)));
+			// An earlier deployment pauses a job, which then never runs on its new
+			// schedule
+			release.run("start " + String.join(" ", store.arguments("--lock.namespace=shop",
+					"--lock.instance-id=earlier", Shipping.ARGUMENT, "--tracking.cron=@yearly")));
+			release.run("shipping pause-tracking");
+			release.run("start " + String.join(" ", store.arguments("--lock.namespace=shop",
+					"--lock.instance-id=released", Catalog.ARGUMENT, Shipping.ARGUMENT)));
 			release.run("catalog refresh 2 apple pear");
+			release.run("shipping fail");
 			release.run("catalog export");
 			release.run("catalog pause");
 			assertThat(release.ask("catalog permit")).isEqualTo("granted");

@@ -3,6 +3,7 @@ package io.quorumlock.spring.versions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -67,6 +68,35 @@ class StoredStateTests {
 		whatAReleaseStoredIsKnown(release, product);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2" })
+	void schedulesRoundsAndTheRollAreKnownToo(String release, Product product) throws Exception {
+		try (Store store = Store.start(product, 1)) {
+			load(store, release);
+			// This comes first, so that only the release has saved jobs under their ids
+			assertJobsSurviveARefactoring(store, release);
+			List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
+					"--lock.jdbc.initialize-schema=never", Catalog.ARGUMENT, Shipping.ARGUMENT, Vault.ARGUMENT);
+			try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
+				assertMarkLetsTheStoreVote(context);
+				assertLocksAndSavedRuns(context);
+				assertJobsAndPermits(context);
+				assertScheduleCountsFromTheStartOfTheRelease(context);
+				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
+				if (product.hasRollCall()) {
+					assertRollCallWaitsForTheRelease(store, context);
+				}
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD" })
+	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
+	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
+		schedulesRoundsAndTheRollAreKnownToo(release, product);
+	}
+
 	private static void load(Store store, String release) throws Exception {
 		String recorded = read(StoredState.resource(release, store.product()));
 		for (String script : StoredState.scripts(store, release)) {
@@ -80,10 +110,12 @@ class StoredStateTests {
 	}
 
 	private static void assertMarkLetsTheStoreVote(ConfigurableApplicationContext context) {
-		LockManager locks = context.getBean(LockManager.class);
-		Supplier<NodeHealth> health = () -> locks.health().toCompletableFuture().join().nodes().get(0);
-		Await.until("the store answers", () -> health.get().up());
-		assertThat(health.get()).matches(NodeHealth::voting);
+		Await.until("the store answers", () -> health(context).up());
+		assertThat(health(context)).matches(NodeHealth::voting);
+	}
+
+	private static NodeHealth health(ConfigurableApplicationContext context) {
+		return context.getBean(LockManager.class).health().toCompletableFuture().join().nodes().get(0);
 	}
 
 	private static void assertLocksAndSavedRuns(ConfigurableApplicationContext context) throws InterruptedException {
@@ -112,6 +144,35 @@ class StoredStateTests {
 	}
 
 	/**
+	 * The job is due every second but has never run, so only the saved schedule says
+	 * which time it missed first.
+	 */
+	private static void assertScheduleCountsFromTheStartOfTheRelease(ConfigurableApplicationContext context) {
+		JobCoordinator jobs = context.getBean(JobCoordinator.class);
+		Instant exportedAt = jobs.readStatus(Catalog.EXPORT).join().last().startedAt();
+		Supplier<Instant> next = () -> jobs.readStatus(Shipping.TRACKING).join().next();
+		Await.until("the saved schedule is in force", () -> next.get().isBefore(exportedAt.plusSeconds(1)));
+		assertThat(next.get()).isAfter(exportedAt.minus(Duration.ofMinutes(1)));
+	}
+
+	private static void assertOnlyTheFailedStepIsRepeated(Shipping shipping) {
+		assertThat(shipping.answer("progress")).isEqualTo(Shipping.FAILED_ROUND);
+		shipping.answer("repeat");
+		assertThat(shipping.answer("work")).isEqualTo("[send piano]");
+	}
+
+	/**
+	 * There is a roll call only under a seal, and it knows the release only by its entry.
+	 */
+	private static void assertRollCallWaitsForTheRelease(Store store, ConfigurableApplicationContext context)
+			throws InterruptedException {
+		context.getBean(Vault.class).answer("await-known");
+		store.loseData();
+		Await.until("the roll call waits for the release",
+				() -> health(context).detail().endsWith("the roll call is waiting for released"));
+	}
+
+	/**
 	 * Starts the next deployment, in which the classes have other names. None of the jobs
 	 * has run since the upgrade.
 	 */
@@ -120,6 +181,7 @@ class StoredStateTests {
 				"--lock.jdbc.initialize-schema=never");
 		try (ConfigurableApplicationContext context = CounterApplication.start(RefactoredApplication.class,
 				arguments.toArray(String[]::new))) {
+			assertMarkLetsTheStoreVote(context);
 			Function<String, JobStatus> status = (job) -> context.getBean(JobCoordinator.class).readStatus(job).join();
 			TickingScheduler scheduler = context.getBean(TickingScheduler.class);
 			Await.until("the last run was carried over", () -> status.apply("everyHour").last() != null);
