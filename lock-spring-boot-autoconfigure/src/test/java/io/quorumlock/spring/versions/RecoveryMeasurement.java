@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Measures how long three instances with the default settings get no lock after their
  * store has lost data. They add to one number without a fence, and no addition may be
  * lost. The times are printed and not asserted, because they depend on the machine. This
- * class takes about ten minutes, and runs only if {@code -Dtest} names it.
+ * class takes about a quarter of an hour, and runs only if {@code -Dtest} names it.
  */
 @RealTime
 class RecoveryMeasurement {
@@ -168,7 +168,7 @@ class RecoveryMeasurement {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.2", "0.3" })
+	@ValueSource(strings = { "0.2", "0.3", "0.4" })
 	void olderInstanceRunsBeside(String release) throws Exception {
 		try (VersionJvm older = ledger.released(release)) {
 			List<VersionJvm> mixed = List.of(older, present.get(0), present.get(1));
@@ -184,7 +184,7 @@ class RecoveryMeasurement {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.2", "0.3" })
+	@ValueSource(strings = { "0.2", "0.3", "0.4" })
 	void olderInstanceJoinsASealedStore(String release) throws Exception {
 		try (VersionJvm older = ledger.released(release)) {
 			try (RedisServer redis = redis()) {
