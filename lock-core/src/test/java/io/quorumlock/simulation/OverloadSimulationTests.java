@@ -23,8 +23,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * runs variants with one rule left out, which must be detected. {@code -Doverloads} sets
  * the number of mixed histories, {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class OverloadSimulationTests {
 

@@ -15,8 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the roll call through histories with faults, and with one rule left out at a time.
  * {@code -Droll-calls} sets the number of histories, and {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class RollCallSimulationTests {
 

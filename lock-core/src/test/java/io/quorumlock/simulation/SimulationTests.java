@@ -25,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * rule left out, which must be detected. {@code -Dhistories} sets the number of
  * histories, {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class SimulationTests {
 

@@ -23,7 +23,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,7 +43,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 @OpenEnded
-@Tag("once")
 class BothLocksTests {
 
 	/** How many scheduled times in a row must have had exactly one run. */

@@ -29,7 +29,6 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
@@ -67,7 +66,6 @@ class SchedulerLockOnceTests {
 	/** A stall of the machine may merge runs, but must never repeat one. */
 	@Test
 	@RealTime
-	@Tag("once")
 	void methodRunsOnceEachTimeItIsDue() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			start(EverySecond.class);
@@ -126,7 +124,6 @@ class SchedulerLockOnceTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void runOfAnInstanceThatLosesItsLeaseIsRepeatedByAnother() throws Exception {
 		Lasting.mayEnd = new CountDownLatch(1);
 		ConfigurableApplicationContext first = start(List.of("--lock.lease-time=3s", "--lock.node-timeout=400ms"),

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
-@Tag("once")
 @Tag("slow")
 class ShedLockOnDatabaseTests {
 

@@ -186,7 +186,6 @@ class ShedLockOnRedisTests {
 	@ParameterizedTest
 	@CsvSource({ "PT1H, PT0.5S, true", "PT0.5S, PT0S, false" })
 	@RealTime
-	@Tag("once")
 	void lockIsFreeOnlyAfterItsLeastOrMostHold(Duration most, Duration least, boolean unlocks) {
 		long start = System.nanoTime();
 		SimpleLock lock = lock(this.one, most, least).orElseThrow();
@@ -199,7 +198,6 @@ class ShedLockOnRedisTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void extendedLockOutlivesItsFirstMostHold() {
 		Scenario.repeatUntil("a lock is extended before it ends", () -> {
 			long start = System.nanoTime();
@@ -216,7 +214,6 @@ class ShedLockOnRedisTests {
 	}
 
 	@Test
-	@Tag("once")
 	@Tag("slow")
 	void manyThreadsOfTwoApplicationsCountWithoutLosingOne() throws Exception {
 		int[] counter = { 0 };

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Work passes a {@link LeaderGate} while the term ends. */
-@Tag("once")
 @Tag("slow")
+@Tag("gate")
 class LeaderGateInterleavingTests {
 
 	@Test

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
  * together. Watchdog, sessions, grants and votes are confined to the engine's thread, so
  * there is nothing to check in them; public, as Lincheck requires.
  */
-@Tag("once")
 @Tag("slow")
 public class LeaseStateLincheckTests {
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several threads end a {@link QuorumLease}, or hand it to the next caller. */
-@Tag("once")
 @Tag("slow")
+@Tag("gate")
 class QuorumLeaseInterleavingTests {
 
 	@Test

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Callers enter and leave a {@link LockQueue} while its lock changes hands. */
-@Tag("once")
 @Tag("slow")
+@Tag("gate")
 class LockQueueInterleavingTests {
 
 	private static final Duration RETAIN = Duration.ofMillis(77);

@@ -23,7 +23,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
@@ -45,7 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 @OpenEnded
-@Tag("once")
 class LoadTests {
 
 	private static final Duration LONGEST_SCRAPE = Duration.ofMillis(50);

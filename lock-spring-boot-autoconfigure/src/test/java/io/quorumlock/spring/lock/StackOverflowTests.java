@@ -14,7 +14,6 @@ import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The stack ends at every possible line, also during the first locks of a process.
  */
 @RealTime
-@Tag("once")
 class StackOverflowTests {
 
 	@ParameterizedTest

@@ -18,7 +18,6 @@ import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -116,7 +115,6 @@ class OperationsFilesTests {
 
 	@Test
 	@Installed("promtool")
-	@Tag("once")
 	void rulesDoWhatTheirTestsSay() throws IOException, InterruptedException {
 
 		Process process = new ProcessBuilder(Programs.find("promtool").orElseThrow().toString(), "test", "rules",

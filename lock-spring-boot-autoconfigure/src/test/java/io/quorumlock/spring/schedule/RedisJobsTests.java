@@ -24,7 +24,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -93,7 +92,6 @@ class RedisJobsTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void eachScheduledTimeBelongsToOneRun() {
 		for (int i = 0; i < 3; i++) {
 			start(EverySecond.class);
@@ -114,7 +112,6 @@ class RedisJobsTests {
 	 */
 	@Test
 	@RealTime
-	@Tag("once")
 	void costOfAnItemBesideThatOfALock() {
 		boolean measured = System.getProperty("load") != null;
 		int items = measured ? 1000 : 20;

@@ -13,7 +13,6 @@ import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,7 +116,6 @@ class SchedulerSettingsTests {
 	/** Each kind of work has an instance of its own, so that it alone holds it up. */
 	@Test
 	@RealTime
-	@Tag("once")
 	void shutdownWaitsForEachKindOfWork() throws InterruptedException {
 		Map<String, Instance> locked = Map.of("first", startBlocked(Hourly.class, "first"), "second",
 				startBlocked(Hourly.class, "second"), "rare", startBlocked(Hourly.class, "rare"), "item",

@@ -12,7 +12,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * before they read, before they write, or before they commit. {@code -Dpauses=1000} stops
  * more holders.
  */
-@Tag("once")
 @RealTime
 @OpenEnded
 class PausedHolderTests {

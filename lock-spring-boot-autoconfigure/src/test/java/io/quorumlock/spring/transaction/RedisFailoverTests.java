@@ -29,7 +29,6 @@ import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,7 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A replica takes over while the former master still serves one of two instances: the
  * worst that a failover can do. Both work all the time.
  */
-@Tag("once")
 @RealTime
 class RedisFailoverTests {
 

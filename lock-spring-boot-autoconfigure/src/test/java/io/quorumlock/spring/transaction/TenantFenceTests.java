@@ -17,12 +17,10 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;
-import io.quorumlock.testkit.Programs;
+import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -97,7 +95,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void holdersMeetAtOneRowWhateverTheirTenants(String product) {
 		use(product);
 		pay(this.database.shared(), 1);
@@ -110,7 +107,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void tableOfATenantIsUsedTooAsByTheLastRelease(String product) throws SQLException {
 		use(product);
 		this.database.addFenceTable(this.acme);
@@ -129,7 +125,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("servers")
-	@Tag("once")
 	void usualTransactionDoesNotLookForTheTable(String product) {
 		use(product);
 		boolean isPostgres = product.equals("postgresql");
@@ -146,7 +141,6 @@ class TenantFenceTests {
 	/** Looking for the table must not fix the snapshot before the wait. */
 	@ParameterizedTest
 	@MethodSource("servers")
-	@Tag("once")
 	void nextHolderSeesWhatTheFormerOneCommitsMeanwhile(String product) {
 		use(product);
 		String waiting = switch (product) {
@@ -174,7 +168,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void transactionWithinASuspendedOnePassesTheTablesThatAreLeft(String product) {
 		use(product);
 		this.database.addFenceTable(this.acme);
@@ -186,7 +179,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void missingTableIsExplained(String product) {
 		use(product);
 		pay(this.database.shared(), 1);
@@ -200,7 +192,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void prefixThatNamesASchemaIsTheOnlyTable(String product) throws SQLException {
 		use(product);
 		this.database.addFenceTable(this.acme);
@@ -216,7 +207,6 @@ class TenantFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("once")
 	void withLocksElsewhereTheTableOfTheStartupIsShared(String product) throws SQLException {
 		use(product);
 		everyDatabase("lock_");
@@ -262,9 +252,8 @@ class TenantFenceTests {
 	}
 
 	@Test
-	@Tag("once")
+	@Installed("mariadbd")
 	void userThatMayOnlyReadTheSharedTableUsesItsOwn() {
-		Assumptions.assumeTrue(Programs.mayBeUsed());
 		use("mariadb");
 		this.database.addFenceTable(this.acme);
 		JdbcTemplate admin = this.database.admin();

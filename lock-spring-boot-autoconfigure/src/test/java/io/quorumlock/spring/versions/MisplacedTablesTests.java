@@ -22,7 +22,6 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * use the same tables.
  */
 @RealTime
-@Tag("once")
 class MisplacedTablesTests {
 
 	private static final LeaseRequest REPORT = LeaseRequest.of("report").withWaitTime(Duration.ZERO);

@@ -21,7 +21,6 @@ import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 @OpenEnded
 @Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
-@Tag("once")
 class MixedVersionsTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));

@@ -15,7 +15,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Processes whose locks move between PostgreSQL and Redis: in the steps of the reference,
  * for {@code -Dminutes}, and by mistake.
  */
-@Tag("once")
 @RealTime
 @OpenEnded
 class MovingTests {

@@ -26,7 +26,6 @@ import io.quorumlock.spring.schedule.SavedRun;
 import io.quorumlock.spring.versions.Store.Product;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,7 +39,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * This version opens what the releases have stored, in tables that an administrator has
  * made for them. {@link StoredStateRecorder} has recorded it.
  */
-@Tag("once")
 class StoredStateTests {
 
 	@ParameterizedTest

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@Tag("once")
 @Tag("installed")
 @EnabledIf(value = "io.quorumlock.sample.browser.Chromium#isInstalled",
 		disabledReason = "no chromium and chromedriver on the PATH")

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import io.quorumlock.sample.launcher.LauncherProcess;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the control room, on real processes and without a browser.
  * {@code ControlRoomPageTests} shows what the pause of a holder does to the books.
  */
-@Tag("once")
 @RealTime
 @DisabledOnOs(OS.WINDOWS)
 class ControlRoomTests {

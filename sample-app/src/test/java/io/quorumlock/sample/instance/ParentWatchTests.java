@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ParentWatch}.
  */
 @RealTime
-@Tag("once")
 class ParentWatchTests {
 
 	@Test

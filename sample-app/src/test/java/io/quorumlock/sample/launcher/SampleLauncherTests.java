@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +50,6 @@ class SampleLauncherTests {
 	}
 
 	@Test
-	@Tag("once")
 	@Installed("mongod")
 	void runsOnMongoDb() throws Exception {
 		try (LauncherProcess launcher = new LauncherProcess(this.directory, "--sample.store=mongodb",

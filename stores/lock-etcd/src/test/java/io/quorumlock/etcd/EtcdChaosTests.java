@@ -20,7 +20,6 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  */
 @Installed("etcd")
 @RealTime
-@Tag("once")
 class EtcdChaosTests {
 
 	private static EtcdMembers cluster;

@@ -13,7 +13,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Installed({ "etcd", "etcdctl" })
 @RealTime
-@Tag("once")
 class EtcdForgettingTests {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");

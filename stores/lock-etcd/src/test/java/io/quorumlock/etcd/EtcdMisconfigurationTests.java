@@ -7,13 +7,11 @@ import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests for the reasons that a server gives which is not fit for locks. */
 @Installed("etcd")
-@Tag("once")
 class EtcdMisconfigurationTests {
 
 	@RegisterExtension

@@ -24,7 +24,6 @@ import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for what {@link EtcdRecords} offers beyond the contracts. */
 @Installed("etcd")
-@Tag("once")
 class EtcdRecordsTests {
 
 	@RegisterExtension

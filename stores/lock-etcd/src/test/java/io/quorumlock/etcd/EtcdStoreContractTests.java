@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs {@link RecordStoreContract} on a real etcd. */
 @Installed("etcd")
-@Tag("once")
 @Tag("gate")
 class EtcdStoreContractTests extends RecordStoreContract {
 

@@ -19,7 +19,6 @@ import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /** Tests with a server that demands TLS and a client certificate. */
 @Installed({ "etcd", "openssl" })
-@Tag("once")
 class EtcdTlsTests {
 
 	private static EtcdCertificates certificates;

@@ -7,14 +7,12 @@ import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Installed("etcd")
-@Tag("once")
 class EtcdWatchTests {
 
 	@RegisterExtension

@@ -21,14 +21,12 @@ import io.quorumlock.testkit.Scenario;
 import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What beats cost, and how the two connections of a node get back to a database. */
-@Tag("once")
 class BeatConnectionTests {
 
 	private static final long GUARD = Patience.LEASE_TIME.toMillis();

@@ -16,7 +16,6 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -25,7 +24,6 @@ import org.mariadb.jdbc.MariaDbDataSource;
  * with even numbers are on PostgreSQL, and the others on MariaDB.
  */
 @Installed({ "faketime", "mariadbd" })
-@Tag("once")
 class ClockMarkTests extends MarkContract {
 
 	private static final Duration AHEAD = Duration.ofHours(1);

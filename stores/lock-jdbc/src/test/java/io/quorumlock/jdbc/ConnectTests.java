@@ -208,7 +208,6 @@ class ConnectTests {
 
 	@Test
 	@Tag("slow")
-	@Tag("once")
 	void standbyIsAReplica() {
 		try (PostgresServer primary = PostgresServer.start()) {
 			new DatabaseClient(primary.dataSource()).connected().close();

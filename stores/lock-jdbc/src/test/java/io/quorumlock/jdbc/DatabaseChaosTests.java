@@ -23,7 +23,6 @@ import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -33,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Instances compete for one lock while their connections are cut, hang or are slow, and
  * the server crashes.
  */
-@Tag("once")
 @RealTime
 @OpenEnded
 class DatabaseChaosTests {

@@ -12,7 +12,6 @@ import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -21,7 +20,6 @@ import org.postgresql.ds.PGSimpleDataSource;
  * while somebody may still hold them.
  */
 @RealTime
-@Tag("once")
 class FailoverTests extends MarkContract {
 
 	private PostgresServer primary;

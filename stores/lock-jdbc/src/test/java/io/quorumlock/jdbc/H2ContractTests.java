@@ -4,12 +4,10 @@ import javax.sql.DataSource;
 
 import io.quorumlock.testkit.Cases;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 
 /**
  * The contract on H2 in memory.
  */
-@Tag("once")
 class H2ContractTests extends DatabaseNodeContract {
 
 	@Override

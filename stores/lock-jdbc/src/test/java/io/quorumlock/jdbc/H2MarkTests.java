@@ -16,7 +16,6 @@ import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What H2 notices of what developers do.
  */
-@Tag("once")
 class H2MarkTests extends MarkContract {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");

@@ -15,7 +15,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What it takes on PostgreSQL until the next instance that waits has a released lock.
  */
-@Tag("once")
 class HandOverTests {
 
 	/** A waiter that does not ask again, so that only a message can tell it. */

@@ -17,7 +17,6 @@ import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How many statements instances send while nothing happens.
  */
-@Tag("once")
 class IdleStatementsTests {
 
 	private static final SessionId SESSION = new SessionId("session-of-a-holder");

@@ -25,7 +25,6 @@ import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -35,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What MariaDB and MySQL notice of what administrators do.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("once")
 abstract class InnoDbMarkContract extends MarkContract {
 
 	private InstalledServer server;

@@ -23,7 +23,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -33,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A colleague leaves a transaction open that has locked, inserted, changed or deleted the
  * row of one name.
  */
-@Tag("once")
 class LockedRowTests {
 
 	private static final SessionId SESSION = new SessionId("session-of-a-holder");

@@ -13,7 +13,6 @@ import org.mariadb.jdbc.MariaDbDataSource;
  * The contract on MariaDB.
  */
 @Installed("mariadbd")
-@Tag("once")
 @Tag("gate")
 class MariaDbContractTests extends DatabaseNodeContract {
 

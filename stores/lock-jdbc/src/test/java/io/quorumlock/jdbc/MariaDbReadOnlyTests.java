@@ -9,7 +9,6 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -19,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A MariaDB that another server has replaced, and that refuses writes since.
  */
 @Installed("mariadbd")
-@Tag("once")
 class MariaDbReadOnlyTests {
 
 	@Test

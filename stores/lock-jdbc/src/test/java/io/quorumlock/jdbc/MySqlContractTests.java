@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
  * The contract on MySQL.
  */
 @Installed("mysqld")
-@Tag("once")
 @Tag("gate")
 class MySqlContractTests extends DatabaseNodeContract {
 

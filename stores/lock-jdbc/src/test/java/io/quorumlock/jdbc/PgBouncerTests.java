@@ -14,7 +14,6 @@ import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Behind PgBouncer, where each transaction may run on another connection.
  */
-@Tag("once")
 @Installed("pgbouncer")
 class PgBouncerTests {
 

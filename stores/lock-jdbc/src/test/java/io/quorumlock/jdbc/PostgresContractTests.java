@@ -21,14 +21,12 @@ import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
  * The contract on PostgreSQL, with the messages that it really sends.
  */
-@Tag("once")
 class PostgresContractTests extends DatabaseNodeContract {
 
 	private static final String MARK = "that is all";

@@ -14,7 +14,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What PostgreSQL notices of what administrators do to its tables. For the server itself,
  * see {@link PostgresRestartTests} and {@link FailoverTests}.
  */
-@Tag("once")
 class PostgresMarkTests extends MarkContract {
 
 	private static PostgresDatabase database;

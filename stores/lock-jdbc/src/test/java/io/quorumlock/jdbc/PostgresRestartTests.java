@@ -22,7 +22,6 @@ import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -32,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What PostgreSQL notices when its server ends and starts again.
  */
 @RealTime
-@Tag("once")
 class PostgresRestartTests extends MarkContract {
 
 	/** The tables of a server that was down for longer may be a copy. */

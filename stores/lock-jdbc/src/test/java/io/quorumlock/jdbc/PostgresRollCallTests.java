@@ -25,7 +25,6 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -37,7 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * that the rolls have run out.
  */
 @RealTime
-@Tag("once")
 class PostgresRollCallTests {
 
 	/** Leaves enough time for a lift, which is due after two seconds. */

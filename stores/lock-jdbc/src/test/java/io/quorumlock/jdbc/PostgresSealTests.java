@@ -18,7 +18,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +29,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * How PostgreSQL stores the seal, the entries and the notes, on a clock that stands
  * still.
  */
-@Tag("once")
 class PostgresSealTests {
 
 	private static final long GUARD = 30_000;

@@ -27,7 +27,6 @@ import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
 import org.assertj.core.api.SoftAssertions;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -37,7 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The round trips for a full batch in each situation of a burst. Their number must not
  * depend on the number of names.
  */
-@Tag("once")
 class RoundTripTests {
 
 	private static final SessionId ANN = new SessionId("ann");

@@ -17,7 +17,6 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.MarkContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -29,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * prefix of its own.
  */
 @RealTime
-@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ServerSwitchContract extends MarkContract {
 

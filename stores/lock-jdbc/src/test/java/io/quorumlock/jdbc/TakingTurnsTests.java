@@ -13,7 +13,6 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.Installed;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * On a database without messages, a busy instance lets another one have its turn.
  */
-@Tag("once")
 class TakingTurnsTests {
 
 	private static final LeaseRequest REPORT = LeaseRequest.of("report");

@@ -28,8 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * several instances in any order. {@code -Droll-calls} sets the number of histories, of
  * which a fifth run here, and {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class DatabaseRollCallSimulationTests {
 

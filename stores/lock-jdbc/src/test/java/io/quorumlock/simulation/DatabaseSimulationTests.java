@@ -33,8 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * instances in any order. {@code -Dhistories} sets the number of histories,
  * {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class DatabaseSimulationTests {
 

@@ -18,13 +18,11 @@ import io.quorumlock.testkit.junit.Installed;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what a single MongoDB server does after it may have lost its records. */
-@Tag("once")
 @Installed("mongod")
 class MongoMarkTests extends MarkContract {
 

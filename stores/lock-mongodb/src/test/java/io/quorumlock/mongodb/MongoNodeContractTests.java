@@ -7,7 +7,6 @@ import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 
 /** Runs {@link RecordNodeContract} on a replica set. */
-@Tag("once")
 @Installed("mongod")
 @Tag("gate")
 class MongoNodeContractTests extends RecordNodeContract {

@@ -22,8 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * any order. {@code -Drecord-histories} sets the number of histories, and {@code -Dseed}
  * the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class RecordSimulationTests {
 

@@ -14,7 +14,6 @@ import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Nemesis;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of turn, and every client gets locks again afterwards. How long a lock stayed vacant is
  * reported only, because it depends on the machine.
  */
-@Tag("once")
 @RealTime
 @OpenEnded
 class ChaosTests {

@@ -22,7 +22,6 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * short, because a member that gets locks does not vote for one lease time. A test starts
  * anew if a stall of the machine has cost it a lease.
  */
-@Tag("once")
 @RealTime
 class ClusterTests {
 

@@ -11,7 +11,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two JVMs are never in the critical section at once.
  */
 @RealTime
-@Tag("once")
 class ExclusionTests {
 
 	private static final int TIMES = 100;

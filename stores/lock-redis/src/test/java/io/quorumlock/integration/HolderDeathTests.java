@@ -6,7 +6,6 @@ import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * lease really expires on the clock of the servers.
  */
 @RealTime
-@Tag("once")
 class HolderDeathTests {
 
 	private static final String NAME = "orders";

@@ -9,7 +9,6 @@ import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +43,6 @@ class HungNodesTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void breakersOfTheHungNodesOpenAndLocksAreStillGranted() {
 		try (Instance instance = Instance.start(InstanceSettings.of("one", this.network.uris()).withShortTimeout())) {
 			this.network.stall(0, 3);

@@ -11,7 +11,6 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,7 +60,6 @@ class LeadershipTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void killedLeaderIsReplacedOnceItsLeaseIsOver() {
 		Scenario.repeatUntil("a JVM is killed while it leads", () -> {
 			try (Instance follower = Instance.start("follower", this.quorum);
@@ -92,7 +90,6 @@ class LeadershipTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void neverTwoLeadWhileLeadershipIsLostAndWonAgain() {
 		try (Instance one = startWithShortLease("one"); Instance two = startWithShortLease("two")) {
 			Leadership first = lead(one);
@@ -115,7 +112,6 @@ class LeadershipTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void lossDuringStopIsReportedToo() {
 		try (Instance instance = startWithShortLease("one")) {
 			Leadership leadership = lead(instance);

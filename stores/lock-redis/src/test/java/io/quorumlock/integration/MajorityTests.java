@@ -16,7 +16,6 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +93,6 @@ class MajorityTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leaseIsLostBeforeAnotherInstanceHoldsIt() {
 		Scenario.repeatUntil("a lease is lost because it could not be renewed", () -> {
 			try (Instance one = Instance.start(this.behindTheNetwork.withShortLease());
@@ -122,7 +120,6 @@ class MajorityTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void holderWhoseEngineThreadHangsSeesItsLossByTheClock() {
 		try (Instance one = Instance.start(this.behindTheNetwork.withShortLease());
 				Instance two = Instance.start("two", this.quorum)) {

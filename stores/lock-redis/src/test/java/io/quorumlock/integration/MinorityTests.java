@@ -7,7 +7,6 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +33,6 @@ class MinorityTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leaseIsRenewedWhileOneOfFiveIsStoppedAndAnotherIsKilled() {
 		Renewals.assertLeaseOutlives(5, (quorum, holder) -> {
 			quorum.server(0).pause();

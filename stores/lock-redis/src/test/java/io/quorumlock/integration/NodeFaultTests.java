@@ -7,7 +7,6 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,7 +75,6 @@ class NodeFaultTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leasesAreRenewedAfterTheCutOfAllConnections() {
 		Renewals.assertLeaseOutlives(3, (servers, holder) -> servers.servers().forEach(NodeFaultTests::cutConnections));
 	}
@@ -95,7 +93,6 @@ class NodeFaultTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leasesAreRenewedOnANodeThatWasGivenThemAgain() {
 		Renewals.assertLeaseOutlives(3, (servers, holder) -> {
 			servers.server(0).restart();

@@ -10,7 +10,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +24,6 @@ class RecoveryTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leaseOutlivesAnOutageThatIsShorter() {
 		Renewals.assertLeaseOutlives(3, (quorum, holder) -> {
 			quorum.server(0).pause();

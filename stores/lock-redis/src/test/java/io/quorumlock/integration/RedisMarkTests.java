@@ -17,14 +17,12 @@ import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a Redis server notices of what administrators do; for more, see
  * {@link FailbackTests}.
  */
-@Tag("once")
 class RedisMarkTests extends MarkContract {
 
 	private final Map<Integer, RedisServer> servers = new HashMap<>();

@@ -10,7 +10,6 @@ import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +74,6 @@ class RestoredNodeTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leaseIsRenewedDuringTheQuarantineAndAfterwards() {
 		Renewals.assertLeaseOutlives(1, (quorum, holder) -> restart(quorum));
 	}

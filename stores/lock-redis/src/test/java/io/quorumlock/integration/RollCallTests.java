@@ -11,7 +11,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * afterwards proves that a roll call has ended the quarantine.
  */
 @RealTime
-@Tag("once")
 class RollCallTests {
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");

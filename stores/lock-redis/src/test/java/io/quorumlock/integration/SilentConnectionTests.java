@@ -8,7 +8,6 @@ import io.quorumlock.testkit.FaultyNetwork;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A firewall has forgotten the idle connections to all nodes, and tells nobody.
  */
 @RealTime
-@Tag("once")
 class SilentConnectionTests {
 
 	private static final LeaseRequest ORDER = LeaseRequest.of("orders", "42");

@@ -6,7 +6,6 @@ import java.time.Duration;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fencing tokens rise in the order of grants, whichever JVM they were granted to.
  */
 @RealTime
-@Tag("once")
 class TokenTests {
 
 	private static final int THREADS = 4;

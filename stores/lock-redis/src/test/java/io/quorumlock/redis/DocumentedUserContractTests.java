@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 /**
  * The contract for a user who may do no more than the reference says.
  */
-@Tag("once")
 @Tag("slow")
 class DocumentedUserContractTests extends LeaseScriptContractTests {
 

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
  * All random sequences on the bundled Redis. {@link LeaseScriptContractTests} plays a
  * sample of them.
  */
-@Tag("once")
 @Tag("slow")
 class RandomSequencesTests extends ScriptSequences {
 

@@ -3,12 +3,10 @@ package io.quorumlock.redis;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 
 /**
  * The contract and a sample of the random sequences on Redis 8.
  */
-@Tag("once")
 @Installed("redis-server-8")
 class Redis8ContractTests extends LeaseScriptContractTests {
 

@@ -3,12 +3,10 @@ package io.quorumlock.redis;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.Tag;
 
 /**
  * The contract and a sample of the random sequences on Valkey.
  */
-@Tag("once")
 @Installed("valkey-server")
 class ValkeyContractTests extends LeaseScriptContractTests {
 

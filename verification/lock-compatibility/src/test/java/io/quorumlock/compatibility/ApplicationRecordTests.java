@@ -32,7 +32,6 @@ import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -49,7 +48,6 @@ import org.springframework.test.context.DynamicPropertySource;
  * Compares what a running application shows with what is recorded: the JSON of its
  * endpoints, and its events.
  */
-@Tag("once")
 @SpringBootTest(classes = BankApplication.class, webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = "spring.config.name=bank")
 @AutoConfigureTestLocks

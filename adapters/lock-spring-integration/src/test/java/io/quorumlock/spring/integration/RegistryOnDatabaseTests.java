@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Locks in a database.
  */
-@Tag("once")
 @Tag("slow")
 @SuppressWarnings("LockNotBeforeTry")
 class RegistryOnDatabaseTests {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -190,7 +189,6 @@ class RegistryOnRedisTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void lockIsFreeForOthersOnlyAfterItsTimeToLive() {
 		long start = System.nanoTime();
 		lock(this.one, this.key).lock(Duration.ofMillis(300));
@@ -200,7 +198,6 @@ class RegistryOnRedisTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void renewedLockOutlivesItsTimeToLive() throws InterruptedException {
 		DistributedLock here = lock(this.one, this.key);
 		Scenario.repeatUntil("the lock is renewed before it ends", () -> {
@@ -255,7 +252,6 @@ class RegistryOnRedisTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void leaderWithoutAQuorumIsRevokedAndLeadsAgainWithOne() {
 		LockRegistryLeaderInitiator first = startInitiator(startApplication(this.network.uris(), "--lock.lease-time=2s",
 				"--lock.node-timeout=300ms", "--lock.wait-time=1s"));

@@ -9,7 +9,6 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.mongodb.MongoLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for properties that differ between the build and the run. The beans are decided
  * as ahead-of-time processing does it; {@code AheadOfTimeTests} runs the generated code.
  */
-@Tag("once")
 class FixedSettingsTests {
 
 	@ParameterizedTest

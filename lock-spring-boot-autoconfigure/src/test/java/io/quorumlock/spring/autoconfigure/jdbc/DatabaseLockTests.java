@@ -21,7 +21,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,7 +153,6 @@ class DatabaseLockTests {
 
 	/** The version of HikariCP in Spring Boot 3.5 cannot ask for credentials. */
 	@Test
-	@Tag("once")
 	void passwordIsAskedForAgain() {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + database.port() + "/" + database.name());

@@ -117,7 +117,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void namedRedisIsUsedOnceThoseInTheDatabaseAreGone() {
 		register("shop", "1");
 		this.both.withPropertyValues(IN_REDIS)
@@ -133,7 +132,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void emptiedStoreDoesNotMeanThatTheOthersAreGone() {
 		registerInRedis("1 1 a1@cache:6379");
 		redis.execute("SET lock:{0}:node a1");
@@ -149,7 +147,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void databaseAloneIsRefusedBesideAQuorumThatCanDoWithoutIt() {
 		register("shop", "1 2 a1@a b2@b " + identity() + "@datasource");
 		this.database.withPropertyValues("lock.nodes=datasource")
@@ -158,7 +155,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void instanceThatComesLaterAndCannotKnowIsReported() {
 		try (Warnings warnings = new Warnings(NodeSetGuard.class)) {
 			this.both.withConfiguration(AutoConfigurations.of(LockHealthContributorAutoConfiguration.class))
@@ -192,7 +188,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void contextsOfOneProcessAreNoConflict() {
 		this.database.run((first) -> first.getBean(LockManager.class)
 			.execute(LeaseRequest.of("held"), (lease) -> this.both.run((second) -> {
@@ -213,7 +208,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void instanceThatIsRegisteredHereTooIsNoConflict() {
 		register("shop", "1");
 		registerInRedis("1 2 a1@cache:6379");
@@ -221,7 +215,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void entryThatHasExpiredIsNoConflict() {
 		redis.execute("HSET " + MEMBERS + " shop-7 \"1000 1 1 a1@cache:6379\"");
 		this.both.withPropertyValues("lock.nodes=datasource").run(OtherStoreTests::requireLock);
@@ -234,7 +227,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void databaseWithoutLocksIsLeftAsItIs() {
 		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName())) {
 			this.both.withPropertyValues("lock.jdbc.table-prefix=none_").run(OtherStoreTests::requireLock);
@@ -256,7 +248,6 @@ class OtherStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lock.nodes=datasource", "lock.namespace=mail" })
-	@Tag("once")
 	void startsInTheSamePlaceOrWithOtherLocks(String property) {
 		register("shop", "1");
 		this.both.withPropertyValues(property).run(OtherStoreTests::requireLock);
@@ -274,7 +265,6 @@ class OtherStoreTests {
 	}
 
 	@Test
-	@Tag("once")
 	void storeThatCannotBeReadIsLeftOutWithOneLine() {
 		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName());
 				RedisServer closed = RedisServer.start("--requirepass", "p1anted-secret")) {

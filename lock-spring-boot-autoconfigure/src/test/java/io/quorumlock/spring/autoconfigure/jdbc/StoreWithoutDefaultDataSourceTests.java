@@ -23,7 +23,6 @@ import io.quorumlock.testkit.RedisServer;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -91,7 +90,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void serverWithoutTlsIsNamed() {
 		try (PostgresDatabase database = PostgresDatabase.create()) {
 			r2dbc("r2dbc:postgresql://postgres@127.0.0.1:" + database.port() + "/" + database.name()
@@ -102,7 +100,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void missingDriverIsNamed() {
 		r2dbc("r2dbc:h2:mem:///driverless").withClassLoader(new FilteredClassLoader("org.h2"))
 			.run((context) -> assertThat(context).getFailure()
@@ -110,14 +107,12 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void dataSourceWinsOverR2dbc() {
 		r2dbc("r2dbc:h2:mem:///loses").withBean(DataSource.class, () -> h2("wins"))
 			.run((context) -> assertThat(store(context)).isEqualTo("h2:mem:wins"));
 	}
 
 	@Test
-	@Tag("once")
 	void redisWinsOverR2dbcAndInstancesInThatDatabaseAreSeen() {
 		try (RedisServer redis = RedisServer.shared()) {
 			ApplicationContextRunner before = r2dbc("r2dbc:h2:mem:///moved").withPropertyValues("lock.instance-id=a");
@@ -136,7 +131,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void urlWinsOverDataSourceAndKeepsItsSecrets() {
 		this.runner.withBean(DataSource.class, () -> h2("other"))
 			.withPropertyValues("lock.jdbc.url=jdbc:h2:mem:named;PASSWORD=p1anted", "lock.jdbc.username=locks")
@@ -155,7 +149,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void urlIsNotReportedOnceTheFenceIsChosen() {
 		for (boolean fenced : new boolean[] { true, false }) {
 			this.runner.withBean(DataSource.class, () -> h2("chosen"))
@@ -166,7 +159,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void fenceForReactiveTransactionsIsReported() {
 		ApplicationContextRunner reactive = r2dbc("r2dbc:h2:mem:///reactive")
 			.withPropertyValues("lock.fence-transactions=true");
@@ -178,7 +170,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void malformedUrlIsNotBlamedOnTheDriver() {
 		this.runner.withPropertyValues("lock.jdbc.url=jdbc:postgresql://127.0.0.1:x?password=p1anted")
 			.run((context) -> assertThat(context).getFailure()
@@ -187,7 +178,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	@Tag("once")
 	void urlMayNameTheDatabaseThatOtherInstancesUse() {
 		ApplicationContextRunner before = this.runner.withBean(DataSource.class, () -> h2("shared"));
 		before.run((running) -> {

@@ -13,7 +13,6 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.Patience;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Applications that have no store on which locks work.
  */
-@Tag("once")
 class UnsupportedStoreTests {
 
 	private static final String[] ADVICE = { "Redis", "PostgreSQL", "MySQL", "MariaDB", "H2", "lock.enabled=false" };

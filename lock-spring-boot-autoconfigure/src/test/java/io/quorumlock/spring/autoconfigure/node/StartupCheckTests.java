@@ -35,7 +35,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,7 +128,6 @@ class StartupCheckTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void slowNodeIsWaitedFor() {
 		try (RedisServer slow = RedisServer.start(); Warnings attempts = new Warnings(LettuceLeaseNode.class)) {
 			slow.pause();
@@ -144,7 +142,6 @@ class StartupCheckTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void slowNodeIsNotWarnedAbout() {
 		try (RedisServer slow = RedisServer.start(); Warnings warnings = new Warnings(QuorumCheck.class)) {
 			slow.pause();
@@ -233,7 +230,6 @@ class StartupCheckTests {
 
 	@Test
 	@RealTime
-	@Tag("once")
 	void serverWithoutTls() {
 		// It waits for the end of what it takes for a command
 		refuses("the server may not support TLS on this port", "write 'redis://' for a server without TLS",

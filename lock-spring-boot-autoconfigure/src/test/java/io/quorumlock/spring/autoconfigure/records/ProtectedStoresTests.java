@@ -30,7 +30,6 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,7 +123,6 @@ class ProtectedStoresTests {
 	}
 
 	@ParameterizedTest
-	@Tag("once")
 	@CsvSource(delimiter = '|', textBlock = """
 			mongodb | writer | p1anted-wrong  | true  | Correct the user name, the password and 'authSource'
 			mongodb | reader | p1anted-secret | true  | Grant the MongoDB user the role 'readWrite'

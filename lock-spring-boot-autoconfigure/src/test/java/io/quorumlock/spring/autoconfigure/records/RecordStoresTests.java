@@ -166,7 +166,6 @@ class RecordStoresTests {
 	}
 
 	@Test
-	@Tag("once")
 	void locksMoveBetweenAnyStoresWithoutAStop() {
 		try (RedisServer redis = RedisServer.shared()) {
 			List<String> steps = List.of("datasource", "datasource,mongodb", "mongodb", "mongodb," + etcd(), etcd(),
@@ -193,7 +192,6 @@ class RecordStoresTests {
 	}
 
 	@Test
-	@Tag("once")
 	void addingADataSourceStopsTheRollout() {
 		ApplicationContextRunner withDatabase = application(new ApplicationContextRunner(), "new")
 			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class));

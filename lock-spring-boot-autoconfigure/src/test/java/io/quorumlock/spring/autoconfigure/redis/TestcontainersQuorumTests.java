@@ -28,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link LockConnectionDetails}.
  */
 @Tag("installed")
-@Tag("once")
 @EnabledIf(value = "dockerIsThere", disabledReason = "No Docker engine was found on this machine")
 class TestcontainersQuorumTests {
 

@@ -21,7 +21,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +37,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 @Installed({ KafkaBroker.PROGRAM, RabbitBroker.PROGRAM })
 @OpenEnded
-@Tag("once")
 class ListenerChaosTests {
 
 	private static final Path LOGS = Path.of("target", "listeners");

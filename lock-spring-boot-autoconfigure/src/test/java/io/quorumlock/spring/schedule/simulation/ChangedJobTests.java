@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
 import io.quorumlock.spring.schedule.JobStatus.State;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for deployments that change the schedule or the class of a job. */
-@Tag("once")
 class ChangedJobTests extends AbstractScenarioTests {
 
 	@ParameterizedTest

@@ -21,8 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the real classes of jobs through random histories. {@code -Djob-histories} sets
  * the number of histories, and {@code -Dseed} the first one.
  */
-@Tag("once")
-@Tag("simulation")
 @OpenEnded
 class JobSimulationTests {
 

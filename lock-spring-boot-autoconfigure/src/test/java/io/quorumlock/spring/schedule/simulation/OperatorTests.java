@@ -11,7 +11,6 @@ import io.quorumlock.spring.schedule.JobCoordinator;
 import io.quorumlock.spring.schedule.JobListener;
 import io.quorumlock.spring.schedule.JobStatus;
 import io.quorumlock.spring.schedule.JobStatus.State;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for what an operator sees of a job, and what pauses and extra runs do. */
-@Tag("once")
 class OperatorTests extends AbstractScenarioTests {
 
 	@Test

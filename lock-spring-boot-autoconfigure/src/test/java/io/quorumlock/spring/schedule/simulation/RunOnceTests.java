@@ -14,7 +14,6 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.HistoryEntry;
 import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.JobStatus.State;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests that a scheduled method runs once for all instances. */
-@Tag("once")
 class RunOnceTests extends AbstractScenarioTests {
 
 	@ParameterizedTest

@@ -40,7 +40,6 @@ import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,7 +51,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and on the empty database of {@code -Durl}. {@code -Dminutes} says how long batches
  * overlap.
  */
-@Tag("once")
 class MergedStatementTests {
 
 	private static final NodeRules RULES = new NodeRules();

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for {@link SupportedDatabases}, on connections that only report a version. All
  * tests on real servers show that those are accepted.
  */
-@Tag("once")
 class SupportedDatabasesTests {
 
 	private final SQLException syntax = new SQLException("syntax", "42000");

@@ -7,7 +7,6 @@ import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -15,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The short form of the comparison: two faults, for this library alone. */
 @RealTime
-@Tag("once")
 class TrialTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(3);

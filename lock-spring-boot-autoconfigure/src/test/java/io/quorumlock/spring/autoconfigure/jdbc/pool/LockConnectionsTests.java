@@ -28,7 +28,6 @@ import org.apache.tomcat.jdbc.pool.JdbcInterceptor;
 import org.apache.tomcat.jdbc.pool.PooledConnection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,7 +85,6 @@ class LockConnectionsTests {
 
 	/** Each pool finds a real leak, which is younger than the connection of the locks. */
 	@Test
-	@Tag("once")
 	void borrowedConnectionIsNoLeak() throws Exception {
 		List<AutoCloseable> pools = new ArrayList<>();
 		List<Connection> kept = new ArrayList<>();
@@ -219,7 +217,6 @@ class LockConnectionsTests {
 	 * it is behind any {@code DataSource} whose URL cannot be read.
 	 */
 	@Test
-	@Tag("once")
 	void roleOfThePooledConnectionsDoesNotDecide() throws SQLException {
 		requireIgnored(postgres.url(), "set role pg_monitor", "select current_user");
 	}
@@ -227,7 +224,6 @@ class LockConnectionsTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Installed({ "mariadbd", "mysqld" })
-	@Tag("once")
 	void mariaDbAndMySqlAreCheckedToo(boolean mariaDb) throws SQLException {
 		String url = mariaDb ? SharedDatabases.mariaDb() : SharedDatabases.mySql();
 		try (HikariDataSource pool = hikari(url)) {
@@ -249,7 +245,6 @@ class LockConnectionsTests {
 
 	@Test
 	@Installed("pgbouncer")
-	@Tag("once")
 	void poolerIsNoReasonToBorrow() throws SQLException {
 		try (InstalledServer pooler = InstalledServer.pgBouncer(postgres);
 				HikariDataSource pool = hikari(pooler.url())) {
