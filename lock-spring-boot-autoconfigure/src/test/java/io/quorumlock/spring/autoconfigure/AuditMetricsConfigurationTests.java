@@ -43,7 +43,7 @@ class AuditMetricsConfigurationTests {
 		Path file = Files.writeString(this.directory.resolve("locks.audit"), "not an event\n");
 		this.runner.withPropertyValues("lock.audit.type=file", "lock.audit.file=" + file).run((context) -> {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
-			Await.until("the log is checked", () -> registry.get(METER).gauge().value() == 1);
+			Await.until("the log is checked", () -> registry.get(METER).gauge().value(), (seen) -> seen == 1);
 		});
 	}
 

@@ -84,8 +84,8 @@ class FirstWeekTests {
 	void callOnThisIsWarnedOfAtTheStart() {
 		try (Warnings warnings = new Warnings(AnnotatedMethodScanner.class)) {
 			this.runner.withBean(Careless.class)
-				.run((context) -> Await.until("it warns",
-						() -> warnings.messages().toString().contains("Careless.all() calls one() on 'this'")));
+				.run((context) -> Await.until("it warns", () -> warnings.messages().toString(),
+						(seen) -> seen.contains("Careless.all() calls one() on 'this'")));
 		}
 	}
 

@@ -70,11 +70,12 @@ class RealQuorumTests {
 			excludes(one, two);
 			quorum.server(0).kill();
 			excludes(two, one);
-			Await.until("the lost node is seen", () -> details(one).toString().contains("status=DOWN"));
+			Await.until("the lost node is seen", () -> details(one).toString(), (last) -> last.contains("status=DOWN"));
 			assertThat(health(one).getStatus()).isEqualTo(Status.UP);
 			assertThat(health(one).getDetails()).containsEntry("nodesNeeded", 2).containsEntry("nodesVoting", 2);
 			quorum.server(1).kill();
-			Await.until("the lost quorum is seen", () -> health(two).getStatus().equals(Status.OUT_OF_SERVICE));
+			Await.until("the lost quorum is seen", () -> health(two).getStatus(),
+					(last) -> last.equals(Status.OUT_OF_SERVICE));
 			assertThatExceptionOfType(QuorumUnavailableException.class)
 				.isThrownBy(() -> one.getBean(Jobs.class).attempt("a"));
 		}
@@ -88,9 +89,11 @@ class RealQuorumTests {
 			Voters.awaitAll(one.getBean(LockManager.class));
 			ConfigurableApplicationContext two = start(
 					"--lock.nodes=" + String.join(",", uris.get(0), uris.get(1), uris.get(3)));
-			Await.until("the conflict is seen", () -> details(two).toString().contains("not used until instance "));
+			Await.until("the conflict is seen", () -> details(two).toString(),
+					(last) -> last.contains("not used until instance "));
 			assertThat(details(two).toString()).contains("needs 2 of [127.0.0.1:");
-			Await.until("the shared nodes vote", () -> health(two).getDetails().get("nodesVoting").equals(2));
+			Await.until("the shared nodes vote", () -> health(two).getDetails().get("nodesVoting"),
+					(last) -> last.equals(2));
 			assertThat(one.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
 			assertThat(two.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
 			one.close();
@@ -231,7 +234,8 @@ class RealQuorumTests {
 
 	private ConfigurableApplicationContext start(RedisQuorum quorum) {
 		ConfigurableApplicationContext application = start("--lock.nodes=" + quorum.nodes());
-		Await.until("all nodes vote", () -> health(application).getDetails().get("nodesVoting").equals(3));
+		Await.until("all nodes vote", () -> health(application).getDetails().get("nodesVoting"),
+				(last) -> last.equals(3));
 		return application;
 	}
 

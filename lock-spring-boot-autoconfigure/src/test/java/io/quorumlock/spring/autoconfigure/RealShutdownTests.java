@@ -80,13 +80,13 @@ class RealShutdownTests {
 			assertThat(response.get().statusCode()).isEqualTo(200);
 			assertThat(response.get().body()).isEqualTo("done");
 			one.getBean(WebServerStopped.class).latch.await();
-			Await.until("the first waits for its job",
-					() -> leadership(one).status().state() == LeadershipState.DRAINING);
+			Await.until("the first waits for its job", () -> leadership(one).status().state(),
+					(seen) -> seen == LeadershipState.DRAINING);
 			assertThat(holderOfTheRole(two)).isEqualTo(instanceId(one));
 			work.job.mayEnd.countDown();
 			closing.join();
 			// A lease lasts an hour, so the second leads only if it was released
-			Await.until("the second leads", () -> this.log.lines.contains("second leads"));
+			Await.until("the second leads", () -> this.log.lines, (seen) -> seen.contains("second leads"));
 			assertThat(this.log.lines).containsSubsequence("first request done", "first job done", "second leads");
 		}
 	}

@@ -55,12 +55,12 @@ class RunOnGrantTests {
 	void runsOnceUnderAPermitOnAThreadOfItsOwn() {
 		this.runner.withBean(Jobs.class).run((context) -> {
 			grant(context, "reports");
-			Await.until("it has run", () -> RUNS.size() == 1);
+			Await.until("it has run", () -> RUNS, (seen) -> seen.size() == 1);
 			awaitEndOfRuns();
 			assertThat(RUNS).singleElement().asString().startsWith("@role/reports on lock-granted-");
 			assertThat(this.election.entered).singleElement().matches((permit) -> permit.releases() == 1);
 			grant(context, "reports");
-			Await.until("it has run again", () -> RUNS.size() == 2);
+			Await.until("it has run again", () -> RUNS, (seen) -> seen.size() == 2);
 		});
 	}
 
@@ -91,11 +91,11 @@ class RunOnGrantTests {
 			AtomicInteger refusals = new AtomicInteger();
 			this.election.afterRefusal = refusals::incrementAndGet;
 			publish(context, "reports", 1);
-			Await.until("it has asked again and again", () -> refusals.get() > 2);
+			Await.until("it has asked again and again", () -> refusals.get(), (seen) -> seen > 2);
 			assertThat(RUNS).isEmpty();
 			this.election.led.add("reports");
 			this.election.warming.clear();
-			Await.until("it has run", () -> RUNS.size() == 1);
+			Await.until("it has run", () -> RUNS, (seen) -> seen.size() == 1);
 		});
 	}
 
@@ -108,7 +108,7 @@ class RunOnGrantTests {
 				this.election.warming.clear();
 			};
 			publish(context, "reports", 1);
-			Await.until("it has run", () -> RUNS.size() == 1);
+			Await.until("it has run", () -> RUNS, (seen) -> seen.size() == 1);
 		});
 	}
 
@@ -118,7 +118,7 @@ class RunOnGrantTests {
 			.withBean("lazy", ReactiveJobs.class, ReactiveJobs::new, (definition) -> definition.setLazyInit(true))
 			.run((context) -> {
 				grant(context, "reports");
-				Await.until("both have run", () -> RUNS.size() == 2);
+				Await.until("both have run", () -> RUNS, (seen) -> seen.size() == 2);
 				assertThat(RUNS).containsExactlyInAnyOrder("subscribed", "future");
 				Await.until("the permits are back", this.election.permits::isEmpty);
 			});
@@ -140,7 +140,7 @@ class RunOnGrantTests {
 		this.runner.withUserConfiguration(Scoped.class).run((context) -> {
 			assertThat(context).hasBean(ScopedProxyUtils.getTargetBeanName("jobs"));
 			grant(context, "reports");
-			Await.until("it has run", () -> RUNS.size() == 1);
+			Await.until("it has run", () -> RUNS, (seen) -> seen.size() == 1);
 			awaitEndOfRuns();
 			assertThat(RUNS).hasSize(1);
 		});
@@ -151,7 +151,7 @@ class RunOnGrantTests {
 		this.runner.withBean("failing", Failing.class).run((context) -> {
 			grant(context, "reports");
 			// The cause comes last
-			Await.until("it is logged", () -> output.getOut().contains("no paper"));
+			Await.until("it is logged", () -> output.getOut(), (seen) -> seen.contains("no paper"));
 			assertThat(output).contains("failing.report() failed when role 'reports' was granted");
 		});
 	}

@@ -39,7 +39,7 @@ class ScheduledEverywhereTests {
 	void methodsOfTwinsAreLockedLikeAllOthers() {
 		this.runner.withBean("one", Jobs.class).withBean("two", Jobs.class).run((context) -> {
 			FakeLockManager locks = context.getBean(FakeLockManager.class);
-			Await.until("both are called", () -> locks.requests.size() == 2);
+			Await.until("both are called", () -> locks.requests, (seen) -> seen.size() == 2);
 			assertThat(locks.requests).extracting(LeaseRequest::minHold).containsOnly(Duration.ofMinutes(5));
 		});
 	}

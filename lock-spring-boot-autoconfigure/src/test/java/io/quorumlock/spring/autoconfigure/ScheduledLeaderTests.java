@@ -48,7 +48,7 @@ class ScheduledLeaderTests {
 			assertThat(jobs.runs()).isEmpty();
 			assertThat(output).doesNotContain("WARN", "ERROR", "Jobs", "lock.leader");
 			context.publishEvent(Ready.event(context.getSourceApplicationContext()));
-			Await.until("it runs", () -> jobs.runs().size() >= 3);
+			Await.until("it runs", () -> jobs.runs(), (seen) -> seen.size() >= 3);
 			assertThat(context.getBean(FakeLeaderElection.class).entered).hasSizeGreaterThanOrEqualTo(3)
 				.allMatch((permit) -> permit.lock().toString().equals("@role/reports"));
 		});
@@ -59,7 +59,7 @@ class ScheduledLeaderTests {
 		this.runner.withClassLoader(new FilteredClassLoader(MeterRegistry.class)).run((context) -> {
 			assertThat(context).hasNotFailed();
 			context.publishEvent(Ready.event(context.getSourceApplicationContext()));
-			Await.until("it runs", () -> context.getBean(Jobs.class).runs().size() >= 3);
+			Await.until("it runs", () -> context.getBean(Jobs.class).runs(), (seen) -> seen.size() >= 3);
 		});
 	}
 

@@ -57,11 +57,11 @@ class ShutdownTests {
 		job.begun.await();
 		Thread closing = new Thread(context::close);
 		closing.start();
-		Await.until("the gates are closed", () -> election.log.contains("quiesced"));
+		Await.until("the gates are closed", () -> election.log, (seen) -> seen.contains("quiesced"));
 		assertThat(election.leadership("default").enter()).isEmpty();
 		request.mayEnd.countDown();
 		assertThat(response.get().statusCode()).isEqualTo(200);
-		Await.until("the campaigns are being stopped", () -> election.log.contains("stopping"));
+		Await.until("the campaigns are being stopped", () -> election.log, (seen) -> seen.contains("stopping"));
 		assertThat(election.log).containsExactly("quiesced", "request done", "stopping");
 		assertThat(closing.isAlive()).isTrue();
 		job.mayEnd.countDown();
@@ -185,7 +185,7 @@ class ShutdownTests {
 			this.log.add("stopping");
 			// The HTTP client may need the only thread of the common pool
 			return CompletableFuture.runAsync(() -> {
-				Await.until("the job has ended", () -> this.drained.getCount() == 0);
+				Await.until("the job has ended", () -> this.drained.getCount(), (seen) -> seen == 0);
 				this.log.add("stopped");
 			}, (task) -> new Thread(task).start());
 		}

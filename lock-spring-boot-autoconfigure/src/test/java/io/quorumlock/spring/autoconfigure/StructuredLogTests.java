@@ -100,11 +100,12 @@ class StructuredLogTests {
 					redis.kill();
 					hangUp(redis.port());
 					redis.restart();
-					Await.until("it is told", () -> log.levels().contains("INFO"));
+					Await.until("it is told", () -> log.levels(), (seen) -> seen.contains("INFO"));
 					assertThat(log.only("INFO")).containsEntry("node", "127.0.0.1:" + redis.port());
 					assertThat(log.only("WARN")).containsEntry("node", "127.0.0.1:" + redis.port());
 					redis.kill();
-					Await.until("it is told again", () -> Collections.frequency(log.levels(), "WARN") == 2);
+					Await.until("it is told again", () -> Collections.frequency(log.levels(), "WARN"),
+							(seen) -> seen == 2);
 				}
 			});
 		}
@@ -214,7 +215,7 @@ class StructuredLogTests {
 		}
 
 		Map<String, Object> only(String level) {
-			Await.until("there is a line with the level " + level, () -> levels().contains(level));
+			Await.until("there is a line with the level " + level, () -> levels(), (seen) -> seen.contains(level));
 			List<Map<String, Object>> found = this.lines.stream().filter((line) -> level.equals(level(line))).toList();
 			assertThat(found).hasSize(1);
 			return found.get(0);

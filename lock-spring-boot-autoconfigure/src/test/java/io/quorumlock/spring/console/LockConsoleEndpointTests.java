@@ -62,7 +62,7 @@ class LockConsoleEndpointTests {
 			assertThat(find(row, page(asked), "")).contains(">holder</span>").doesNotContain("<b>", "<button");
 			lease.close();
 			waiter.toCompletableFuture().join().close();
-			Await.until("the end", () -> page(asked).contains("No lock is held now"));
+			Await.until("the end", () -> page(asked), (seen) -> seen.contains("No lock is held now"));
 			assertThat(find("<section id=\"lock-waits\">.*?</section>", page(asked), "&lt;b&gt;42&lt;/b&gt;"))
 				.isNotNull();
 		});
@@ -77,7 +77,8 @@ class LockConsoleEndpointTests {
 			FencingToken token = lease.fencingToken();
 			assertThat(button).contains("data-arg-token=\"" + token + '"');
 			Await.until("both listen",
-					() -> this.quorum.server(0).execute("PUBLISH lock:{0}:v1:channel:locks:shop nothing").equals(":2"));
+					() -> this.quorum.server(0).execute("PUBLISH lock:{0}:v1:channel:locks:shop nothing"),
+					(seen) -> seen.equals(":2"));
 			HttpResponse<String> answer = Requests.post(asked, "/actuator/locks/orders",
 					"{\"key\": \"42\", \"scope\": \"APPLICATION\", \"token\": \"" + token + "\"}");
 			assertThat(answer.statusCode()).isEqualTo(202);

@@ -154,7 +154,7 @@ class LockEventPublisherTests {
 	/** Closing the publisher waits for the events for only two seconds. */
 	private void awaitPublished(int events) {
 		Await.until(events + " events are published",
-				() -> this.published.stream().filter(LockEvent.class::isInstance).count() >= events);
+				() -> this.published.stream().filter(LockEvent.class::isInstance).count(), (seen) -> seen >= events);
 	}
 
 	private static LockEventPublisher publisher(ApplicationEventPublisher publisher) {

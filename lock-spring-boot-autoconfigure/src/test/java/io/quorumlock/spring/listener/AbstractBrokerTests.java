@@ -215,7 +215,7 @@ abstract class AbstractBrokerTests {
 		application.run((context) -> {
 			send(context, "bad", "good");
 			awaitHandled("good");
-			Await.until("the bad message is given up", () -> this.inbox.givenUp.contains("bad"));
+			Await.until("the bad message is given up", () -> this.inbox.givenUp, (seen) -> seen.contains("bad"));
 		});
 	}
 

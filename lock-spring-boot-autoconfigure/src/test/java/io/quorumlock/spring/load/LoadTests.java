@@ -70,7 +70,7 @@ class LoadTests {
 		try (PacedCalls calls = new PacedCalls(this.rate, calls(application))) {
 			// The series of a lock name begin with its first call, and later calls must
 			// add none
-			Await.until("some calls have ended", () -> calls.completed() >= 100);
+			Await.until("some calls have ended", () -> calls.completed(), (seen) -> seen >= 100);
 			List<Scrape> warmUp = scrapes(application, Math.max(1, this.seconds / 6));
 			long before = calls.completed();
 			long start = System.nanoTime();

@@ -61,7 +61,7 @@ class StackOverflowTests {
 					}
 				}
 				locks.acquire(LeaseRequest.of("level", "0")).close();
-				Await.until("all are released", () -> locks.engine().queued() == 0);
+				Await.until("all are released", () -> locks.engine().queued(), (seen) -> seen == 0);
 				System.out
 					.println(overflows + " overflows, " + locks.engine().monitor().locks().size() + " locks left");
 			}

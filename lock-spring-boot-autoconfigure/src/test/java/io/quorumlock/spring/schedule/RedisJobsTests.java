@@ -97,7 +97,7 @@ class RedisJobsTests {
 			start(EverySecond.class);
 		}
 		int wanted = this.runs.of("run").size() + 3;
-		Await.until("it has run on", () -> this.runs.of("run").size() >= wanted);
+		Await.until("it has run on", () -> this.runs.of("run"), (seen) -> seen.size() >= wanted);
 		List<ScheduledRun> all = List.copyOf(this.runs.of("run"));
 		for (int i = 1; i < all.size(); i++) {
 			// A run that is late stands for all times since the run before it

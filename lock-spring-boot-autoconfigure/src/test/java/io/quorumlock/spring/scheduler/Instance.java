@@ -61,7 +61,8 @@ record Instance(ConfigurableApplicationContext context, Probe probe) {
 	/** Waits until the history of a job has exactly these outcomes, the latest first. */
 	void awaitHistory(String job, HistoryEntry.Outcome... outcomes) {
 		Await.until("the runs of '" + job + "' are " + List.of(outcomes),
-				() -> status(job).runs().stream().map(HistoryEntry::outcome).toList().equals(List.of(outcomes)));
+				() -> status(job).runs().stream().map(HistoryEntry::outcome).toList(),
+				(seen) -> seen.equals(List.of(outcomes)));
 	}
 
 	/** Ends a lease of this instance as its expiry would, while the work goes on. */

@@ -95,19 +95,19 @@ class OperatorViewTests {
 			.containsExactly(new ItemProgress.Failure("sync/broken", "IllegalStateException: No contract"));
 		assertThat(items.oldestRunning()).extracting("item", "instance").containsExactly("sync/slow", "pod-0");
 		worker.probe().unblock();
-		Await.until("the round is counted", () -> runs("tenants", "failed") == 1);
+		Await.until("the round is counted", () -> runs("tenants", "failed"), (seen) -> seen == 1);
 		observer.awaitHistory("tenants", Outcome.FAILED);
 	}
 
 	@Test
 	void skippedTimesAreCountedByTheNextRun() {
 		Instance instance = start(News.class, new Probe());
-		Await.until("it has run", () -> runs("news", "succeeded") > 0);
+		Await.until("it has run", () -> runs("news", "succeeded"), (seen) -> seen > 0);
 		instance.jobs().pause("news", null);
 		Instant later = this.time.now().plusMillis(200);
 		Await.until("it has missed some times", () -> this.time.now().isAfter(later));
 		instance.jobs().resume("news");
-		Await.until("they are counted", () -> runs("news", "skipped") > 0);
+		Await.until("they are counted", () -> runs("news", "skipped"), (seen) -> seen > 0);
 	}
 
 	@Test
@@ -116,7 +116,7 @@ class OperatorViewTests {
 		instance.probe().await("cleanup", 1);
 		String job = Cleanup.class.getName().replace('$', '_') + ".run";
 		assertThat(this.meters.get("lock.job.overdue").tag("job", job).timeGauge().value()).isZero();
-		Await.until("the run is counted", () -> runs(job, "succeeded") == 1);
+		Await.until("the run is counted", () -> runs(job, "succeeded"), (seen) -> seen == 1);
 	}
 
 	private Instance start(Class<?> jobs, Probe probe, Class<?>... others) {

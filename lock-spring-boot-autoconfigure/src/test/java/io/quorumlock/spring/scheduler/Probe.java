@@ -82,7 +82,8 @@ final class Probe {
 	}
 
 	void awaitHandledError(String message) {
-		Await.until("the ErrorHandler has got '" + message + "'", () -> this.handledErrors.contains(message));
+		Await.until("the ErrorHandler has got '" + message + "'", () -> this.handledErrors,
+				(seen) -> seen.contains(message));
 	}
 
 	List<Call> calls(String job) {
@@ -91,7 +92,7 @@ final class Probe {
 
 	/** Waits for at least so many calls of a job, and returns what they got. */
 	List<Surroundings> await(String job, int count) {
-		Await.until("'" + job + "' was called " + count + " time(s)", () -> calls(job).size() >= count);
+		Await.until("'" + job + "' was called " + count + " time(s)", () -> calls(job), (seen) -> seen.size() >= count);
 		return calls(job).stream().map(Call::surroundings).toList();
 	}
 

@@ -82,7 +82,7 @@ class ScheduledMethodKindsTests {
 		instances.forEach((instance) -> instance.awaitTick("hourly"));
 		for (String job : List.of("cron", "trigger", "custom")) {
 			int whileStarting = dueTimes(instances, job).size();
-			Await.until("it has run again", () -> dueTimes(instances, job).size() > whileStarting);
+			Await.until("it has run again", () -> dueTimes(instances, job), (seen) -> seen.size() > whileStarting);
 		}
 		instances.forEach(Instance::close);
 		assertThat(dueTimes(instances, "hourly")).hasSize(1);

@@ -66,10 +66,9 @@ class PausedHolderTests {
 			instances.forEach(ChildJvm::kill);
 			// A commit that was on its way must not fall between the two queries
 			Await.until("their connections have ended",
-					() -> database
-						.query("select pid from pg_stat_activity "
-								+ "where datname = current_database() and backend_type = 'client backend'")
-						.size() == 1);
+					() -> database.query("select pid from pg_stat_activity "
+							+ "where datname = current_database() and backend_type = 'client backend'"),
+					(seen) -> seen.size() == 1);
 			int balance = jdbc.queryForObject("select sum(balance) from account", Integer.class);
 			int deposits = jdbc.queryForObject("select count(*) from deposit", Integer.class);
 			System.out.printf("%d deposits, %d of them lost, after %d pauses of holders%s, locks in %s%n", deposits,
@@ -93,7 +92,7 @@ class PausedHolderTests {
 	 */
 	private static int pause(ChildJvm instance, String name, JdbcTemplate jdbc) {
 		int before = deposits(name, jdbc);
-		Await.until("the instance works", () -> deposits(name, jdbc) > before);
+		Await.until("the instance works", () -> deposits(name, jdbc), (seen) -> seen > before);
 		instance.pause();
 		int open = jdbc.queryForObject("select count(*) from pg_stat_activity where state = 'idle in transaction' "
 				+ "and datname = current_database() and application_name = ?", Integer.class, name);

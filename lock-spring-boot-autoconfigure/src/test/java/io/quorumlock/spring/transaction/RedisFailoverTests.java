@@ -78,7 +78,7 @@ class RedisFailoverTests {
 		try (RedisServer master = RedisServer.start("--repl-diskless-sync-delay", "0");
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + master.port());
 				FaultProxy proxy = FaultProxy.start(master.port())) {
-			Await.until("the replica is up to date", () -> master.execute("WAIT 1 100").equals(":1"));
+			Await.until("the replica is up to date", () -> master.execute("WAIT 1 100"), (seen) -> seen.equals(":1"));
 			// Its data has another name since it has a replica
 			master.letVote();
 			try (QuorumLockManager one = connect("one", replicas, master.port(), replica.port());
@@ -88,7 +88,7 @@ class RedisFailoverTests {
 					threads.add(work(one, transactions, jdbc, i));
 					threads.add(work(two, transactions, jdbc, i));
 				}
-				Await.until("both work", () -> this.deposits.get() > 10 * ACCOUNTS);
+				Await.until("both work", () -> this.deposits.get(), (seen) -> seen > 10 * ACCOUNTS);
 				replica.execute("REPLICAOF NO ONE");
 				proxy.close();
 				pass(TWO_MASTERS);
@@ -96,7 +96,8 @@ class RedisFailoverTests {
 				Await.until("a lock is held twice", () -> replicas > 0 || !this.heldTwice.isEmpty());
 				master.execute("REPLICAOF 127.0.0.1 " + replica.port());
 				int before = this.deposits.get();
-				Await.until("they work on the new master", () -> this.deposits.get() > before + 10 * ACCOUNTS);
+				Await.until("they work on the new master", () -> this.deposits.get(),
+						(seen) -> seen > before + 10 * ACCOUNTS);
 				this.ended.set(true);
 				for (Thread thread : threads) {
 					thread.join();

@@ -219,7 +219,8 @@ class MixedVersionsTests {
 				store.loseData();
 				assertQuarantineLasts(other, "the roll call is waiting for " + id(holder));
 			});
-			Await.sparinglyUntil("the quarantine is lifted", () -> other.ask("vault health").equals(Vault.VOTING));
+			Await.sparinglyUntil("the quarantine is lifted", () -> other.ask("vault health"),
+					(seen) -> seen.equals(Vault.VOTING));
 			other.run("take");
 			assertThat(other.ask("vault try")).as("a second holder").isEqualTo("refused");
 			holder.run("vault ensure-held");

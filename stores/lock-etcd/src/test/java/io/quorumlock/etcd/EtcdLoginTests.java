@@ -55,7 +55,7 @@ class EtcdLoginTests {
 		assertThat(store.write(List.of(new Write("key", version, null)), Clients.ONLY_MARK).versions()).hasSize(1);
 		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
 		store.publish("hello");
-		Await.until("the message has arrived", () -> texts.contains("hello"));
+		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));
 		assertThat(ended).isNotDone();
 	}
 

@@ -136,7 +136,7 @@ class EtcdRecordsTests {
 		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
 		assertThat(store.write(List.of(new Write("old", version, "changed")), List.of()).versions()).hasSize(1);
 		store.publish("hello");
-		Await.until("the message has arrived", () -> texts.contains("hello"));
+		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));
 		assertThat(ended).isNotDone();
 	}
 

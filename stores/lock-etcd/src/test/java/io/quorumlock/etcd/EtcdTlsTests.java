@@ -57,7 +57,7 @@ class EtcdTlsTests {
 		Written written = store.write(List.of(new Write("key", null, text)), List.of("key", RecordStore.MARK));
 		assertThat(written.after().records().get("key").text()).isEqualTo(text);
 		store.publish("hello");
-		Await.until("the message has arrived", () -> texts.contains("hello"));
+		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));
 		assertThat(ended).isNotDone();
 	}
 

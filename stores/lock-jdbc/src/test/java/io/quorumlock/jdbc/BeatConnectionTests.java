@@ -177,7 +177,7 @@ class BeatConnectionTests {
 		String ended = String.join(", ", this.database.query("select pid" + others + condition));
 		this.database.query("select pg_terminate_backend(pid)" + others + "pid in (" + ended + ")");
 		Await.until("the connections have ended",
-				() -> this.database.query("select pid" + others + "pid in (" + ended + ")").isEmpty());
+				() -> this.database.query("select pid" + others + "pid in (" + ended + ")"), (seen) -> seen.isEmpty());
 	}
 
 	private Operation beat() {

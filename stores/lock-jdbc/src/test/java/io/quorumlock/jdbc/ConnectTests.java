@@ -97,7 +97,8 @@ class ConnectTests {
 			CompletableFuture<Void> started = client.node.start().toCompletableFuture();
 			Await.until("the node waits for the table",
 					() -> count("select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
-							+ "and datname = current_database()") > 0);
+							+ "and datname = current_database()"),
+					(seen) -> seen > 0);
 			other.commit();
 			started.get();
 			assertThat(client.node.problem()).isEmpty();

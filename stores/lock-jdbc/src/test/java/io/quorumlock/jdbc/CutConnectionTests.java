@@ -108,10 +108,9 @@ class CutConnectionTests {
 				.containsExactlyInAnyOrder("@entry", "@notes");
 			assertThat(own.query("select name from lock_name where holder is not null")).isEmpty();
 			Await.until("the connections are closed",
-					() -> own
-						.query("select pid from pg_stat_activity "
-								+ "where backend_type = 'client backend' and datname = current_database()")
-						.size() == 1);
+					() -> own.query("select pid from pg_stat_activity "
+							+ "where backend_type = 'client backend' and datname = current_database()"),
+					(seen) -> seen.size() == 1);
 			Await.until("the threads have ended",
 					() -> Thread.getAllStackTraces()
 						.keySet()

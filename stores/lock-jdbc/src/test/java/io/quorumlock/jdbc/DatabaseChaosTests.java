@@ -79,7 +79,7 @@ class DatabaseChaosTests {
 			}));
 			proxies.forEach(FaultProxy::heal);
 			int before = this.acquired.get();
-			Await.until("the lock goes round again", () -> this.acquired.get() > before + 20);
+			Await.until("the lock goes round again", () -> this.acquired.get(), (seen) -> seen > before + 20);
 			System.out.printf("%d acquisitions under %d faults, seed %d%n", this.acquired.get(), faults.get(),
 					this.nemesis.seed());
 		}

@@ -49,7 +49,7 @@ class FormatTests {
 			assertThat(instances("own")).containsExactly("shop 1", " 1");
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
 		}
-		Await.until("its entry is gone", () -> instances("own").equals(List.of(" 1")));
+		Await.until("its entry is gone", () -> instances("own"), (seen) -> seen.equals(List.of(" 1")));
 	}
 
 	@Test

@@ -72,7 +72,7 @@ class GaleraTests extends ServerSwitchContract {
 	@Override
 	void awaitStandby() {
 		long written = lastCommitted(this.writer);
-		Await.until("the other node has caught up", () -> lastCommitted(this.other) >= written);
+		Await.until("the other node has caught up", () -> lastCommitted(this.other), (seen) -> seen >= written);
 	}
 
 	private static long lastCommitted(InstalledServer node) {

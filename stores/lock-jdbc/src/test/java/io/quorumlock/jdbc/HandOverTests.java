@@ -44,7 +44,8 @@ class HandOverTests {
 				CallerLease held = (CallerLease) ann.acquire(LeaseRequest.of("report"));
 				bob.acquire(LeaseRequest.of("other"));
 				Await.until("both listen on their four channels",
-						() -> database.query("select pid " + PostgresPushTests.SUBSCRIPTIONS).size() == 8);
+						() -> database.query("select pid " + PostgresPushTests.SUBSCRIPTIONS),
+						(seen) -> seen.size() == 8);
 				CompletionStage<Lease> next = bob.acquireAsync(LeaseRequest.of("report"));
 				Await.until("the holder knows", () -> held.lease().contendedForNanos() >= 0);
 				toBob.drop(FaultProxy.Direction.TO_SERVER);

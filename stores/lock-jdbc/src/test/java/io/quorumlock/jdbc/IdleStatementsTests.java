@@ -74,7 +74,7 @@ class IdleStatementsTests {
 
 			long start = System.nanoTime();
 			this.statements.clear();
-			Await.until("the follower has asked often", () -> this.statements.executed().size() >= 20);
+			Await.until("the follower has asked often", () -> this.statements.executed(), (seen) -> seen.size() >= 20);
 			List<String> executed = this.statements.executed();
 			long intervals = Duration.ofNanos(System.nanoTime() - start).dividedBy(RETRY_INTERVAL) + 1;
 

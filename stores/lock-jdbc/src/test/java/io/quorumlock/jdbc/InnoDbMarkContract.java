@@ -188,7 +188,7 @@ abstract class InnoDbMarkContract extends MarkContract {
 		// Holds at any speed: waiting for longer does no harm.
 		LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
 		long second = seconds.getAsLong();
-		Await.until("the next second has begun", () -> seconds.getAsLong() > second);
+		Await.until("the next second has begun", () -> seconds.getAsLong(), (seen) -> seen > second);
 	}
 
 }

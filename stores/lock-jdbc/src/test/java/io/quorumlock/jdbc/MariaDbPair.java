@@ -92,8 +92,9 @@ final class MariaDbPair implements AutoCloseable {
 	 * Lets the replica run for a while, which must not shorten its quarantine.
 	 */
 	void awaitUptime(Duration uptime) {
-		Await.until("the replica has run for " + uptime, () -> Long
-			.parseLong(read(this.replica, "show status like 'Uptime'").get("Value")) > uptime.toSeconds());
+		Await.until("the replica has run for " + uptime,
+				() -> Long.parseLong(read(this.replica, "show status like 'Uptime'").get("Value")),
+				(seen) -> seen > uptime.toSeconds());
 	}
 
 	/** The primary crashes, and its replica takes over. */

@@ -67,7 +67,7 @@ class PostgresPushTests extends PushContract {
 		assertThat(pids).isNotEmpty();
 		String terminate = "select pg_terminate_backend(pid) from pg_stat_activity where pid in ("
 				+ String.join(", ", pids) + ")";
-		Await.until("they have ended", () -> database.query(terminate).isEmpty());
+		Await.until("they have ended", () -> database.query(terminate), (seen) -> seen.isEmpty());
 	}
 
 }

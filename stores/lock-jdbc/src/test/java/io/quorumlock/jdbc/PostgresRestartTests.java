@@ -115,10 +115,9 @@ class PostgresRestartTests extends MarkContract {
 			try (DatabaseClient holder = new DatabaseClient(server.dataSource()).connected()) {
 				SessionId session = new SessionId("session-of-the-dead-holder");
 				Await.until("the holder has the lock",
-						() -> holder
-							.answers(new Operation.Open(session, SHORT_LEASE.toMillis(), "holder", "replies"),
-									new Operation.Acquire(session, 1, "shop/report", token, 1, false))
-							.contains(new Answer.Granted()));
+						() -> holder.answers(new Operation.Open(session, SHORT_LEASE.toMillis(), "holder", "replies"),
+								new Operation.Acquire(session, 1, "shop/report", token, 1, false)),
+						(seen) -> seen.contains(new Answer.Granted()));
 			}
 			long start = System.nanoTime();
 			crash();

@@ -78,7 +78,7 @@ abstract class ServerSwitchContract extends MarkContract {
 			}
 			try {
 				workers.forEach(Thread::start);
-				Await.until("the others add", () -> number.read() > 0);
+				Await.until("the others add", () -> number.read(), (last) -> last > 0);
 				standby();
 				letPass(SHORT_LEASE);
 				try (Lease lease = slow.acquire(NUMBER)) {
@@ -94,7 +94,7 @@ abstract class ServerSwitchContract extends MarkContract {
 					// The holder could not renew its lease
 				}
 				long before = number.read();
-				Await.until("the others add again", () -> number.read() > before + 2);
+				Await.until("the others add again", () -> number.read(), (last) -> last > before + 2);
 			}
 			finally {
 				over.set(true);

@@ -93,10 +93,9 @@ class UnusualDatabaseTests {
 			client.on((node) -> node.subscribe("news", (text) -> {
 			}));
 			Await.until("both connections rest for longer than a listener waits",
-					() -> server
-						.query("select pid from pg_stat_activity where datname = current_database() "
-								+ "and state = 'idle' and state_change < now() - interval '2s'")
-						.size() == 2);
+					() -> server.query("select pid from pg_stat_activity where datname = current_database() "
+							+ "and state = 'idle' and state_change < now() - interval '2s'"),
+					(seen) -> seen.size() == 2);
 		}
 	}
 

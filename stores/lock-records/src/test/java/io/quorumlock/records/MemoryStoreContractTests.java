@@ -42,7 +42,7 @@ class MemoryStoreContractTests extends RecordStoreContract {
 						throw new RecordStoreException(NodeProblem.Kind.PERMISSION, "not allowed", null);
 					}
 				}, settings, RecordNodeSettings.defaults()))) {
-			Await.until("messages were refused", () -> refused.get() > 3);
+			Await.until("messages were refused", () -> refused.get(), (seen) -> seen > 3);
 			number.verify();
 		}
 		assertThat(opened).hasValue(3);
@@ -62,7 +62,7 @@ class MemoryStoreContractTests extends RecordStoreContract {
 						return written;
 					}
 				}, settings, RecordNodeSettings.defaults()))) {
-			Await.until("some answers were lost", () -> writes.get() > 50);
+			Await.until("some answers were lost", () -> writes.get(), (seen) -> seen > 50);
 			number.verify();
 		}
 	}

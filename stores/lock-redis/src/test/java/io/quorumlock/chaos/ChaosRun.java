@@ -84,7 +84,7 @@ final class ChaosRun implements AutoCloseable {
 			throw new AssertionError("Whoever works has a session, so orphan keys could not be seen either");
 		}
 		this.seats.forEach(ClientSeat::stop);
-		Await.until("the sessions of killed clients have ended", () -> orphans() == 0);
+		Await.until("the sessions of killed clients have ended", () -> orphans(), (last) -> last == 0);
 		Duration taken = Duration.ofNanos(System.nanoTime() - this.startedAt);
 		return ChaosFigures.of(taken, faults, this.register, orphans());
 	}
@@ -95,10 +95,11 @@ final class ChaosRun implements AutoCloseable {
 	 */
 	private void awaitProgress(String when) {
 		long terms = this.register.terms();
-		Await.until("a client becomes the leader " + when, () -> this.register.terms() > terms);
+		Await.until("a client becomes the leader " + when, () -> this.register.terms(), (last) -> last > terms);
 		for (ClientSeat seat : this.seats) {
 			long before = this.register.acquisitionsOf(seat.id());
-			Await.until(seat.id() + " gets a lock " + when, () -> this.register.acquisitionsOf(seat.id()) > before);
+			Await.until(seat.id() + " gets a lock " + when, () -> this.register.acquisitionsOf(seat.id()),
+					(last) -> last > before);
 		}
 	}
 

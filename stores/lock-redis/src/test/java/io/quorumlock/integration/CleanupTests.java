@@ -49,7 +49,7 @@ class CleanupTests {
 	private static void assertClean(RedisServer server) {
 		try (Keyspace keyspace = Keyspace.of(server)) {
 			// A session that was not closed would last for an hour
-			Await.until("no session is left", () -> keyspace.sessions().isEmpty());
+			Await.until("no session is left", () -> keyspace.sessions(), (seen) -> seen.isEmpty());
 			assertThat(keyspace.names()).hasSizeGreaterThan(35).noneMatch(keyspace::hasOwner);
 		}
 	}

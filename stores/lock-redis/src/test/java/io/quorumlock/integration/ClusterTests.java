@@ -81,13 +81,8 @@ class ClusterTests {
 					Await.until("the lock is free", () -> isGranted(other, "job-1"));
 					try (QuorumLockManager odd = connect("odd", 4, one)) {
 						Await.until("another number of parts is refused",
-								() -> odd.health()
-									.toCompletableFuture()
-									.join()
-									.nodes()
-									.get(0)
-									.detail()
-									.contains("keeps the same locks in format 1x8, this one in format 1x4"));
+								() -> odd.health().toCompletableFuture().join().nodes().get(0).detail(),
+								(seen) -> seen.contains("keeps the same locks in format 1x8, this one in format 1x4"));
 					}
 					return kept;
 				}

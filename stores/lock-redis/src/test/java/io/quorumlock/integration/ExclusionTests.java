@@ -95,7 +95,7 @@ class ExclusionTests {
 		long enough = Math.min(section.visits() + VISITS / 5, VISITS);
 		server.pause();
 		try {
-			Await.until("the others go on", () -> section.visits() >= enough);
+			Await.until("the others go on", () -> section.visits(), (seen) -> seen >= enough);
 		}
 		finally {
 			server.resume();

@@ -41,8 +41,8 @@ class FailbackTests {
 						() -> assertThatExceptionOfType(QuorumUnavailableException.class)
 							.isThrownBy(() -> other.tryAcquire(JOB))
 							.actual()
-							.getMessage()
-							.contains("A quarantine"));
+							.getMessage(),
+						(seen) -> seen.contains("A quarantine"));
 				assertThat(job.isHeld()).isTrue();
 			}
 		}

@@ -54,7 +54,8 @@ class LeadershipTests {
 				Instance follower = Instance.start("follower", this.quorum)) {
 			lead(leader);
 			Leadership second = follow(follower);
-			Await.until("the follower knows the leader as a candidate", () -> second.status().candidates().size() == 2);
+			Await.until("the follower knows the leader as a candidate", () -> second.status().candidates(),
+					(seen) -> seen.size() == 2);
 		}
 	}
 
@@ -66,7 +67,7 @@ class LeadershipTests {
 					ChildJvm leader = ChildInstance
 						.start(InstanceSettings.of("leader", this.quorum.uris()).withShortLease())) {
 				leader.ask("campaign");
-				Await.until("the child has led", () -> leader.ask("events").startsWith("granted"));
+				Await.until("the child has led", () -> leader.ask("events"), (seen) -> seen.startsWith("granted"));
 				long term = Long.parseLong(leader.ask("events").split("[ ,]", -1)[1]);
 				Leadership second = follower.election().campaign(ROLE);
 				Await.until("the follower knows a leader", () -> second.leader().isPresent());

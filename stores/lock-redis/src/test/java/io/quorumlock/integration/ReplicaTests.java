@@ -32,7 +32,7 @@ class ReplicaTests {
 		try (RedisServer master = RedisServer.start("--repl-diskless-sync-delay", "0");
 				FaultProxy link = FaultProxy.start(master.port());
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + link.port())) {
-			Await.until("the replica is up to date", () -> master.execute("WAIT 1 100").equals(":1"));
+			Await.until("the replica is up to date", () -> master.execute("WAIT 1 100"), (seen) -> seen.equals(":1"));
 			// Its data has another name since it has a replica
 			master.letVote();
 			try (Instance instance = Instance.start(

@@ -83,7 +83,7 @@ class UnwritableNodeTests {
 			unreachable.refuse();
 			this.quorum.server(0).execute("REPLICAOF 127.0.0.1 " + unreachable.port());
 			assertUnavailable("READONLY");
-			Await.until("the node is refused", () -> node().detail().contains("it is a replica"));
+			Await.until("the node is refused", () -> node().detail(), (seen) -> seen.contains("it is a replica"));
 			this.quorum.server(0).execute("REPLICAOF NO ONE");
 		}
 		Await.until("it is used again", () -> node().up());

@@ -48,7 +48,7 @@ class CredentialsTests {
 		try (LogRecorder log = new LogRecorder()) {
 			try (NodeFixture fixture = new NodeFixture(uri().withPassword("p1anted-wrong".toCharArray()).build())) {
 				fixture.node.start();
-				Await.until("the server refuses", () -> fixture.node.status().contains("WRONGPASS"));
+				Await.until("the server refuses", () -> fixture.node.status(), (seen) -> seen.contains("WRONGPASS"));
 				BatchResult batch = fixture.run(new Operation.QueryOwner("n"));
 				assertThat(batch.toString()).contains("WRONGPASS").doesNotContain("p1anted");
 				assertThat(fixture.node.toString()).doesNotContain("p1anted");
@@ -62,7 +62,7 @@ class CredentialsTests {
 	void missingPasswordIsReported() {
 		try (NodeFixture fixture = new NodeFixture(server.uri())) {
 			fixture.node.start();
-			Await.until("the server refuses", () -> fixture.node.status().contains("NOAUTH"));
+			Await.until("the server refuses", () -> fixture.node.status(), (seen) -> seen.contains("NOAUTH"));
 			assertThat(fixture.node.problem()).map(NodeProblem::kind).contains(NodeProblem.Kind.CREDENTIALS);
 		}
 	}
@@ -72,7 +72,7 @@ class CredentialsTests {
 		NotedCredentials wrong = new NotedCredentials("p1anted-wrong");
 		try (NodeFixture fixture = new NodeFixture(uri().withAuthentication(() -> Mono.just(wrong)).build())) {
 			fixture.node.start();
-			Await.until("the server refuses", () -> fixture.node.status().contains("WRONGPASS"));
+			Await.until("the server refuses", () -> fixture.node.status(), (seen) -> seen.contains("WRONGPASS"));
 			assertThat(wrong.threads).containsOnly("lock-watchdog");
 		}
 	}

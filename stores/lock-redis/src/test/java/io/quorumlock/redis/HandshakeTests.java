@@ -59,7 +59,8 @@ class HandshakeTests {
 				NodeFixture second = new NodeFixture("node-2", RedisURI.create("redis://localhost:" + server.port()),
 						servers)) {
 			second.node.start();
-			Await.until("it is refused", () -> second.node.status().contains("it is the same server as node-1"));
+			Await.until("it is refused", () -> second.node.status(),
+					(seen) -> seen.contains("it is the same server as node-1"));
 			assertThat(second.node.problem()).map(NodeProblem::kind).contains(Kind.DUPLICATE);
 			first.node.close();
 			Await.until("the other may use it now", second.node::connected);

@@ -137,7 +137,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 		String mark = MARK + " " + ++this.marks;
 		String last = REPLY_CHANNELS.get(0) + " " + mark;
 		submit(List.of(new Operation.Announce(REPLY_CHANNELS.get(0), mark)));
-		Await.until("all is heard", () -> this.told.contains(last));
+		Await.until("all is heard", () -> this.told, (seen) -> seen.contains(last));
 		List<String> heard = this.told.stream().filter((each) -> !each.contains(MARK)).toList();
 		this.told.clear();
 		return heard;

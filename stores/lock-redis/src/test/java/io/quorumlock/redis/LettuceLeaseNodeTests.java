@@ -100,7 +100,8 @@ class LettuceLeaseNodeTests {
 		this.server.kill();
 		try (NodeFixture fixture = new NodeFixture(this.server.uri()); LogRecorder log = new LogRecorder()) {
 			fixture.node.start();
-			Await.until("the node gives up for now", () -> fixture.node.status().equals("connection refused"));
+			Await.until("the node gives up for now", () -> fixture.node.status(),
+					(seen) -> seen.equals("connection refused"));
 			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (connection refused)"));
 			assertThat(fixture.node.problem())
 				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE, "connection refused"));

@@ -69,7 +69,7 @@ class NodeSetRegistryTests {
 			}
 			other.awaitConnected(0, 1, 2);
 		}
-		Await.until("both have withdrawn", () -> this.redis.exists(PEERS) == 0);
+		Await.until("both have withdrawn", () -> this.redis.exists(PEERS), (seen) -> seen == 0);
 	}
 
 	@Test
@@ -96,7 +96,7 @@ class NodeSetRegistryTests {
 			instance.awaitConnected(0);
 			assertThat(this.redis.hvals(FORMER_PEERS)).singleElement(STRING).matches("\\d+ 2");
 		}
-		Await.until("it has withdrawn", () -> this.redis.exists(FORMER_PEERS) == 0);
+		Await.until("it has withdrawn", () -> this.redis.exists(FORMER_PEERS), (seen) -> seen == 0);
 	}
 
 	@Test
@@ -121,7 +121,7 @@ class NodeSetRegistryTests {
 				.anyMatch((key) -> key.matches("one/[0-9a-f]{32}"));
 			assertPeersExpireAfter(LIFETIME.multipliedBy(5));
 		}
-		Await.until("it has withdrawn", () -> this.redis.hlen(PEERS) == 1);
+		Await.until("it has withdrawn", () -> this.redis.hlen(PEERS), (seen) -> seen == 1);
 		this.redis.del(PEERS);
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
@@ -154,7 +154,7 @@ class NodeSetRegistryTests {
 			this.uris = List.of(this.uris.get(0), network.redisUri());
 			try (Instance instance = new Instance("one", SHORT_LIFETIME, 0, 1)) {
 				instance.start();
-				Await.until("it says so", () -> said().contains("@node-1"));
+				Await.until("it says so", () -> said(), (seen) -> seen.contains("@node-1"));
 				network.refuse();
 				Await.until("it names the other node only", () -> {
 					String said = said();
@@ -181,7 +181,7 @@ class NodeSetRegistryTests {
 						.anyMatch((line) -> line.contains("no answer for too long"));
 				});
 				Await.until("it is connected anew", () -> Collections.frequency(log.lines("io.quorumlock"),
-						"INFO Connected to the lock store 'node-0'") == 2);
+						"INFO Connected to the lock store 'node-0'"), (seen) -> seen == 2);
 			}
 		}
 	}
@@ -263,7 +263,8 @@ class NodeSetRegistryTests {
 		}
 
 		private void awaitStatus(int index, String status) {
-			Await.until("its status is " + status, () -> this.nodes.get(index).status().contains(status));
+			Await.until("its status is " + status, () -> this.nodes.get(index).status(),
+					(seen) -> seen.contains(status));
 		}
 
 		@Override

@@ -85,7 +85,8 @@ class RedisLocksTests {
 				.containsExactly("127.0.0.1:" + server.port());
 			locks.close();
 			locks.close();
-			Await.until("only the connection of the test is left", () -> own.sync().clientList().lines().count() == 1);
+			Await.until("only the connection of the test is left", () -> own.sync().clientList().lines().count(),
+					(seen) -> seen == 1);
 		}
 	}
 

@@ -103,7 +103,7 @@ class SubscriptionsTests {
 				.toList();
 			assertThat(results).map(CompletableFuture::join)
 				.containsOnly(new BatchResult.Answered(List.of(new Answer.Ok(), new Answer.Free(0))));
-			Await.until("all arrive", () -> Collections.frequency(this.messages, text) == 500);
+			Await.until("all arrive", () -> Collections.frequency(this.messages, text), (seen) -> seen == 500);
 			assertThat(own.sync().clientList().lines()).filteredOn((line) -> line.contains("name=node"))
 				.hasSize(connections);
 		}
@@ -115,7 +115,7 @@ class SubscriptionsTests {
 		subscribe(fixture);
 		awaitMessage(this.server);
 		fixture.close();
-		Await.until("the connection is closed", () -> listeners(this.server).isEmpty());
+		Await.until("the connection is closed", () -> listeners(this.server), (seen) -> seen.isEmpty());
 	}
 
 	@Test
@@ -130,7 +130,7 @@ class SubscriptionsTests {
 			Await.until("the node is connected again", () -> fixture.run() instanceof BatchResult.Answered);
 			try (LogRecorder log = new LogRecorder()) {
 				this.server.execute("CLIENT KILL TYPE pubsub");
-				Await.until("it listens again", () -> listeners(this.server).size() == 1);
+				Await.until("it listens again", () -> listeners(this.server), (seen) -> seen.size() == 1);
 				awaitMessage(this.server);
 				assertThat(fixture.node.status()).isEqualTo("connected");
 				assertThat(log.lines("io.quorumlock")).isEmpty();

@@ -68,8 +68,8 @@ class JobsAndPermitsRecordTests {
 		command("invalid", "{'action':'stop'}");
 		this.endpoints.show("GET lockjobs/{name} that is unknown", this.endpoints.get("lockjobs/Loans.unknown"));
 
-		Await.until("the last command is audited",
-				() -> this.endpoints.get("auditevents").body().contains("JOB_RESUMED"));
+		Await.until("the last command is audited", () -> this.endpoints.get("auditevents").body(),
+				(seen) -> seen.contains("JOB_RESUMED"));
 		this.endpoints.showAuditEvents("JOB_");
 		registry.getMeters()
 			.stream()

@@ -45,7 +45,7 @@ class ForcedElsewhereTests {
 	@Test
 	void holderIsAskedAndBothInstancesAuditThat() {
 		run(UNRESTRICTED, (asker, holder, quorum) -> {
-			Await.until("both listen", () -> listeners(quorum).equals(":2"));
+			Await.until("both listen", () -> listeners(quorum), (seen) -> seen.equals(":2"));
 			Lease lease = holder.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "42"));
 			long token = lease.fencingToken().value();
 			assertThat(release(asker, token - 1).statusCode()).isEqualTo(409);
@@ -57,11 +57,12 @@ class ForcedElsewhereTests {
 			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld)
 				.withMessageContaining("taken away by an operator");
 			String detail = "\"from\":\"shop-1\",\"to\":\"shop-2\"";
-			Await.until("the asking instance writes it down", () -> audit(asker).contains(detail));
-			Await.until("the holder writes it down", () -> audit(holder).contains("\"type\":\"LOCK_FORCED\""));
+			Await.until("the asking instance writes it down", () -> audit(asker), (seen) -> seen.contains(detail));
+			Await.until("the holder writes it down", () -> audit(holder),
+					(seen) -> seen.contains("\"type\":\"LOCK_FORCED\""));
 			assertThat(audit(holder)).contains(detail);
 			assertThat(audit(asker)).doesNotContain("\"type\":\"LOCK_FORCED\"");
-			Await.until("it is free", () -> release(asker, token).statusCode() == 409);
+			Await.until("it is free", () -> release(asker, token).statusCode(), (seen) -> seen == 409);
 		});
 	}
 

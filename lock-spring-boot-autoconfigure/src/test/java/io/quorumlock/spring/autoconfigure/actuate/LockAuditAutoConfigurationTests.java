@@ -64,7 +64,7 @@ class LockAuditAutoConfigurationTests {
 			assertThat(context).doesNotHaveBean(AuditEventRepository.class);
 			context.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "42")).close();
 			Listener listener = context.getBean(Listener.class);
-			Await.until("it is told", () -> listener.released.size() == 1);
+			Await.until("it is told", () -> listener.released, (seen) -> seen.size() == 1);
 			assertThat(listener.threads).containsOnly("lock-events");
 		});
 	}
@@ -97,7 +97,8 @@ class LockAuditAutoConfigurationTests {
 			this.runner.withPropertyValues("lock.audit.type=" + type, "lock.audit.stream=audit-1").run((context) -> {
 				context.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "45")).close();
 				AuditEventRepository repository = context.getBean(AuditEventRepository.class);
-				Await.until("both are written", () -> repository.find("shop-1", null, null).size() == 2);
+				Await.until("both are written", () -> repository.find("shop-1", null, null),
+						(seen) -> seen.size() == 2);
 				assertThat(repository.find(null, null, "LOCK_RELEASED")).hasSize(1);
 			});
 		}
@@ -112,7 +113,8 @@ class LockAuditAutoConfigurationTests {
 				assertThat(context).hasSingleBean(AuditEventRepository.class);
 				context.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "46")).close();
 				Await.until("both are written",
-						() -> context.getBean(AuditEventRepository.class).find(null, null, null).size() == 2);
+						() -> context.getBean(AuditEventRepository.class).find(null, null, null),
+						(seen) -> seen.size() == 2);
 			});
 	}
 

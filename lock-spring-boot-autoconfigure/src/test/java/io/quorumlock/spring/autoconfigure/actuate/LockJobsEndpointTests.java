@@ -71,9 +71,9 @@ class LockJobsEndpointTests {
 	void operatorRunsAMethodThatIsNotDue() {
 		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
 			AtomicInteger runs = context.getBean(Reports.class).runs();
-			Await.until("the method has run", () -> runs.get() == 1);
+			Await.until("the method has run", () -> runs.get(), (seen) -> seen == 1);
 			assertThat(Requests.post(context, PATH + "/" + NAME, "{}").statusCode()).isEqualTo(204);
-			Await.until("the method has run again", () -> runs.get() == 2);
+			Await.until("the method has run again", () -> runs.get(), (seen) -> seen == 2);
 			assertThat(Requests.post(context, PATH + "/other", "{}").statusCode()).isEqualTo(400);
 		});
 	}

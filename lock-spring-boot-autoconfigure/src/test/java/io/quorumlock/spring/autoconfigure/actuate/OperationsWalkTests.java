@@ -75,8 +75,8 @@ class OperationsWalkTests {
 				forced.body());
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld)
 			.withMessageContaining("taken away by an operator");
-		Await.until("it is written down",
-				() -> body(context, "/actuator/auditevents?type=LOCK_FORCED").contains("\"type\":\"LOCK_FORCED\""));
+		Await.until("it is written down", () -> body(context, "/actuator/auditevents?type=LOCK_FORCED"),
+				(seen) -> seen.contains("\"type\":\"LOCK_FORCED\""));
 		assertShown(context, "curl 'localhost:8080/actuator/auditevents?type=LOCK_FORCED'",
 				body(context, "/actuator/auditevents?type=LOCK_FORCED"));
 		try (Lease successor = locks.acquire(LeaseRequest.of("orders", "42"))) {

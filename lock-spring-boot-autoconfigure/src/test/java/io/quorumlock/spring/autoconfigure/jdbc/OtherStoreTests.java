@@ -167,8 +167,8 @@ class OtherStoreTests {
 				});
 		}
 		Await.until("the instance has removed its entry",
-				() -> postgres.query("select instance from lock_instance where namespace = 'shop'")
-					.equals(List.of("shop-7")));
+				() -> postgres.query("select instance from lock_instance where namespace = 'shop'"),
+				(seen) -> seen.equals(List.of("shop-7")));
 	}
 
 	@ParameterizedTest

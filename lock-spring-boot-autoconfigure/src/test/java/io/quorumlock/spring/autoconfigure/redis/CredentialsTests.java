@@ -84,7 +84,7 @@ class CredentialsTests {
 				votes(context);
 				this.server.execute("ACL SETUSER app resetpass >p1anted-next");
 				this.server.execute("CLIENT KILL USER app");
-				Await.until("the old password is refused", () -> detail(context).contains("WRONGPASS"));
+				Await.until("the old password is refused", () -> detail(context), (seen) -> seen.contains("WRONGPASS"));
 				password.set("p1anted-next");
 				votes(context);
 				assertThat(threads).allMatch((name) -> name.startsWith("lock-callback-")).hasSizeGreaterThan(2);
@@ -112,9 +112,9 @@ class CredentialsTests {
 				})
 				.run((context) -> {
 					String reason = "no credentials: the provider failed with java.lang.IllegalStateException";
-					Await.until("it is told", () -> detail(context).contains(reason));
+					Await.until("it is told", () -> detail(context), (seen) -> seen.contains(reason));
 					assertThat(detail(context)).doesNotContain("p1anted-secret");
-					Await.until("it is logged", () -> warnings.messages().toString().contains(reason));
+					Await.until("it is logged", () -> warnings.messages().toString(), (seen) -> seen.contains(reason));
 					assertThat(warnings.messages()).noneMatch((message) -> message.contains("p1anted-secret"))
 						.filteredOn((message) -> message.contains(reason))
 						.hasSize(1);

@@ -60,7 +60,8 @@ class SentinelTests {
 				Await.until("the lease is lost", () -> !lease.isHeld());
 				sentinel.allowFailover();
 				AtomicLong token = new AtomicLong();
-				Await.until("the new master grants", () -> token.updateAndGet((none) -> tokenOf(locks)) > 0);
+				Await.until("the new master grants", () -> token.updateAndGet((none) -> tokenOf(locks)),
+						(seen) -> seen > 0);
 				assertThat(token).hasValueGreaterThan(lease.fencingToken().value());
 				assertThat(this.events).contains(new NodeEvent.Restarted("shop", LEASE_TIME));
 			});
@@ -75,7 +76,8 @@ class SentinelTests {
 			for (String servers : List.of("cluster.nodes=127.0.0.1:" + gone + ",127.0.0.1:" + member.port(),
 					"masterreplica.nodes=127.0.0.1:" + gone + ",127.0.0.1:" + master.port())) {
 				runner().withPropertyValues("spring.data.redis." + servers, "lock.restart-guard=0")
-					.run((context) -> Await.until("it grants", () -> tokenOf(context.getBean(LockManager.class)) > 0));
+					.run((context) -> Await.until("it grants", () -> tokenOf(context.getBean(LockManager.class)),
+							(seen) -> seen > 0));
 			}
 		}
 	}

@@ -161,7 +161,8 @@ class TlsTests {
 	@Test
 	void plainConnectionsAreNotAccepted() {
 		this.runner.withPropertyValues(node("redis", "")).run((context) -> {
-			Await.until("the reason is told", () -> health(context).detail().contains("it may accept only TLS"));
+			Await.until("the reason is told", () -> health(context).detail(),
+					(seen) -> seen.contains("it may accept only TLS"));
 			assertThat(health(context).voting()).isFalse();
 		});
 	}
@@ -172,7 +173,8 @@ class TlsTests {
 	}
 
 	private static void refuses(ApplicationContext context) {
-		Await.until("the reason is told", () -> health(context).detail().contains("TLS handshake failed"));
+		Await.until("the reason is told", () -> health(context).detail(),
+				(seen) -> seen.contains("TLS handshake failed"));
 		assertThat(health(context).voting()).isFalse();
 	}
 

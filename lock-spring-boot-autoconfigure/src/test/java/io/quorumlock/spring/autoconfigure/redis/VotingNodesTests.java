@@ -51,7 +51,7 @@ class VotingNodesTests {
 					assertThat(voting(meters)).isEqualTo(3);
 					quorum.server(0).kill();
 					quorum.server(1).kill();
-					Await.until("two of three are missed", () -> voting(meters) == 1);
+					Await.until("two of three are missed", () -> voting(meters), (seen) -> seen == 1);
 				});
 		}
 	}
@@ -63,7 +63,7 @@ class VotingNodesTests {
 		try (RedisServer server = RedisServer.start();
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(server.port()));
 				Warnings warnings = new Warnings(ServerInfo.class)) {
-			Await.until("the replica follows", () -> replicas(server).equals("1"));
+			Await.until("the replica follows", () -> replicas(server), (seen) -> seen.equals("1"));
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
 				.withInitializer(new Unhurried())

@@ -240,7 +240,7 @@ class ListenerChaosTests {
 	}
 
 	private void awaitTermAfter(Moment moment) {
-		Await.until("a new term has begun", () -> this.journal.latestTerm() > moment.term());
+		Await.until("a new term has begun", () -> this.journal.latestTerm(), (seen) -> seen > moment.term());
 	}
 
 	private void awaitAllHandled(String event) {
@@ -250,7 +250,8 @@ class ListenerChaosTests {
 	private void awaitAllHandled(Broker broker, String event) {
 		int last = this.producer.sent();
 		try {
-			Await.until("all messages were handled", () -> this.journal.missing(broker, last).isEmpty());
+			Await.until("all messages were handled", () -> this.journal.missing(broker, last),
+					(seen) -> seen.isEmpty());
 		}
 		catch (AssertionError ex) {
 			throw new AssertionError("After " + event + ", nobody has handled these messages: "

@@ -168,7 +168,7 @@ class MergedStatementTests {
 		Operation waiter = new Operation.Acquire(ann, 2, "a", token + 1, 1, true);
 		store.run(List.of(new Operation.Acquire(ann, 1, "a", token, 1, true), waiter), 1);
 		StoredState before = tables.read("a", ann);
-		Await.until("the clock has moved", () -> Tokens.now() > before.nowMicros() + 2000);
+		Await.until("the clock has moved", () -> Tokens.now(), (seen) -> seen > before.nowMicros() + 2000);
 		assertThat(store.run(List.of(waiter), 1)).singleElement().isInstanceOf(Answer.Taken.class);
 		assertThat(tables.read("a", ann).name()).isEqualTo(before.name());
 	}

@@ -144,7 +144,7 @@ public abstract class RecordStoreContract {
 			String longest = "x".repeat(32 * 1024);
 			this.store.publish("first");
 			this.store.publish(longest);
-			Await.until("both texts have arrived", () -> heard.size() >= 2);
+			Await.until("both texts have arrived", () -> heard, (seen) -> seen.size() >= 2);
 			assertThat(heard).containsExactly("first", longest);
 		}
 		Await.until("listening has ended", listening::isDone);

@@ -170,7 +170,7 @@ class QueueScriptTests extends OnVotingServer {
 			run(new Operation.Open(CAT, 30_000, "host", "replies-to-cat"),
 					new Operation.Acquire(CAT, 2, "n", 20, 3, true), RELEASE,
 					new Operation.Announce("replies-to-cat", "that is all"));
-			Await.until("all is heard", () -> heard.contains("that is all"));
+			Await.until("all is heard", () -> heard, (seen) -> seen.contains("that is all"));
 			assertThat(heard).noneMatch((message) -> message.startsWith("granted"));
 			assertThat(name()).isEqualTo("14");
 		}

@@ -140,7 +140,8 @@ class PoolsTests {
 					admin.queryForList("select schemaname from pg_tables where tablename = 'lock_name'", String.class))
 				.containsExactly(schema);
 			Await.until("no advisory lock is left",
-					() -> admin.queryForList("select 1 from pg_locks where locktype = 'advisory'").isEmpty());
+					() -> admin.queryForList("select 1 from pg_locks where locktype = 'advisory'"),
+					(seen) -> seen.isEmpty());
 			assertThat(new JdbcTemplate(pool.dataSource()).queryForObject("show lock_timeout", String.class))
 				.isEqualTo("0");
 			assertThat(warnings.lines()).isEmpty();
