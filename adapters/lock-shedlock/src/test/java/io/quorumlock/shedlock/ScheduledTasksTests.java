@@ -72,6 +72,7 @@ class ScheduledTasksTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableScheduling
 	@EnableSchedulerLock(defaultLockAtMostFor = "10m", interceptMode = InterceptMode.PROXY_SCHEDULER)
+	@SuppressWarnings("removal")
 	static class LockedScheduler {
 
 	}

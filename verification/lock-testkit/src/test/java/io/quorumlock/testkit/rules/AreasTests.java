@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,8 +29,8 @@ class AreasTests {
 	private static final Pattern TEST = Pattern
 		.compile("\n\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\\b");
 
-	private static final Pattern INHERITED_TESTS = Pattern
-		.compile("\n(public )?(final )?class \\w+ (extends|implements) \\w+(Contract|Tests?)\\b");
+	private static final Pattern SUPERTYPE = Pattern
+		.compile("\n[a-z ]*class \\w+(?:<.*>)? (?:extends|implements) (\\w+)");
 
 	private static final Pattern ABSTRACT = Pattern.compile("\n(public )?(abstract class|interface) ");
 
@@ -44,12 +46,16 @@ class AreasTests {
 			.map((line) -> line.split("\\s+"))
 			.map((words) -> new Row(words[0], words[1]))
 			.toList();
+		Map<String, String> sources = new TreeMap<>();
 		for (Path file : TestSources.all()) {
-			String path = Project.ROOT.relativize(file).toString().replace(File.separatorChar, '/');
-			if (isNamedAsATest(path) || hasTests(Files.readString(file))) {
+			sources.put(Project.ROOT.relativize(file).toString().replace(File.separatorChar, '/'),
+					Files.readString(file));
+		}
+		sources.forEach((path, source) -> {
+			if (isNamedAsATest(path) || (hasTests(source, sources) && !ABSTRACT.matcher(source).find())) {
 				testClasses.add(path);
 			}
-		}
+		});
 	}
 
 	@Test
@@ -90,9 +96,13 @@ class AreasTests {
 			.isSubsetOf(areas.group(1).split("\\s+"));
 	}
 
-	private static boolean hasTests(String source) {
-		return (TEST.matcher(source).find() || INHERITED_TESTS.matcher(source).find())
-				&& !ABSTRACT.matcher(source).find();
+	/** Returns whether a class declares or inherits a test. */
+	private static boolean hasTests(String source, Map<String, String> sources) {
+		Matcher supertype = SUPERTYPE.matcher(source);
+		return TEST.matcher(source).find() || (supertype.find() && sources.keySet()
+			.stream()
+			.filter((path) -> path.endsWith("/" + supertype.group(1) + ".java"))
+			.anyMatch((path) -> hasTests(sources.get(path), sources)));
 	}
 
 	private static boolean isNamedAsATest(String path) {
