@@ -15,6 +15,7 @@ import com.example.shop.OrderService.Order;
 import com.example.shop.ShopApplication;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a native image has the resources without which no lock can be taken.
  */
+@Tag("gate")
 class NativeImageTests {
 
 	private static final Pattern OURS = Pattern

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Work passes a {@link LeaderGate} while the term ends. */
-@Tag("slow")
 @Tag("gate")
 class LeaderGateInterleavingTests {
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The holder of a {@link CallerLease} races with the engine thread. */
-@Tag("slow")
 @Tag("gate")
 class CallerLeaseInterleavingTests {
 

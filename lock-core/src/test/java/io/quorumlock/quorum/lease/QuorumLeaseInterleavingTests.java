@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several threads end a {@link QuorumLease}, or hand it to the next caller. */
-@Tag("slow")
 @Tag("gate")
 class QuorumLeaseInterleavingTests {
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Callers enter and leave a {@link LockQueue} while its lock changes hands. */
-@Tag("slow")
 @Tag("gate")
 class LockQueueInterleavingTests {
 

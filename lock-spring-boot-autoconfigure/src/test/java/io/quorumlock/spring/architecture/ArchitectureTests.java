@@ -21,6 +21,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The rules of the house.
  */
+@Tag("gate")
 class ArchitectureTests {
 
 	private static final String AUTOCONFIGURE = "io.quorumlock.spring.autoconfigure";

@@ -8,6 +8,7 @@ import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.testkit.ActiveMqBroker;
 import jakarta.jms.ConnectionFactory;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.activemq.autoconfigure.ActiveMQAutoConfiguration;
@@ -32,6 +33,7 @@ import org.springframework.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link JmsListeners}, on ActiveMQ. */
+@Tag("gate")
 class JmsListenersTests extends AbstractBrokerTests {
 
 	@Override

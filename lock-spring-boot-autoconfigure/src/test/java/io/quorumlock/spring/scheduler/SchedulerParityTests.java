@@ -10,6 +10,7 @@ import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.scheduler.Probe.Surroundings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the lock, in each kind of run. The applications of all {@linkplain Setup setups} run at
  * the same time, so that they wait for their takeovers together.
  */
+@Tag("gate")
 class SchedulerParityTests {
 
 	private static final Map<Setup, Probe> withoutLock = new EnumMap<>(Setup.class);

@@ -26,6 +26,7 @@ import io.quorumlock.spring.schedule.SavedRun;
 import io.quorumlock.spring.versions.Store.Product;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +44,7 @@ class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.2, REDIS", "0.2, POSTGRESQL", "0.2, H2", "0.3, REDIS", "0.3, POSTGRESQL", "0.3, H2" })
+	@Tag("gate")
 	void whatAReleaseStoredIsKnown(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
 import io.quorumlock.test.SelfInvocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * Who may know whom: the order service, which users copy, knows nothing of the show
  * around it.
  */
+@Tag("gate")
 class ArchitectureTests {
 
 	private static final String ROOT = "io.quorumlock.sample";

@@ -3,6 +3,7 @@ package io.quorumlock.jdbc;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -11,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
  * Transport and storage, and nothing of the protocol but what {@link JdbcLocks} puts
  * together.
  */
+@Tag("gate")
 class JdbcArchitectureTests {
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -3,6 +3,7 @@ package io.quorumlock.redis;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,6 +13,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
  * Transport and storage, and nothing of the protocol but what {@link RedisLocks} puts
  * together.
  */
+@Tag("gate")
 class RedisArchitectureTests {
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -22,6 +22,7 @@ import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ import static org.mockito.Mockito.mock;
  * Adds a store that the library does not know, through {@link StoreType} and
  * {@link Store} alone. The type is listed in the {@code spring.factories} of the tests.
  */
+@Tag("gate")
 class MadeUpStoreTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the number of histories, and {@code -Dseed} the first one.
  */
 @OpenEnded
+@Tag("gate")
 class JobSimulationTests {
 
 	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(2, 12));

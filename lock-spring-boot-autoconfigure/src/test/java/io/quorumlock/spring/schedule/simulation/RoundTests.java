@@ -14,6 +14,7 @@ import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.ItemProgress;
 import io.quorumlock.spring.schedule.JobCoordinator;
 import io.quorumlock.spring.schedule.JobStatus.State;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for jobs that pass items to {@link Jobs#forEach}. */
+@Tag("gate")
 class RoundTests extends AbstractScenarioTests {
 
 	@Test

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import io.quorumlock.testkit.Project;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Applies the {@link TimeRules} to the tests of all modules, and tests the rules.
  */
+@Tag("gate")
 class TimeRulesTests {
 
 	private static final Path ROOT = Project.ROOT;

@@ -19,6 +19,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * each pool runs with a known and an unknown wrapper, and each wrapper with some pool;
  * {@code -Dcrossing} runs all combinations.
  */
+@Tag("gate")
 class PoolsTests {
 
 	private static final AtomicInteger cases = new AtomicInteger();
