@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("gate")
 class JobSimulationTests {
 
-	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(2, 12));
+	private static final int HISTORIES = Integer.getInteger("job-histories", Cases.count(4, 12));
 
 	private static final int MUTANT_HISTORIES = 40;
 
