@@ -24,6 +24,9 @@ final class HistoryRules {
 
 	private static final Duration OVERDUE = Duration.ofSeconds(12);
 
+	/** How far an instance's clock can be off, so that it saves a run before its time. */
+	private static final Duration SKEW = Duration.ofMillis(25);
+
 	private final JobKind job;
 
 	private final List<Execution> work;
@@ -227,7 +230,7 @@ final class HistoryRules {
 
 	/** Returns the end of a run, by any instance's clock. */
 	private Instant coveredUntil(Execution run) {
-		return (run.end() == null) ? this.end : run.endedAt().plusMillis(25);
+		return (run.end() == null) ? this.end : run.endedAt().plus(SKEW);
 	}
 
 	private boolean isInGapFrom(Instant firstMissed, Instant time) {
@@ -249,7 +252,7 @@ final class HistoryRules {
 			.next(Collections.max(List.of(last.dueAt(), this.job.hasItems() ? last.startedAt() : coveredUntil(last))));
 		JobStatus.State state = sighting.status().state();
 		if (due.isBefore(at.minus(OVERDUE)) && this.chronicle.hasOneSchedule(last.since(), sighting.at())
-				&& !this.chronicle.hasCrashed(last.since(), sighting.at())) {
+				&& !this.chronicle.hasCrashed(last.since().minus(SKEW), sighting.at())) {
 			Violation.unless(state != JobStatus.State.WAITING && state != JobStatus.State.FAILED, at,
 					"Overdue: %s was due at %s, but %s shows it as %s at %s", this.job.job(), due, sighting.instance(),
 					state, at);

@@ -13,6 +13,7 @@ import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +41,15 @@ class JobSimulationTests {
 		if (!failures.isEmpty()) {
 			throw new AssertionError(describe(failures), failures.get(0).error());
 		}
+	}
+
+	@ParameterizedTest(name = "{1}")
+	@CsvSource(textBlock = """
+			1798372050105, the store loses a pause while the job is disabled everywhere
+			1798372050113, the store loses a round that a fast clock has opened early
+			""")
+	void historyThatOnceFailedBreaksNothing(long seed, String story) {
+		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
 	}
 
 	@Test

@@ -61,6 +61,8 @@ final class PauseRules {
 		}
 		Instant lastCrash = crashes.get(crashes.size() - 1);
 		return this.chronicle.instancesBetween(lastCrash, to)
+			// An instance on which the job is disabled never reads its commands
+			.filter((other) -> this.chronicle.versions.get(other).has(this.job))
 			.filter((other) -> other == command.instance
 					|| this.chronicle.hadPeace(other, command.confirmedAt, crashes.get(0), Chronicle.TIME_TO_LOOK))
 			.anyMatch((other) -> other == instance
