@@ -118,7 +118,11 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 		HistoryEntry unfinished = unfinished();
 		if (unfinished != null) {
 			DueRun scheduled = catchesUp() ? scheduled(false) : null;
-			return (scheduled != null) ? including(scheduled, unfinished) : again(unfinished);
+			if (scheduled != null) {
+				return including(scheduled, unfinished);
+			}
+			DueRun again = again(unfinished);
+			return (catchesUp() || again.isRepeat()) ? again : new DueRun(again.run(), false, firstSkipped());
 		}
 		DueRun repeat = afterFailure();
 		if (repeat != null) {
@@ -241,7 +245,7 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 	 * Returns the first missed time that the run for a scheduled time catches up, or
 	 * {@code null} if there is none.
 	 */
-	private @Nullable Instant missedBefore(Instant due) {
+	@Nullable Instant missedBefore(Instant due) {
 		SavedRun.Last last = this.view.last();
 		Instant first = earliest((schedule) -> {
 			if (last == null) {

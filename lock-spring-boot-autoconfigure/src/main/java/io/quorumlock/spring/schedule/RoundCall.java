@@ -122,16 +122,21 @@ final class RoundCall {
 	 */
 	private @Nullable HistoryEntry latestRound(JobView view) {
 		HistoryEntry round = view.latestRound();
-		if (round == null || view.latestRun() != null || view.history().runs().isEmpty()) {
+		if (round == null || view.latestRun() != null) {
 			return round;
 		}
-		HistoryEntry former = view.history().runs().get(0);
-		SavedRun before = new SavedRun(former.dueAt(), former.startedAt(), former.startedAt(), null, former.instance());
-		return this.job.timing(JobView.EMPTY.with(before))
-			.ofItem(round.dueAt())
-			.missedSince()
-			.map(round::standingFor)
-			.orElse(round);
+		JobView before = JobView.EMPTY;
+		if (!view.history().runs().isEmpty()) {
+			HistoryEntry former = view.history().runs().get(0);
+			before = before
+				.with(new SavedRun(former.dueAt(), former.startedAt(), former.startedAt(), null, former.instance()));
+		}
+		else if (view.succeededAt() != null) {
+			// This is not the first round, but the store has lost the earlier ones
+			return round;
+		}
+		Instant missedSince = this.job.timing(before).missedBefore(round.dueAt());
+		return (missedSince != null) ? round.standingFor(missedSince) : round;
 	}
 
 	/**

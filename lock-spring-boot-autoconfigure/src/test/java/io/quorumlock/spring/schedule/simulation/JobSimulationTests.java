@@ -47,6 +47,8 @@ class JobSimulationTests {
 	@CsvSource(textBlock = """
 			1798372050105, the store loses a pause while the job is disabled everywhere
 			1798372050113, the store loses a round that a fast clock has opened early
+			1798372050126, an instance dies while it opens a first round that is late
+			1798372050170, an operator repeats a run that was cut short long ago
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
