@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Postpones the fencing of a transaction behind a {@link LazyConnectionDataSourceProxy}
@@ -122,7 +123,7 @@ public final class LazyConnections {
 
 		private final List<Runnable> tasks = new ArrayList<>();
 
-		private @Nullable RuntimeException failure;
+		private @Nullable Throwable failure;
 
 		Postponed(Connection connection) {
 			this.connection = connection;
@@ -139,13 +140,13 @@ public final class LazyConnections {
 
 		void run() {
 			if (this.failure != null) {
-				throw this.failure;
+				ReflectionUtils.rethrowRuntimeException(this.failure);
 			}
 			POSTPONED.get().remove(this);
 			try {
 				this.tasks.forEach(Runnable::run);
 			}
-			catch (RuntimeException ex) {
+			catch (RuntimeException | Error ex) {
 				this.failure = ex;
 				POSTPONED.get().add(this);
 				throw ex;

@@ -190,6 +190,10 @@ public final class MongoTransactionFence implements FurtherFence {
 				transaction.refusal = translated;
 				throw translated;
 			}
+			catch (Error ex) {
+				transaction.refusal = ex;
+				throw ex;
+			}
 		}
 	}
 

@@ -95,6 +95,26 @@ class FenceFailureTests {
 		}
 	}
 
+	@Test
+	void lazyConnectionStaysRefusedAfterAnErrorThatTheMethodSwallows() throws SQLException {
+		try (Connection admin = DriverManager.getConnection(H2); Connection first = DriverManager.getConnection(H2)) {
+			createBookings(admin);
+			this.owner = first;
+			Path path = new Path(Start.NEXT_HOLDER, Use.LAZY_CONNECTION, true);
+			long before = play(path, -1, null, false).stream()
+				.takeWhile((call) -> !call.method().contains("execute"))
+				.count();
+			arrange(path, first);
+			this.pool.fail((int) before, Fault.ERROR);
+			assertThat(catchThrowable(() -> use(path.use(), (dataSource) -> {
+				JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+				assertThat(catchThrowable(() -> jdbc.execute("select 1"))).isInstanceOf(AbstractMethodError.class);
+				jdbc.update("insert into booking values (-1)");
+			}))).isInstanceOf(AbstractMethodError.class);
+			assertThat(this.observer.queryForList("select id from booking where id = -1")).isEmpty();
+		}
+	}
+
 	private void createBookings(Connection admin) {
 		this.observer = jdbc(admin);
 		this.observer.execute("create table booking (id bigint primary key)");

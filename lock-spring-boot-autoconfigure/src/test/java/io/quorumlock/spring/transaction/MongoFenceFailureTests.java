@@ -128,7 +128,7 @@ class MongoFenceFailureTests {
 				play(start, use, command, true);
 				boolean committed = play(start, use, command, false);
 				// The driver or the fence may get over the other faults
-				if (each.equals(FAULTS.get(0)) || start == Start.FORMER_HOLDER) {
+				if (each.equals(FAULTS.get(0)) || each.equals(ERROR) || start == Start.FORMER_HOLDER) {
 					assertThat(committed).as("commit of %s, %s after %s", start, use, each).isFalse();
 				}
 			}
@@ -199,7 +199,12 @@ class MongoFenceFailureTests {
 				});
 		if (use == Use.LOCK_INSIDE) {
 			transactions.executeWithoutResult((status) -> {
-				this.fence.join(lease);
+				try {
+					this.fence.join(lease);
+				}
+				catch (NoSuchMethodError ex) {
+					// The commit must fail even if the application goes on
+				}
 				method.run();
 			});
 			return;
