@@ -75,6 +75,7 @@ class OverloadSimulationTests {
 	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.OverloadMutant#all")
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(OverloadMutant mutant) {
 		assertThat(LongStream.range(0, MUTANT_HISTORIES).anyMatch((seed) -> breaks(seed, mutant)))
 			.as("whether '%s' was noticed in %d histories", mutant, MUTANT_HISTORIES)

@@ -47,6 +47,7 @@ class RollCallSimulationTests {
 	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.rollcall.RollCallMutant#all")
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(RollCallMutant mutant) {
 		SimulationTests.requireCaught(mutant.toString(), mutant, mutant.likelySeed());
 	}

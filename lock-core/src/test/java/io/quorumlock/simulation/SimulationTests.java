@@ -76,6 +76,7 @@ class SimulationTests {
 	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.Mutant#all")
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) {
 		report.caught(mutant.name(), requireCaught(mutant.name(), mutant, mutant.likelySeed()));
 	}

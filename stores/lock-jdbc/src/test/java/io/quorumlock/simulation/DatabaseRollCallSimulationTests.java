@@ -50,6 +50,7 @@ class DatabaseRollCallSimulationTests {
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) {
 		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), mutant.likelySeed);
 	}

@@ -57,6 +57,7 @@ class DatabaseSimulationTests {
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) {
 		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), mutant.likelySeed);
 	}

@@ -44,6 +44,7 @@ class RecordSimulationTests {
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(RecordMutant mutant) {
 		Variant broken = new OnRecords(mutant.mutation, mutant::focus);
 		SimulationTests.requireCaught(mutant.name(), broken, mutant.likelySeed);

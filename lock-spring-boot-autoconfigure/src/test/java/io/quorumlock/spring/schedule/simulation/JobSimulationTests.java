@@ -64,6 +64,7 @@ class JobSimulationTests {
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")
+	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) throws Exception {
 		AutoCloseable change = mutant.apply();
 		try (change) {
