@@ -62,6 +62,15 @@ class OverloadSimulationTests {
 		requireNoViolation(LAGGING_NODE_SEED, List.of(Spell.EXCESSIVE_BURST, Spell.LONG_LINE));
 	}
 
+	/**
+	 * In this history, a call skips two of five nodes in the millisecond before the other
+	 * three turn out to be slow too.
+	 */
+	@Test
+	void nodesThatWereSkippedAreAskedWithoutRepeatingTheOtherRequests() {
+		requireNoViolation(1798372050071L, List.of(Spell.STALL, Spell.LONG_LINE));
+	}
+
 	private static void playMixedSpells(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
 		requireNoViolation(seed, random.ints(3, 0, MIXED.size()).mapToObj(MIXED::get).toList());

@@ -21,22 +21,24 @@ final class VoteRequests {
 	}
 
 	static void send(QuorumLease lease, LeaseGroup group, boolean enqueue, Listener listener) {
-		for (int i = 0; i < group.nodes().size(); i++) {
-			int node = i;
-			Session session = group.sessions().use(node);
-			lease.asked(node, session);
-			CombinedAnswer whole = new CombinedAnswer(lease.names().size(), (answer, holdsNothing) -> {
-				// A queued request is not refused for good, as the node may grant it
-				// later
-				if (holdsNothing && !(enqueue && answer instanceof Answer.Taken)) {
-					lease.refused(node, session);
-				}
-				learnAboutNode(group, node, session, answer);
-				listener.voted(node, session, answer);
-			});
-			lease.ask(node, whole, (name) -> new Operation.Acquire(session.id(), lease.number(), name, lease.token(),
-					lease.block(), enqueue));
+		for (int node = 0; node < group.nodes().size(); node++) {
+			sendTo(node, lease, group, enqueue, listener);
 		}
+	}
+
+	static void sendTo(int node, QuorumLease lease, LeaseGroup group, boolean enqueue, Listener listener) {
+		Session session = group.sessions().use(node);
+		lease.asked(node, session);
+		CombinedAnswer whole = new CombinedAnswer(lease.names().size(), (answer, holdsNothing) -> {
+			// A queued request is not refused for good, as the node may grant it later
+			if (holdsNothing && !(enqueue && answer instanceof Answer.Taken)) {
+				lease.refused(node, session);
+			}
+			learnAboutNode(group, node, session, answer);
+			listener.voted(node, session, answer);
+		});
+		lease.ask(node, whole, (name) -> new Operation.Acquire(session.id(), lease.number(), name, lease.token(),
+				lease.block(), enqueue));
 	}
 
 	private static void learnAboutNode(LeaseGroup group, int node, Session session, Answer answer) {
