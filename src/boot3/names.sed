@@ -32,12 +32,14 @@ s/resilience4j\.springboot\./resilience4j.springboot3./
 s/starter-webmvc/starter-web/
 s/"server\.port=0",/& "management.endpoint.health.probes.enabled=true",/
 s/(<spring-integration.version>)[^<]*/\16.5.0/
+/<artifactId>opentelemetry-jdbc</,/<version>/s/(<version>)[^<]*/\12.15.0-alpha/
 
 # Cases that Spring Boot 3.5 does not have, see left-out.txt
 s/"#maybe\?\.length/"#maybe.get().length/
 s/"masterreplica\.nodes=127.0.0.1:" \+ gone \+ ",/"url=redis:\/\//
 s/redis\.masterreplica/redis.cluster/g
 /assertShown\(context, "curl .localhost:8080.actuator.auditevents/,/;$/d
+s/assertThat\(value\(connections\(Wrapper\.AOP\.around\(pool\)\), query\)\)/if (!change.startsWith("set role")) &/
 
 # Lettuce 6 lacks this class, and NodeOptions does without it at run time
 /[mM]aintNotificationsConfig/d

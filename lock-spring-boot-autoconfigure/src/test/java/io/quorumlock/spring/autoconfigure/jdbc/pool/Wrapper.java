@@ -80,7 +80,7 @@ public enum Wrapper {
 		}
 	}),
 
-	/** The same around OpenTelemetry, whose version needs Spring Boot 4. */
+	/** The same around OpenTelemetry. */
 	CUSTOM_WITH_TELEMETRY(false, (pool) -> CUSTOM.around(OPEN_TELEMETRY.around(pool))),
 
 	/**
