@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.election.LeaderElection;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
+import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -48,6 +50,9 @@ class OrderFeaturesTests {
 
 	@Autowired
 	private JdbcClient jdbc;
+
+	@Autowired
+	private LeaderElection election;
 
 	@Test
 	void lastKnownPriceIsTheFallback() {
@@ -96,6 +101,9 @@ class OrderFeaturesTests {
 	void onlyTheLeaderSettles() {
 		this.jdbc.sql("insert into placed_order (token, article) values (2, 'tea')").update();
 		this.locks.lead("settlement");
+		// A new leader settles once on another thread, which must not come in between
+		long term = this.election.leadership("settlement").term().orElseThrow().value();
+		Await.until("the term has settled", () -> count("select term from settlement"), (seen) -> seen == term);
 		this.settlement.settle();
 		long settled = count("select orders from settlement");
 		assertThat(settled).isEqualTo(count("select count(*) from placed_order"));
