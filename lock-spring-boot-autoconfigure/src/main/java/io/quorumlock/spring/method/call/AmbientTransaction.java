@@ -52,4 +52,13 @@ public interface AmbientTransaction {
 	 */
 	@Nullable CompletionStage<Void> keep(SharedLease shared);
 
+	/**
+	 * Deals with the data that the caller has read before it held the lock. This method
+	 * is called just before the annotated method, whose lease is already the current one.
+	 * @param acquired whether the call has taken a lock or a key that the caller did not
+	 * hold yet
+	 */
+	default void beforeMethod(MethodCall call, boolean acquired) {
+	}
+
 }

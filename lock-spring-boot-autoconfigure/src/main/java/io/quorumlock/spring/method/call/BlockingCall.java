@@ -49,6 +49,9 @@ final class BlockingCall {
 
 	private final MethodCall call;
 
+	/** Whether this call has acquired a lease, instead of only joining one. */
+	private boolean acquired;
+
 	BlockingCall(AmbientTransaction transaction, CallObservations observations, LeaseSource source, MethodCall call) {
 		this.transaction = transaction;
 		this.observations = observations;
@@ -84,6 +87,7 @@ final class BlockingCall {
 			observation.refused(null);
 			return this.style.skipped();
 		}
+		this.acquired = true;
 		observation.acquired(lease);
 		SharedLease shared = this.source.share(lease);
 		return runUnder(new LeaseUse(shared, keep(shared, observation), observation), this.source.isCheckedOnAcquire());
@@ -124,6 +128,7 @@ final class BlockingCall {
 		LossInterrupt interrupt = (this.style.onLeaseLost() == OnLeaseLost.INTERRUPT) ? new LossInterrupt(use.shared())
 				: null;
 		try (observed; interrupt) {
+			this.transaction.beforeMethod(this.call, this.acquired);
 			return this.call.invocation().proceed();
 		}
 	}
