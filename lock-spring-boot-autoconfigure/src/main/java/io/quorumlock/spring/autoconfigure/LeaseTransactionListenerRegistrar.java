@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -13,10 +14,12 @@ import org.springframework.transaction.TransactionExecutionListener;
 /**
  * Adds the {@link LeaseTransactionListener} to every transaction manager, including those
  * that the application defines itself. The listener is placed first, because it may
- * commit before any other work in the transaction begins.
+ * commit before any other work in the transaction begins. {@link EarlierReads} is placed
+ * last, because the application's own listeners may choose the tenant whose data it
+ * reads.
  */
-record LeaseTransactionListenerRegistrar(
-		ObjectProvider<LeaseTransactionListener> listener) implements BeanPostProcessor {
+record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener> listener,
+		ObjectProvider<EarlierReads> reads) implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -25,6 +28,10 @@ record LeaseTransactionListenerRegistrar(
 			List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
 			all.remove(first);
 			all.add(0, first);
+			this.reads.ifAvailable((last) -> {
+				all.remove(last);
+				all.add(last);
+			});
 			manager.setTransactionExecutionListeners(all);
 		}
 		return bean;

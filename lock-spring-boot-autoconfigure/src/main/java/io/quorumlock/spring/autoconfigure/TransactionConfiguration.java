@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.SpringTransaction;
@@ -10,6 +11,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
@@ -18,18 +20,20 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(TransactionExecutionListener.class)
+@Import(EarlierReadsConfiguration.class)
 class TransactionConfiguration {
 
 	@Bean
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
-			ObjectProvider<FurtherFence> furtherFence) {
-		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable);
+			ObjectProvider<FurtherFence> furtherFence, ObjectProvider<EarlierReads> reads) {
+		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
+				reads.getIfAvailable());
 	}
 
 	@Bean
 	static LeaseTransactionListenerRegistrar lockLeaseTransactionListenerRegistrar(
-			ObjectProvider<LeaseTransactionListener> listener) {
-		return new LeaseTransactionListenerRegistrar(listener);
+			ObjectProvider<LeaseTransactionListener> listener, ObjectProvider<EarlierReads> reads) {
+		return new LeaseTransactionListenerRegistrar(listener, reads);
 	}
 
 	@Bean

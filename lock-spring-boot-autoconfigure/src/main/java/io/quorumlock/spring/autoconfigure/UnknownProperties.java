@@ -226,7 +226,7 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	 * The properties that only conditions read, and that {@link LockProperties} therefore
 	 * lacks.
 	 */
-	record OnlyInConditions(Switch problemdetails) {
+	record OnlyInConditions(Switch problemdetails, boolean refreshEntities) {
 
 		record Switch(boolean enabled) {
 		}

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.reads.EarlierReads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -27,12 +29,15 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final Supplier<@Nullable FurtherFence> furtherFence;
 
+	private final @Nullable EarlierReads reads;
+
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
-			Supplier<@Nullable FurtherFence> furtherFence) {
+			Supplier<@Nullable FurtherFence> furtherFence, @Nullable EarlierReads reads) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;
+		this.reads = reads;
 	}
 
 	@Override
@@ -73,6 +78,11 @@ public final class SpringTransaction implements AmbientTransaction {
 		}
 		kept.leases.add(lease);
 		return kept.completion;
+	}
+
+	@Override
+	public @Nullable Scope beforeMethod(MethodCall call, boolean acquired) {
+		return (this.reads != null) ? this.reads.beforeMethod(call, acquired) : null;
 	}
 
 	private void enter(SharedLease lease) {

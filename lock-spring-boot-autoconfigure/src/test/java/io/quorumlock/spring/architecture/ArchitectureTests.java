@@ -60,7 +60,8 @@ class ArchitectureTests {
 		String spring = "io.quorumlock.spring.";
 		check(layeredArchitecture().consideringOnlyDependenciesInLayers()
 			.layer("meaning")
-			.definedBy(spring + "lock", spring + "lock.key", spring + "leader", spring + "transaction")
+			.definedBy(spring + "lock", spring + "lock.key", spring + "leader", spring + "transaction",
+					spring + "reads")
 			.layer("call")
 			.definedBy(spring + "method.call")
 			.layer("method")
@@ -163,6 +164,15 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.springframework.data.redis.."));
+	}
+
+	@Test
+	void onlyTheRefreshOfEntitiesNeedsJpa() {
+		check(noClasses().that()
+			.resideOutsideOfPackage("..reads.jpa")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("jakarta.persistence..", "org.hibernate..", "org.springframework.orm.."));
 	}
 
 	// The others are loaded in applications without Kotlin

@@ -57,8 +57,18 @@ public interface AmbientTransaction {
 	 * is called just before the annotated method, whose lease is already the current one.
 	 * @param acquired whether the call has taken a lock or a key that the caller did not
 	 * hold yet
+	 * @return a scope to close when the method has returned, or {@code null}
 	 */
-	default void beforeMethod(MethodCall call, boolean acquired) {
+	default @Nullable Scope beforeMethod(MethodCall call, boolean acquired) {
+		return null;
+	}
+
+	/** State that is bound to the caller's thread while the method runs. */
+	interface Scope extends AutoCloseable {
+
+		@Override
+		void close();
+
 	}
 
 }

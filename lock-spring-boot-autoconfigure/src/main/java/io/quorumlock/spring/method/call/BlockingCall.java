@@ -128,8 +128,10 @@ final class BlockingCall {
 		LossInterrupt interrupt = (this.style.onLeaseLost() == OnLeaseLost.INTERRUPT) ? new LossInterrupt(use.shared())
 				: null;
 		try (observed; interrupt) {
-			this.transaction.beforeMethod(this.call, this.acquired);
-			return this.call.invocation().proceed();
+			AmbientTransaction.Scope reads = this.transaction.beforeMethod(this.call, this.acquired);
+			try (reads) {
+				return this.call.invocation().proceed();
+			}
 		}
 	}
 

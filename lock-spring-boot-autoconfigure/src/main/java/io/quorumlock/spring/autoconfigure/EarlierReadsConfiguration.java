@@ -1,0 +1,42 @@
+package io.quorumlock.spring.autoconfigure;
+
+import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.reads.MyBatisCache;
+import io.quorumlock.spring.reads.SessionCache;
+import io.quorumlock.spring.reads.jpa.PersistenceContexts;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+
+/**
+ * Deals with data that was read before a lock. Observe mode has no need for that, because
+ * it must not change what the application does.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnSetting(value = "lock.mode", having = "enforce", missing = true)
+class EarlierReadsConfiguration {
+
+	@Bean
+	EarlierReads lockEarlierReads(ObjectProvider<SessionCache> caches,
+			ObjectProvider<TransactionAttributeSource> attributes) {
+		return new EarlierReads(caches.orderedStream().toList(), attributes.getIfUnique());
+	}
+
+	@Bean
+	@ConditionalOnClass(
+			name = { "jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder" })
+	@ConditionalOnSetting(value = "lock.refresh-entities", missing = true)
+	SessionCache lockPersistenceContexts() {
+		return new PersistenceContexts();
+	}
+
+	@Bean
+	@ConditionalOnClass(name = { "org.apache.ibatis.session.SqlSession", "org.mybatis.spring.SqlSessionHolder" })
+	SessionCache lockMyBatisCache() {
+		return new MyBatisCache();
+	}
+
+}

@@ -1,0 +1,234 @@
+package io.quorumlock.spring.reads;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseScope;
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.method.call.MethodCall;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Makes a locked method see what the previous holder of its lock has written, although
+ * the caller has read the same data before. It refreshes each {@link SessionCache} of the
+ * thread. If that is not possible, or if the caller's transaction reads from a snapshot,
+ * it warns once for each method and reason.
+ * <p>
+ * A former holder can still commit until a transaction of the new holder has passed the
+ * fence. The moment of the refresh therefore depends on the transaction:
+ * <ul>
+ * <li>The caller's transaction has passed the fence already, so the caches are refreshed
+ * at once.
+ * <li>If the method begins a transaction, they are refreshed when it has begun.
+ * <li>Any other method may read with or without a transaction. The caches are refreshed
+ * at once, and again when its first writing transaction has begun.
+ * </ul>
+ * <p>
+ * Roles and locks with several permits are left alone, because their calls run side by
+ * side anyway. Thread-safe.
+ */
+public final class EarlierReads implements TransactionExecutionListener {
+
+	private static final Logger logger = LoggerFactory.getLogger(EarlierReads.class);
+
+	private static final String LOCK_FIRST = "Take the lock before the transaction begins";
+
+	private final List<SessionCache> caches;
+
+	private final @Nullable TransactionAttributeSource attributes;
+
+	private final Snapshots snapshots = new Snapshots();
+
+	/** The innermost call of each thread that has cached data, but no transaction. */
+	private final ThreadLocal<@Nullable Call> outsideTransaction = new ThreadLocal<>();
+
+	private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Creates the guard for all threads.
+	 * @param attributes tells which methods are transactional, if the application has any
+	 */
+	public EarlierReads(List<SessionCache> caches, @Nullable TransactionAttributeSource attributes) {
+		this.caches = caches;
+		this.attributes = attributes;
+	}
+
+	/** Does the work of {@link AmbientTransaction#beforeMethod}. */
+	public AmbientTransaction.@Nullable Scope beforeMethod(MethodCall method, boolean acquired) {
+		if (TransactionSynchronizationManager.getResourceMap().isEmpty() || !isExclusive(Lease.current())
+				|| !(acquired || OwedRefresh.exists())) {
+			return null;
+		}
+		Call call = new Call(() -> InvalidAnnotation.describe(method.targetClass(), method.method()));
+		int propagation = propagation(method);
+		if (!isInTransaction()) {
+			return outsideTransaction(call,
+					propagation == TransactionDefinition.PROPAGATION_REQUIRED
+							|| propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+							|| propagation == TransactionDefinition.PROPAGATION_NESTED);
+		}
+		if (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+				|| propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED) {
+			OwedRefresh.add();
+		}
+		else {
+			withinTransaction(call);
+		}
+		return null;
+	}
+
+	private static boolean isExclusive(Lease lease) {
+		return lease != LeaseScope.unlocked() && !lease.lock().isRole() && lease.permits() == 1;
+	}
+
+	private static boolean isInTransaction() {
+		return TransactionSynchronizationManager.isActualTransactionActive()
+				&& TransactionSynchronizationManager.isSynchronizationActive();
+	}
+
+	private int propagation(MethodCall method) {
+		TransactionAttributeSource source = this.attributes;
+		TransactionAttribute attribute = (source != null)
+				? source.getTransactionAttribute(method.method(), method.targetClass()) : null;
+		return (attribute != null) ? attribute.getPropagationBehavior() : TransactionDefinition.PROPAGATION_SUPPORTS;
+	}
+
+	private void withinTransaction(Call call) {
+		OwedRefresh.settle();
+		resources().forEach((key, resource) -> {
+			if (this.snapshots.isMongoTransaction(resource)) {
+				call.outdated("its caller's MongoDB transaction reads from a snapshot", LOCK_FIRST);
+			}
+			else if (this.snapshots.isJdbcSnapshot(key, resource)) {
+				call.outdated("its caller's transaction reads from a snapshot (REPEATABLE READ or stricter)",
+						LOCK_FIRST + ", or give the transaction the isolation level READ COMMITTED");
+			}
+		});
+		refresh(call);
+		call.checkAtCommit();
+	}
+
+	private AmbientTransaction.@Nullable Scope outsideTransaction(Call call, boolean beginsTransaction) {
+		boolean holdsData = false;
+		for (Map.Entry<Object, Object> resource : resources().entrySet()) {
+			for (SessionCache cache : this.caches) {
+				holdsData |= cache.holdsData(resource.getValue());
+				Connection kept = cache.keptConnection(resource.getValue());
+				if (kept != null && this.snapshots.hasSnapshot(resource.getKey(), kept)) {
+					call.outdated(
+							"its caller has used a connection without auto-commit, which may still read from a "
+									+ "snapshot",
+							"Set 'spring.jpa.open-in-view' to false, or give the pool the isolation level "
+									+ "READ COMMITTED");
+				}
+			}
+		}
+		if (!holdsData) {
+			return null;
+		}
+		if (!beginsTransaction) {
+			refresh(call);
+		}
+		Call outer = this.outsideTransaction.get();
+		this.outsideTransaction.set(call);
+		return () -> this.outsideTransaction.set(outer);
+	}
+
+	@Override
+	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+		Call call = this.outsideTransaction.get();
+		if (call == null || beginFailure != null || !isInTransaction()) {
+			return;
+		}
+		if (!call.refreshed || !(call.fenced || transaction.isReadOnly())) {
+			try {
+				refresh(call);
+				call.fenced = !transaction.isReadOnly();
+			}
+			catch (RuntimeException | Error ex) {
+				// Nobody would end the transaction if this method threw
+				call.addCheck(() -> {
+					throw ex;
+				});
+			}
+		}
+		call.checkAtCommit();
+	}
+
+	private void refresh(Call call) {
+		for (Object resource : resources().values()) {
+			this.caches.forEach((cache) -> cache.refresh(resource, call));
+		}
+		call.refreshed = true;
+	}
+
+	/** Returns a copy, because a refresh can bind further resources. */
+	private static Map<Object, Object> resources() {
+		return new HashMap<>(TransactionSynchronizationManager.getResourceMap());
+	}
+
+	/** What is known about the earlier reads of one call. Only its thread uses it. */
+	private final class Call implements SessionCache.Findings, TransactionSynchronization {
+
+		private final Supplier<String> name;
+
+		private final List<Runnable> checks = new ArrayList<>();
+
+		/**
+		 * Whether the first refresh is over. What hinders a second refresh is the
+		 * method's own work, which deserves no warning.
+		 */
+		private boolean refreshed;
+
+		/** Whether the caches were refreshed in a transaction that passes the fence. */
+		private boolean fenced;
+
+		Call(Supplier<String> name) {
+			this.name = name;
+		}
+
+		@Override
+		public void outdated(String reason, String remedy) {
+			if (!this.refreshed && EarlierReads.this.warned.add(List.of(this.name.get(), reason))) {
+				logger.warn("{} may work on data that was read before its lock, and lose updates, because {}. {}",
+						this.name.get(), reason, remedy);
+			}
+		}
+
+		@Override
+		public void addCheck(Runnable check) {
+			this.checks.add(check);
+		}
+
+		void checkAtCommit() {
+			if (!this.checks.isEmpty()) {
+				TransactionSynchronizationManager.registerSynchronization(this);
+			}
+		}
+
+		@Override
+		public void beforeCommit(boolean readOnly) {
+			this.checks.forEach(Runnable::run);
+		}
+
+	}
+
+}

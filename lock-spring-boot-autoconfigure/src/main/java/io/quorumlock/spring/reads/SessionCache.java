@@ -1,0 +1,43 @@
+package io.quorumlock.spring.reads;
+
+import java.sql.Connection;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cache from which a data access library answers repeated reads within a session.
+ * Spring binds such sessions to the thread. Each method receives one of the thread's
+ * resources, and ignores the resources of other libraries.
+ */
+public interface SessionCache {
+
+	/** Returns whether the session may have cached anything. This sends no statement. */
+	boolean holdsData(Object resource);
+
+	/** Brings the cache of a session up to date, or reports why that is not possible. */
+	void refresh(Object resource, Findings findings);
+
+	/**
+	 * Returns the connection that the session keeps between transactions, or {@code null}
+	 * if it keeps none.
+	 */
+	default @Nullable Connection keptConnection(Object resource) {
+		return null;
+	}
+
+	/** Receives what a refresh could not settle. */
+	interface Findings {
+
+		/**
+		 * Reports that the cache may still be outdated.
+		 * @param reason a clause that can follow "because"
+		 * @param remedy a sentence without its full stop
+		 */
+		void outdated(String reason, String remedy);
+
+		/** Adds a check that fails the commits of the locked call by throwing. */
+		void addCheck(Runnable check);
+
+	}
+
+}

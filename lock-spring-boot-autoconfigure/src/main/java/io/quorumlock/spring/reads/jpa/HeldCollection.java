@@ -1,0 +1,148 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.CollectionKey;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A collection of an entity in a Hibernate session.
+ *
+ * @param key identifies the rows of the collection, usually by the ID of its owner
+ */
+record HeldCollection(SessionImplementor session, PersistentCollection<?> collection, CollectionPersister persister,
+		Object key) {
+
+	/** Returns the collections of a session that are stored in the database. */
+	static List<HeldCollection> allOf(SessionImplementor session) {
+		List<HeldCollection> all = new ArrayList<>();
+		session.getPersistenceContextInternal().forEachCollectionEntry((collection, entry) -> {
+			CollectionPersister persister = entry.getLoadedPersister();
+			Object key = entry.getLoadedKey();
+			if (persister != null && key != null) {
+				all.add(new HeldCollection(session, collection, persister, key));
+			}
+		}, false);
+		return all;
+	}
+
+	/**
+	 * Returns whether a session has a collection that has not been flushed yet. Its owner
+	 * may have been inserted already, to obtain its ID.
+	 */
+	static boolean isAnyNew(SessionImplementor session, List<HeldCollection> stored) {
+		return session.getPersistenceContextInternal().getCollectionEntriesSize() > stored.size();
+	}
+
+	boolean belongsTo(Object entity) {
+		return this.collection.getOwner() == entity;
+	}
+
+	boolean isArray() {
+		return this.persister.isArray();
+	}
+
+	/** Returns whether elements were added or removed. This also works once detached. */
+	boolean wasModified() {
+		return this.collection.isDirty() || this.collection.hasQueuedOperations();
+	}
+
+	boolean hasPendingChange() {
+		return wasModified() || (this.collection.wasInitialized() && this.persister.isMutable()
+				&& this.collection.getStoredSnapshot() != null && !this.collection.equalsSnapshot(this.persister));
+	}
+
+	/**
+	 * Reads the elements again, and leaves the session with this collection.
+	 * @return a detached collection with the current elements, or this collection if it
+	 * is up to date
+	 */
+	HeldCollection current() {
+		if (!this.collection.wasInitialized()) {
+			return this;
+		}
+		PersistentCollection<?> elements = this.persister.getCollectionType()
+			.instantiate(this.session, this.persister, this.key);
+		elements.setOwner(this.collection.getOwner());
+		HeldCollection current = new HeldCollection(this.session, elements, this.persister, this.key);
+		replaceBy(current);
+		try {
+			// Unlike an access to the collection, this skips the second-level cache
+			this.persister.initialize(this.key, this.session);
+			if (!elements.wasInitialized()) {
+				elements.initializeEmptyCollection(this.persister);
+			}
+		}
+		finally {
+			current.replaceBy(this);
+		}
+		return hasSameElements(elements) ? this : current;
+	}
+
+	private boolean hasSameElements(Object other) {
+		if (this.collection instanceof Map<?, ?> before && other instanceof Map<?, ?> after) {
+			return before.size() == after.size()
+					&& before.entrySet().stream().allMatch((each) -> isSame(each.getValue(), after.get(each.getKey())));
+		}
+		Object[] before = ((Collection<?>) this.collection).toArray();
+		Object[] after = ((Collection<?>) other).toArray();
+		if (other instanceof Set && !elementType().isComponentType()) {
+			return asSet(before).equals(asSet(after));
+		}
+		return before.length == after.length
+				&& IntStream.range(0, before.length).allMatch((i) -> isSame(before[i], after[i]));
+	}
+
+	private Set<Object> asSet(Object[] elements) {
+		Set<Object> set = elementType().isEntityType() ? Collections.newSetFromMap(new IdentityHashMap<>())
+				: new HashSet<>();
+		Stream.of(elements).map(HeldEntity::target).forEach(set::add);
+		return set;
+	}
+
+	private boolean isSame(@Nullable Object before, @Nullable Object after) {
+		return elementType().isSame(HeldEntity.target(before), HeldEntity.target(after));
+	}
+
+	private Type elementType() {
+		return this.persister.getCollectionType().getElementType(this.persister.getFactory());
+	}
+
+	/** Makes the session use another collection for the same rows. */
+	void replaceBy(HeldCollection other) {
+		if (other.collection == this.collection) {
+			return;
+		}
+		detach();
+		PersistenceContext context = this.session.getPersistenceContextInternal();
+		other.collection.setCurrentSession(this.session);
+		if (other.collection.wasInitialized()) {
+			context.addInitializedCollection(this.persister, other.collection, this.key);
+		}
+		else {
+			context.addUninitializedCollection(this.persister, other.collection, this.key);
+		}
+	}
+
+	void detach() {
+		PersistenceContext context = this.session.getPersistenceContextInternal();
+		this.collection.unsetSession(this.session);
+		context.getBatchFetchQueue().removeBatchLoadableCollection(context.removeCollectionEntry(this.collection));
+		context.removeCollectionByKey(new CollectionKey(this.persister, this.key));
+	}
+
+}

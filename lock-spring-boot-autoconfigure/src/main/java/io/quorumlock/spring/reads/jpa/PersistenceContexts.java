@@ -1,0 +1,75 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.sql.Connection;
+
+import io.quorumlock.spring.reads.SessionCache;
+import jakarta.persistence.EntityManager;
+import org.hibernate.Version;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The JPA persistence contexts that Spring binds to a thread, for a web request or for a
+ * transaction. JPA has no way to list their entities, so only those of Hibernate can be
+ * refreshed. This class works without Hibernate on the class path.
+ */
+public final class PersistenceContexts implements SessionCache {
+
+	static final String READ_UNDER_LOCK = "Take the lock before the entities are read";
+
+	private static final boolean HIBERNATE_SUPPORTED = ClassUtils.isPresent("org.hibernate.Version",
+			PersistenceContexts.class.getClassLoader()) && isSupported(Version.getVersionString());
+
+	/**
+	 * Returns whether a version of Hibernate is known to have the SPI that a refresh
+	 * uses. A repackaged Hibernate may not know its version, and is then taken for a
+	 * known one.
+	 */
+	static boolean isSupported(String version) {
+		return version.matches("(6\\.6|7\\.|\\D).*");
+	}
+
+	@Override
+	public boolean holdsData(Object resource) {
+		EntityManager manager = manager(resource);
+		HibernateContext context = hibernate(manager);
+		return (context != null) ? !context.isEmpty() : manager != null;
+	}
+
+	@Override
+	public void refresh(Object resource, Findings findings) {
+		EntityManager manager = manager(resource);
+		HibernateContext context = hibernate(manager);
+		if (context != null) {
+			context.refresh(findings);
+		}
+		else if (manager != null) {
+			findings.outdated("only the persistence contexts of Hibernate 6.6 and 7 can be refreshed",
+					READ_UNDER_LOCK + ", or refresh them in the method, and set 'lock.refresh-entities' to false");
+		}
+	}
+
+	@Override
+	public @Nullable Connection keptConnection(Object resource) {
+		HibernateContext context = hibernate(manager(resource));
+		return (context != null) ? context.keptConnection() : null;
+	}
+
+	private static @Nullable EntityManager manager(Object resource) {
+		try {
+			return (resource instanceof EntityManagerHolder holder && holder.getEntityManager().isOpen())
+					? holder.getEntityManager() : null;
+		}
+		catch (IllegalStateException ex) {
+			// The holder has only a stateless session, which caches nothing
+			return null;
+		}
+	}
+
+	private static @Nullable HibernateContext hibernate(@Nullable EntityManager manager) {
+		return (manager != null && HIBERNATE_SUPPORTED) ? HibernateContext.of(manager) : null;
+	}
+
+}

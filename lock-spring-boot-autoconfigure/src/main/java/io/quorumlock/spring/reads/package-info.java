@@ -1,0 +1,9 @@
+/**
+ * Keeps a locked method from working on data that its caller has read before the lock.
+ * Begin with {@link io.quorumlock.spring.reads.EarlierReads}. Internal: may change in any
+ * version.
+ */
+@NullMarked
+package io.quorumlock.spring.reads;
+
+import org.jspecify.annotations.NullMarked;

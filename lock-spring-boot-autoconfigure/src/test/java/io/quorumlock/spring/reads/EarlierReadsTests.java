@@ -1,0 +1,507 @@
+package io.quorumlock.spring.reads;
+
+import java.sql.Connection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.reads.Shop.Database;
+import io.quorumlock.spring.reads.Shop.Manual;
+import io.quorumlock.spring.reads.Shop.Product;
+import io.quorumlock.spring.reads.Shop.Review;
+import io.quorumlock.spring.reads.Shop.Service;
+import io.quorumlock.spring.reads.Shop.Shelf;
+import io.quorumlock.spring.reads.Shop.Supplier;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
+import org.hibernate.Hibernate;
+import org.hibernate.Session;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * A caller reads entities, another holder of the lock changes them, and the caller then
+ * calls a locked method. Each test runs in a persistence context like that of a web
+ * request.
+ */
+@Tag("gate")
+class EarlierReadsTests {
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	private final JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
+
+	private final EntityManager entities = Database.FACTORY.createEntityManager();
+
+	private final Warnings warnings = new Warnings(EarlierReads.class);
+
+	private int expectedWarnings;
+
+	private ConfigurableApplicationContext application;
+
+	private Service service;
+
+	private TransactionTemplate transactions;
+
+	@BeforeEach
+	void openView() {
+		Stream.of("review", "manual", "product_tags", "product_boxes", "product", "supplier", "shelf")
+			.forEach((table) -> change("delete from " + table));
+		change("insert into supplier (id, version, debt) values (1, 0, 0)",
+				"insert into product (id, sold, width, supplier_id) values (1, 0, 10, 1), (2, 0, 10, null)",
+				"insert into review (id, stars, product_id) values (1, 1, 1), (2, 2, 1)",
+				"insert into product_tags (product_id, tags) values (1, 'new')",
+				"insert into product_boxes (product_id, boxes_key, width) values (1, 'small', 11)");
+		start();
+		TransactionSynchronizationManager.bindResource(Database.FACTORY, new EntityManagerHolder(this.entities));
+	}
+
+	private void start(String... properties) {
+		if (this.application != null) {
+			this.application.close();
+		}
+		this.application = Shop.start(properties);
+		this.service = this.application.getBean(Service.class);
+		this.transactions = new TransactionTemplate(this.application.getBean(JpaTransactionManager.class));
+	}
+
+	@AfterEach
+	void closeView() {
+		TransactionSynchronizationManager.unbindResource(Database.FACTORY);
+		this.entities.close();
+		this.application.close();
+		this.warnings.close();
+		assertThat(this.warnings.messages()).hasSize(this.expectedWarnings);
+		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void methodSeesTheCurrentStateAndTheEntityStaysAttached(boolean inTransaction) {
+		asCaller(inTransaction, () -> {
+			Product product = product();
+			change("update product set sold = 5, width = 20");
+			this.service.locked(() -> product().sold++);
+			assertThat(product()).isSameAs(product);
+			assertThat(product.size.width).isEqualTo(20);
+			assertThat(product.reviews).hasSize(2);
+		});
+		assertThat(sold()).isEqualTo(6);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void collectionsAreRefreshedAndCanBeChanged(boolean inTransaction) {
+		asCaller(inTransaction, () -> {
+			Product product = loadedProduct();
+			change("delete from review where id = 1", "update review set stars = 5",
+					"insert into review (id, stars, product_id) values (3, 3, 1)", "delete from product_tags",
+					"update product_boxes set width = 12");
+			this.service.locked(() -> {
+				assertThat(List.of(product.reviews, product.tags, product.boxes)).allMatch(Hibernate::isInitialized);
+				assertThat(product.reviews).extracting((review) -> review.stars).containsExactly(5, 3);
+				assertThat(product.tags).isEmpty();
+				product.reviews.remove(1);
+				product.tags.add("sale");
+				product.boxes.get("small").width++;
+			});
+		});
+		assertThat(column("select id from review")).containsExactly("2");
+		assertThat(column("select tags from product_tags")).containsExactly("sale");
+		assertThat(column("select width from product_boxes")).containsExactly("13");
+	}
+
+	@Test
+	void collectionIsRefreshedAlthoughTheCallersQueryNoLongerFindsItsOwner() {
+		this.entities.createQuery("from product where sold = 0", Product.class).getResultList();
+		loadedProduct();
+		change("update product set sold = 1");
+		this.service.locked(() -> assertThat(product().reviews).hasSize(2));
+	}
+
+	@Test
+	void unchangedObjectsThatTheCallerHoldsStillWork() {
+		Product product = product();
+		List<Review> lazy = product.reviews;
+		Set<String> loaded = product.tags;
+		Shop.Size box = product.boxes.get("small");
+		Shop.Size size = product.size;
+		Hibernate.initialize(loaded);
+		this.service.locked(() -> {
+			loaded.add("sale");
+			size.width++;
+			box.width++;
+		});
+		assertThat(Hibernate.isInitialized(lazy)).isFalse();
+		assertThat(lazy).hasSize(2);
+		assertThat(column("select tags from product_tags")).containsOnly("new", "sale");
+		assertThat(column("select width from product where id = 1")).containsExactly("11");
+		assertThat(column("select width from product_boxes")).containsExactly("12");
+	}
+
+	@Test
+	void proxyReadOnlyModeAndRowLockAreKept() {
+		asCaller(true, () -> {
+			Product proxy = this.entities.getReference(Product.class, 1);
+			assertThat(proxy.sold()).isZero();
+			change("update product set sold = 5");
+			this.entities.unwrap(Session.class).setReadOnly(proxy, true);
+			Review review = this.entities.find(Review.class, 1, LockModeType.PESSIMISTIC_WRITE);
+			this.service.locked(() -> assertThat(proxy.sold()).isEqualTo(5));
+			assertThat(product()).isSameAs(proxy).isSameAs(review.product);
+			assertThat(this.entities.unwrap(Session.class).isReadOnly(Hibernate.unproxy(proxy))).isTrue();
+			assertThat(this.entities.getLockMode(review)).isEqualTo(LockModeType.PESSIMISTIC_WRITE);
+		});
+	}
+
+	@Test
+	void associationsFollowTheDatabaseAndStayLoaded() {
+		Product product = product();
+		Review review = this.entities.find(Review.class, 1);
+		change("update review set product_id = 2", "insert into manual (id, product_id) values (7, 1)");
+		this.service.locked(NOTHING);
+		assertThat(product.manual.id).isEqualTo(7);
+		assertThat(review.product).isNotSameAs(product).matches(Hibernate::isInitialized);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void deletedRowIsNotFoundAndCanBeCreatedAgain(boolean inTransaction) {
+		asCaller(inTransaction, () -> {
+			this.entities.find(Review.class, 1);
+			change("delete from review");
+			this.service.locked(() -> {
+				assertThat(this.entities.find(Review.class, 1)).isNull();
+				this.entities.persist(review(1));
+			});
+		});
+		assertThat(column("select id from review")).containsExactly("1");
+	}
+
+	@Test
+	void rowThatIsOnlyHiddenKeepsItsCollections() {
+		Hibernate.initialize(product().tags);
+		change("update product set sold = -1");
+		this.service.locked(() -> assertThat(product()).isNull());
+		assertThat(column("select tags from product_tags")).hasSize(1);
+		assertThat(column("select id from review")).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void changeOfADeletedEntityFailsAsItDoesWithoutALock(boolean inTransaction) {
+		Review review = this.entities.find(Review.class, 1);
+		change("delete from review");
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> asCaller(inTransaction, () -> this.service.locked(() -> {
+				review.stars++;
+				this.entities.merge(review);
+			})));
+		assertThat(column("select id from review")).isEmpty();
+	}
+
+	@Test
+	void deletedEntityOfAVersionedOwnerIsReportedAndNotInsertedAgain() {
+		change("update product set supplier_id = 1");
+		Hibernate.initialize(this.entities.find(Supplier.class, 1).products);
+		change("delete from product where id = 2");
+		this.service.locked(NOTHING);
+		assertWarned("locked", "still refers to it");
+		assertThat(column("select id from product")).containsExactly("1");
+	}
+
+	@Test
+	void versionedEntityIsLeftAloneEvenIfARefreshWouldCascadeToIt() {
+		Supplier supplier = this.entities.find(Supplier.class, 1);
+		product();
+		change("update supplier set version = 1, debt = 5");
+		assertThatExceptionOfType(OptimisticLockingFailureException.class).isThrownBy(() -> this.service.locked(() -> {
+			assertThat(supplier.version).isZero();
+			supplier.debt++;
+		}));
+	}
+
+	@Test
+	void pendingChangeAmongOnlyVersionedEntitiesIsNotReported() {
+		this.entities.find(Supplier.class, 1).debt++;
+		this.service.locked(NOTHING);
+		assertThat(column("select debt from supplier")).containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "attribute, max(sold) from product, 1", "embedded, max(width) from product, 11",
+			"element, width from product_boxes, 12", "collection, count(*) from product_tags, 2",
+			"replaced, count(*) from product_tags, 0", "lazy, count(*) from review, 3",
+			"inverse, count(*) from manual, 1", "persisted, count(*) from review, 3",
+			"removed, count(*) from review, 1" })
+	void pendingChangeIsSavedAndReported(String kind, String query, String expected) {
+		asCaller(true, () -> {
+			Product product = product();
+			switch (kind) {
+				case "attribute" -> product.sold++;
+				case "embedded" -> product.size.width++;
+				case "element" -> product.boxes.get("small").width++;
+				case "collection" -> product.tags.add("sale");
+				case "replaced" -> product.tags = new HashSet<>();
+				case "lazy" -> product.reviews.add(review(3));
+				case "inverse" -> product.manual = new Manual();
+				case "persisted" -> this.entities.persist(review(3));
+				default -> this.entities.remove(this.entities.find(Review.class, 1));
+			}
+			this.service.locked(NOTHING);
+		});
+		assertThat(column("select " + query)).containsExactly(expected);
+		assertWarned("locked", "pending change");
+	}
+
+	@Test
+	void flushedChangesDoNotHinderARefresh() {
+		asCaller(true, () -> {
+			loadedProduct().tags.add("sale");
+			Product added = new Product();
+			added.id = 3;
+			added.tags.add("rare");
+			this.entities.persist(added);
+			this.entities.remove(this.entities.find(Product.class, 2));
+			this.entities.flush();
+			change("update review set stars = 5");
+			this.service.locked(() -> product().sold = product().reviews.get(0).stars);
+		});
+		assertThat(sold()).isEqualTo(5);
+		assertThat(column("select tags from product_tags")).containsOnly("new", "sale", "rare");
+	}
+
+	@Test
+	void contextBeyondTheLimitIsReportedOnceForEachMethod() {
+		change("insert into review (id, stars) select x, 0 from system_range(3, 100)");
+		this.entities.createQuery("from review", Review.class).getResultList();
+		assertThat(statementsOf(() -> this.service.locked(NOTHING))).hasSize(100);
+		product();
+		assertThat(statementsOf(() -> this.service.locked(NOTHING))).isEmpty();
+		this.service.locked(NOTHING);
+		assertWarned("locked", "more than 100 entities");
+		this.service.withoutTransaction(NOTHING);
+		assertWarned("withoutTransaction", "more than 100 entities");
+	}
+
+	@Test
+	void arrayIsReported() {
+		change("insert into shelf (id) values (1)");
+		this.entities.find(Shelf.class, 1);
+		this.service.locked(NOTHING);
+		assertWarned("locked", "as an array");
+	}
+
+	@Test
+	void callFromAnEntityListenerIsReported() {
+		product().onUpdate = () -> this.service.withoutTransaction(NOTHING);
+		asCaller(true, () -> product().sold++);
+		assertThat(sold()).isOne();
+		assertWarned("withoutTransaction", "entity listener");
+	}
+
+	@Test
+	void contextOfAnotherProviderIsReported() {
+		EntityManager other = Mockito.mock(EntityManager.class, (call) -> call.getMethod().getName().equals("isOpen"));
+		TransactionSynchronizationManager.bindResource(this, new EntityManagerHolder(other));
+		try {
+			this.service.locked(NOTHING);
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(this);
+		}
+		assertWarned("locked", "only the persistence contexts of Hibernate");
+	}
+
+	@Test
+	void emptyContextAndNestedCallCostNoStatement() {
+		assertThat(statementsOf(() -> this.service.withoutTransaction(() -> {
+			product();
+			this.service.locked(() -> this.service.locked(NOTHING));
+		}))).hasSize(1);
+	}
+
+	@Test
+	void refreshCostsOneStatementForEachEntityAndLoadedCollection() {
+		Hibernate.initialize(product().tags);
+		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(NOTHING)))).hasSize(2);
+	}
+
+	@Test
+	void furtherLockRefreshesWhatWasReadUnderTheFirst() {
+		this.service.underOtherLock(() -> {
+			product();
+			change("update product set sold = 5");
+			this.service.locked(() -> product().sold++);
+		});
+		assertThat(sold()).isEqualTo(6);
+	}
+
+	@Test
+	void whatAFormerHolderCommitsWhileTheTransactionBeginsIsSeen() {
+		JpaTransactionManager manager = this.application.getBean(JpaTransactionManager.class);
+		manager.addListener(new TransactionExecutionListener() {
+
+			@Override
+			public void beforeBegin(TransactionExecution transaction) {
+				change("update product set sold = sold + 10");
+			}
+
+		});
+		product();
+		this.service.locked(() -> product().sold++);
+		change("update product set sold = sold + 100");
+		this.service.withoutTransaction(() -> {
+			assertThat(product().sold).isEqualTo(111);
+			asCaller(true, () -> product().sold++);
+		});
+		assertThat(sold()).isEqualTo(122);
+	}
+
+	@Test
+	void changeThatTheMethodMakesBeforeItsTransactionIsNotReported() {
+		product();
+		this.service.withoutTransaction(() -> {
+			product().sold++;
+			asCaller(true, NOTHING);
+		});
+		assertThat(sold()).isOne();
+	}
+
+	@Test
+	void methodWithItsOwnTransactionLeavesTheRefreshToTheNextMethod() {
+		asCaller(true, () -> {
+			product();
+			assertThat(statementsOf(() -> this.service.inOwnTransaction(() -> change("update product set sold = 5"))))
+				.isEmpty();
+			this.service.inOwnTransaction(() -> this.service.locked(NOTHING));
+			this.service.locked(() -> product().sold++);
+			this.service.locked(() -> product().sold++);
+		});
+		assertThat(sold()).isEqualTo(7);
+	}
+
+	@Test
+	void snapshotIsReportedOnlyIfTheMethodReadsFromIt() {
+		this.transactions.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+		asCaller(true, () -> this.service.inOwnTransaction(NOTHING));
+		this.service.withoutTransaction(() -> asCaller(true, () -> this.service.locked(NOTHING)));
+		assertThat(this.warnings.messages()).isEmpty();
+		asCaller(true, () -> this.service.locked(NOTHING));
+		asCaller(true, () -> this.service.locked(NOTHING));
+		assertWarned("locked", "Take the lock before the transaction begins");
+	}
+
+	@Test
+	void snapshotOfAConnectionWithoutAutoCommitIsReported() {
+		this.entities.unwrap(Session.class).doWork((connection) -> {
+			connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+			connection.setAutoCommit(false);
+		});
+		product();
+		this.service.locked(NOTHING);
+		assertWarned("locked", "without auto-commit");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "review, false", "review, true", "manual, false", "manual, true" })
+	void failedRefreshFailsTheCallAndSavesNothing(String table, boolean inTransaction) {
+		Product product = loadedProduct();
+		change("alter table " + table + " rename to away");
+		try {
+			assertThatExceptionOfType(DataAccessException.class)
+				.isThrownBy(() -> asCaller(inTransaction, () -> this.service.locked(() -> product.sold++)));
+		}
+		finally {
+			change("alter table away rename to " + table);
+		}
+		this.service.locked(NOTHING);
+		assertThat(sold()).isZero();
+		assertThat(column("select tags from product_tags")).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lock.refresh-entities=off", "lock.mode=observe" })
+	void refreshCanBeSwitchedOff(String property) {
+		start(property);
+		product();
+		assertThat(statementsOf(() -> this.service.locked(NOTHING))).isEmpty();
+	}
+
+	private void asCaller(boolean inTransaction, Runnable work) {
+		if (inTransaction) {
+			this.transactions.executeWithoutResult((status) -> work.run());
+		}
+		else {
+			work.run();
+		}
+	}
+
+	private void assertWarned(String method, String text) {
+		assertThat(this.warnings.messages()).hasSize(++this.expectedWarnings)
+			.last()
+			.asString()
+			.contains("Service." + method + "(", text);
+	}
+
+	private Product product() {
+		return this.entities.find(Product.class, 1);
+	}
+
+	private Product loadedProduct() {
+		Product product = product();
+		Stream.of(product.reviews, product.tags, product.boxes).forEach(Hibernate::initialize);
+		return product;
+	}
+
+	private static Review review(int id) {
+		Review review = new Review();
+		review.id = id;
+		return review;
+	}
+
+	/** Commits on another connection, as the previous holder of the lock does. */
+	private void change(String... statements) {
+		CompletableFuture.runAsync(() -> this.database.batchUpdate(statements)).join();
+	}
+
+	private int sold() {
+		return this.database.queryForObject("select sold from product where id = 1", Integer.class);
+	}
+
+	private List<String> column(String query) {
+		return this.database.queryForList(query, String.class);
+	}
+
+	private static List<String> statementsOf(Runnable work) {
+		Shop.statements.clear();
+		work.run();
+		return List.copyOf(Shop.statements);
+	}
+
+}
