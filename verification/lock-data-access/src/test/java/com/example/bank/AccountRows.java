@@ -1,0 +1,8 @@
+package com.example.bank;
+
+import org.springframework.data.repository.CrudRepository;
+
+/** The repository of Spring Data JDBC. */
+interface AccountRows extends CrudRepository<AccountRow, Integer> {
+
+}

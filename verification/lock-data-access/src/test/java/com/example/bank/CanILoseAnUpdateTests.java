@@ -1,0 +1,183 @@
+package com.example.bank;
+
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
+
+import com.example.bank.Teller.Way;
+import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.Project;
+import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.web.client.RestClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Two instances add to one balance. In each round, both have made their earlier read
+ * before either takes the lock, so one of them has read an outdated balance. The results
+ * must be those in the table of the guarantees page.
+ */
+@Tag("gate")
+@ExtendWith(OutputCaptureExtension.class)
+class CanILoseAnUpdateTests {
+
+	private static final List<String> LIBRARIES = List.of("JPA", "Spring Data JPA", "Spring Data JDBC", "JdbcClient",
+			"jOOQ", "MyBatis");
+
+	private static final int ROUNDS = Cases.count(2, 20);
+
+	private static final String COUNTED = "All updates count";
+
+	private static final String WARNED = "Warning";
+
+	private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
+
+	private final ExecutorService callers = Executors.newCachedThreadPool();
+
+	private final RestClient web = RestClient.create();
+
+	private CapturedOutput log;
+
+	private JdbcTemplate database;
+
+	@BeforeEach
+	void capture(CapturedOutput output) {
+		this.log = output;
+	}
+
+	@AfterEach
+	void stop() {
+		this.callers.shutdownNow();
+		this.instances.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	void onPostgreSql() throws Exception {
+		start(PostgresDatabase.create().url());
+		assertPublished(0);
+	}
+
+	@Test
+	@Installed("mariadbd")
+	void onMariaDb() throws Exception {
+		start(SharedDatabases.mariaDb());
+		assertPublished(2);
+	}
+
+	@Test
+	@Tag("slow")
+	@Installed("mariadbd")
+	void mariaDbWithReadCommittedIsLikePostgreSql() throws Exception {
+		start(SharedDatabases.mariaDb(), "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
+		assertPublished(0);
+	}
+
+	@Test
+	@Tag("slow")
+	void withoutTheRefreshHalfOfTheUpdatesAreLost() throws Exception {
+		start(PostgresDatabase.create().url(), "lock.refresh-entities=false");
+		assertThat(outcome(new Way("Spring Data JPA", false, true, true))).isEqualTo(ROUNDS + " updates are lost");
+	}
+
+	private void start(String url, String... properties) {
+		for (int i = 0; i < 2; i++) {
+			this.instances.add(new SpringApplicationBuilder(BankApplication.class).properties(Patience.properties())
+				.properties("spring.application.name=bank", "spring.datasource.url=" + url, "server.address=127.0.0.1",
+						"server.port=0", "lock.restart-guard=0")
+				.properties(properties)
+				.run());
+		}
+		assertThat(this.log.getAll()).doesNotContain("Deposits.add(");
+		this.database = this.instances.get(0).getBean(JdbcTemplate.class);
+		this.database.batchUpdate("create table account (id int primary key, balance int)",
+				"insert into account values (1, 0)");
+	}
+
+	/** Compares with two columns of the table: without and with an outer transaction. */
+	private void assertPublished(int firstColumn) throws Exception {
+		List<String> page = Files.readAllLines(Project.ROOT.resolve("src/docs/promises.adoc"));
+		for (String library : LIBRARIES) {
+			String[] row = page.stream()
+				.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))
+				.findFirst()
+				.orElseThrow()
+				.split(" \\| ");
+			for (int choices = 0; choices < 8; choices++) {
+				Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
+				assertThat(outcome(way)).as("%s", way)
+					.isIn(COUNTED, WARNED)
+					.isEqualTo(row[1 + firstColumn + (way.outerTransaction() ? 1 : 0)]);
+			}
+		}
+	}
+
+	private String outcome(Way way) throws Exception {
+		this.database.update("update account set balance = 0");
+		int logged = this.log.getAll().length();
+		Phaser bothHaveRead = new Phaser(2);
+		List<Callable<Object>> deposits = new ArrayList<>();
+		for (ConfigurableApplicationContext instance : this.instances) {
+			// Each way has to earn its own warning, as if the application had just
+			// started
+			((Set<?>) ReflectionTestUtils.getField(instance.getBean(EarlierReads.class), "warned")).clear();
+			instance.getBean(Teller.class).meanwhile = bothHaveRead::arriveAndAwaitAdvance;
+			deposits.add(Executors.callable(() -> deposit(instance, way)));
+		}
+		List<Throwable> failures = new ArrayList<>();
+		for (int round = 0; round < ROUNDS; round++) {
+			for (Future<Object> deposit : this.callers.invokeAll(deposits)) {
+				try {
+					deposit.get();
+				}
+				catch (ExecutionException ex) {
+					// Later versions of MariaDB refuse a write that contradicts the
+					// snapshot
+					failures.add(ex.getCause());
+				}
+			}
+		}
+		if (this.log.getAll()
+			.substring(logged)
+			.lines()
+			.anyMatch((line) -> line.contains("WARN") && line.contains("Deposits.add("))) {
+			return WARNED;
+		}
+		assertThat(failures).as("%s", way).isEmpty();
+		int lost = 2 * ROUNDS - this.database.queryForObject("select balance from account", Integer.class);
+		return (lost == 0) ? COUNTED : lost + " updates are lost";
+	}
+
+	private void deposit(ConfigurableApplicationContext instance, Way way) {
+		if (way.webRequest()) {
+			String port = instance.getEnvironment().getProperty("local.server.port");
+			this.web.post().uri("http://127.0.0.1:" + port + "/deposits").body(way).retrieve().toBodilessEntity();
+		}
+		else {
+			instance.getBean(Teller.class).deposit(way);
+		}
+	}
+
+}

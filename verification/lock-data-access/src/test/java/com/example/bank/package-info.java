@@ -1,0 +1,4 @@
+/**
+ * A small bank that adds to one balance through each ordinary data access library.
+ */
+package com.example.bank;
