@@ -126,7 +126,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		}
 		catch (IllegalArgumentException ex) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "its lease time cannot be used: " + ex.getMessage(),
-					"Change leaseTime, or lock.locks." + name + ".lease-time"));
+					"Remove or change leaseTime, or lock.locks." + name + ".lease-time"));
 		}
 	}
 
