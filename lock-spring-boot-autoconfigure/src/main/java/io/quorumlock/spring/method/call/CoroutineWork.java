@@ -73,13 +73,13 @@ final class CoroutineWork extends PublisherWork {
 		LeaseElement leases = new LeaseElement(this.outer.with(shared), context);
 		this.element = leases;
 		if (this.caller == null) {
-			Object flow = template.invocableClone().proceed();
+			Object flow = proceed(template.invocableClone());
 			return (flow != null) ? ReactorFlowKt.asFlux((Flow<Object>) flow, leases) : Mono.empty();
 		}
 		// Spring starts the function in the context of its last argument
 		@Nullable Object[] arguments = template.getArguments().clone();
 		arguments[arguments.length - 1] = new InContext(this.caller, context.plus(leases));
-		return publisher(template.invocableClone(arguments).proceed());
+		return publisher(proceed(template.invocableClone(arguments)));
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.job.RunScope;
 import io.quorumlock.spring.coroutine.CarriedLeases;
 import io.quorumlock.spring.observation.CallObservation;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -16,6 +17,7 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.core.ReactiveAdapter;
 
 /**
@@ -64,7 +66,7 @@ class PublisherWork {
 	}
 
 	Publisher<Object> invoke(ProxyMethodInvocation template, SharedLease shared) throws Throwable {
-		Publisher<Object> work = publisher(template.invocableClone().proceed());
+		Publisher<Object> work = publisher(proceed(template.invocableClone()));
 		if (!(shared.lease() instanceof RunScope.Carrier carrier)) {
 			return work;
 		}
@@ -76,6 +78,14 @@ class PublisherWork {
 				work.subscribe(subscriber);
 			}
 		};
+	}
+
+	/**
+	 * Continues an invocation after the proxy has returned. An aspect further in can bind
+	 * its arguments only if the invocation is exposed on the thread again.
+	 */
+	static @Nullable Object proceed(MethodInvocation invocation) throws Throwable {
+		return ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
 	}
 
 	/**
