@@ -34,7 +34,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 	/** Receives the name of each bean that has an annotated method. */
 	private final Consumer<String> found;
 
-	private final Set<Class<?>> annotated = new LinkedHashSet<>();
+	private final Set<LeasedMethod> annotated = new LinkedHashSet<>();
 
 	private boolean scanned;
 
@@ -63,8 +63,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 		// Beans of one class have the same mistakes
 		Set<InvalidAnnotation> mistakes = new LinkedHashSet<>();
 		for (String name : this.beanFactory.getBeanNamesForType(Object.class)) {
-			Class<?> bean = targetClass(name);
-			for (Class<?> type : (bean != null) ? AnnotatedMethods.typesToSearch(bean) : Set.<Class<?>>of()) {
+			for (Class<?> type : typesOf(this.beanFactory, name)) {
 				scan(name, type, mistakes);
 			}
 		}
@@ -77,16 +76,33 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 			// Read the class files in the background, so that startup is not delayed
 			SimpleAsyncTaskExecutor thread = new SimpleAsyncTaskExecutor("lock-inspection-");
 			thread.setDaemon(true);
-			thread.execute(() -> this.annotated.forEach((type) -> SelfCalls.find(type).forEach(logger::warn)));
+			thread.execute(() -> this.annotated.stream()
+				.map(LeasedMethod::type)
+				.distinct()
+				.forEach((type) -> SelfCalls.find(type).forEach(logger::warn)));
 		}
 	}
 
+	/**
+	 * Returns the annotated methods of all beans. Call this method only after all
+	 * singletons have been created.
+	 */
+	public List<LeasedMethod> methods() {
+		scan();
+		return List.copyOf(this.annotated);
+	}
+
+	/** Returns the types in which a bean may have annotated methods. */
+	public static Set<Class<?>> typesOf(ConfigurableListableBeanFactory beans, String name) {
+		Class<?> bean = targetClass(beans, name);
+		return (bean != null) ? AnnotatedMethods.typesToSearch(bean) : Set.of();
+	}
+
 	// As in Spring's search for event listeners, a scoped proxy stands for its target
-	private @Nullable Class<?> targetClass(String name) {
+	private static @Nullable Class<?> targetClass(ConfigurableListableBeanFactory beans, String name) {
 		try {
 			String target = ScopedProxyUtils.isScopedTarget(name) ? name : ScopedProxyUtils.getTargetBeanName(name);
-			return AutoProxyUtils.determineTargetClass(this.beanFactory,
-					this.beanFactory.containsBean(target) ? target : name);
+			return AutoProxyUtils.determineTargetClass(beans, beans.containsBean(target) ? target : name);
 		}
 		catch (RuntimeException | LinkageError ex) {
 			logger.debug("Cannot determine the class of bean '{}', so its methods are not checked", name, ex);
@@ -100,7 +116,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 				for (Method method : AnnotatedMethods.of(type, inspection.annotationType())) {
 					inspect(inspection, bean, type, method, mistakes);
 					this.found.accept(bean);
-					this.annotated.add(type);
+					this.annotated.add(new LeasedMethod(inspection.annotationType(), type, method));
 				}
 			}
 			catch (TypeNotPresentException | LinkageError ex) {
