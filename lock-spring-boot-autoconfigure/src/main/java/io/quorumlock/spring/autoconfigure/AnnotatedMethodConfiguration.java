@@ -66,7 +66,7 @@ import org.springframework.core.env.Environment;
  */
 @Configuration(proxyBeanMethods = false)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class })
+@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class, Resilience4jCheck.class })
 class AnnotatedMethodConfiguration {
 
 	@Bean
