@@ -66,7 +66,8 @@ import org.springframework.core.env.Environment;
  */
 @Configuration(proxyBeanMethods = false)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class, Resilience4jCheck.class })
+@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class, Resilience4jCheck.class,
+		SchedulingCheck.class })
 class AnnotatedMethodConfiguration {
 
 	@Bean

@@ -34,6 +34,14 @@ public final class LockUsage {
 		return !hasFallback && Stream.of(beans.getBeanDefinitionNames()).noneMatch((name) -> usesLocks(beans, name));
 	}
 
+	/**
+	 * Returns whether a test has replaced the store, with the test starter or with a mock
+	 * of the lock manager.
+	 */
+	public static boolean isReplacedByTest(ConfigurableListableBeanFactory beans) {
+		return beans.containsBean("testLocks") || beans.containsBean("lockManagerWithoutStore");
+	}
+
 	private static boolean usesLocks(ConfigurableListableBeanFactory beans, String name) {
 		try {
 			Class<?> type = beans.getType(name, false);

@@ -1,0 +1,56 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.util.List;
+
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.spring.autoconfigure.node.LockUsage;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.method.LeasedMethod;
+import io.quorumlock.spring.schedule.JobDefinition;
+import io.quorumlock.spring.scheduler.TaskOwners;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+
+/**
+ * Warns at startup of scheduled methods with a lock or a role that never run, because
+ * scheduling is not enabled in their application context.
+ */
+final class SchedulingCheck implements SmartInitializingSingleton {
+
+	private static final Logger logger = LoggerFactory.getLogger(SchedulingCheck.class);
+
+	private final AnnotatedMethodScanner scanner;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	SchedulingCheck(AnnotatedMethodScanner scanner, ConfigurableListableBeanFactory beans) {
+		this.scanner = scanner;
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		// Tests often leave scheduling out, and call the methods themselves
+		if (LockUsage.isReplacedByTest(this.beans)
+				|| this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length > 0) {
+			return;
+		}
+		List<LeasedMethod> methods = this.scanner.methods().stream().filter(this::hasSchedule).toList();
+		if (!methods.isEmpty()) {
+			logger.warn("Scheduling is not enabled, so Spring never calls these @Scheduled methods: {}. "
+					+ "Add @EnableScheduling to a configuration class", LeasedMethod.describe(methods));
+		}
+	}
+
+	private boolean hasSchedule(LeasedMethod method) {
+		JobDefinition job = JobConfiguration.schedules(this.beans)
+			.read(method.type(), method.method(), OnMissed.SKIP, (reported) -> {
+			});
+		return (job != null) ? job.isEnabled() : !TaskOwners.annotations(method.method()).isEmpty();
+	}
+
+}
