@@ -3,7 +3,9 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.node.LockUsage;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.method.LeasedMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that warns at startup if the
- * settings suggest that transactions are fenced although they are not.
+ * settings or the annotations suggest that transactions are fenced although they are not.
  */
 @AutoConfiguration(after = LockAutoConfiguration.class)
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
@@ -28,7 +30,9 @@ public final class MissingFenceAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(MissingFenceAutoConfiguration.class);
 
-	private static final String MONGODB = "org.springframework.data.mongodb.MongoTransactionManager";
+	static final String MONGODB = "org.springframework.data.mongodb.MongoTransactionManager";
+
+	private static final String ANY = "org.springframework.transaction.TransactionManager";
 
 	private static final String REACTIVE = "org.springframework.transaction.ReactiveTransactionManager";
 
@@ -41,7 +45,8 @@ public final class MissingFenceAutoConfiguration {
 		Boolean wanted = properties.fenceTransactions();
 		boolean hasDataSource = !new DataSourceBeans(beans).isEmpty();
 		if (wanted == null) {
-			if (hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
+			boolean isReported = !LockUsage.isReplacedByTest(beans) && has(beans, ANY) && reportMethods(beans);
+			if (!isReported && hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
 					&& has(beans, DatabaseNode.class)) {
 				logger.warn("Transactions under a lock are not fenced, because 'lock.jdbc.url' may name another "
 						+ "database than the DataSource does. Set 'lock.fence-transactions' to true to fence them, or "
@@ -58,6 +63,28 @@ public final class MissingFenceAutoConfiguration {
 					+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
 					+ "so compare the fencing token in their statements");
 		}
+	}
+
+	/** Warns of unfenced methods, and returns whether it has recommended the property. */
+	private static boolean reportMethods(ConfigurableListableBeanFactory beans) {
+		UnfencedMethods methods = new UnfencedMethods(beans);
+		String accept = beans.containsBean("lockTransactionFence")
+				? "Setting 'lock.fence-transactions' to false ends this warning, but turns off fencing for JDBC too"
+				: "To accept that they are not fenced, set 'lock.fence-transactions' to false";
+		if (!methods.unfenceable().isEmpty()) {
+			logger.warn(
+					"The transactions of these methods are not fenced, because the library cannot fence those of "
+							+ "their transaction manager: {}. Compare the fencing token in their statements. {}",
+					LeasedMethod.describe(methods.unfenceable()), accept);
+		}
+		if (methods.fenceable().isEmpty()) {
+			return false;
+		}
+		logger.warn(
+				"The transactions of these methods are not fenced, so an instance that has lost its lock could "
+						+ "still commit: {}. Set 'lock.fence-transactions' to true to fence them. {}",
+				LeasedMethod.describe(methods.fenceable()), accept);
+		return true;
 	}
 
 	private static boolean has(ConfigurableListableBeanFactory beans, String type) {

@@ -1,0 +1,141 @@
+package io.quorumlock.spring.autoconfigure.jdbc;
+
+import java.util.List;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.EmptyTargetSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
+import org.springframework.data.mongodb.MongoTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the warning at startup of transactional methods that are not fenced. */
+class UnfencedMethodsTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(JdbcLockAutoConfiguration.class, RedisLockAutoConfiguration.class,
+				TransactionFenceAutoConfiguration.class, MissingFenceAutoConfiguration.class,
+				LockAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
+		.withPropertyValues("spring.application.name=shop")
+		.withPropertyValues(Patience.properties())
+		.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:unfenced"))
+		.withBean(Accounts.class);
+
+	@Test
+	void databaseOfTheLocksNeedsNoWarning() {
+		assertThat(warnings(this.runner)).isEmpty();
+	}
+
+	@Test
+	void locksInRedisAreReportedUntilThePropertyIsSet() {
+		try (RedisServer redis = RedisServer.shared()) {
+			ApplicationContextRunner cached = this.runner
+				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
+				.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + redis.port());
+			assertThat(warnings(cached.withBean(Exports.class))).singleElement()
+				.asString()
+				.contains("Accounts.deposit()", "Accounts.settle()", "'lock.fence-transactions' to true")
+				.doesNotContain("balance()", "announce()", "export()");
+			assertThat(warnings(cached.withPropertyValues("lock.fence-transactions=false"))).isEmpty();
+			assertThat(warnings(cached.withPropertyValues("lock.fence-transactions=true"))).isEmpty();
+		}
+	}
+
+	@Test
+	void locksBehindAUrlAreReportedOnce() {
+		assertThat(warnings(this.runner.withPropertyValues("lock.jdbc.url=jdbc:h2:mem:unfenced-locks"))).singleElement()
+			.asString()
+			.contains("Accounts.deposit()");
+	}
+
+	@Test
+	void otherTransactionManagersAreReportedBesideAFencedDatabase() {
+		ApplicationContextRunner mixed = this.runner.withBean(Documents.class)
+			.withBean("mongo", TransactionManager.class,
+					() -> new MongoTransactionManager(unused(MongoDatabaseFactory.class)))
+			.withBean("reactive", TransactionManager.class, () -> unused(ReactiveTransactionManager.class));
+		assertThat(warnings(mixed)).noneMatch((message) -> message.contains("Accounts"))
+			.satisfiesExactly((reactive) -> assertThat(reactive).contains("Documents.stream()", "cannot fence"),
+					(mongo) -> assertThat(mongo).contains("Documents.save()", "to true", "for JDBC too"));
+	}
+
+	private static <T> T unused(Class<T> type) {
+		return ProxyFactory.getProxy(type, EmptyTargetSource.INSTANCE);
+	}
+
+	private static List<String> warnings(ApplicationContextRunner application) {
+		try (Warnings warnings = new Warnings(MissingFenceAutoConfiguration.class)) {
+			application.run((context) -> assertThat(context).hasNotFailed());
+			return warnings.messages();
+		}
+	}
+
+	@Transactional
+	static class Accounts {
+
+		@DistributedLock("account")
+		public void deposit() {
+		}
+
+		@LeaderOnly
+		public void settle() {
+		}
+
+		@Transactional(readOnly = true)
+		@DistributedLock("account")
+		public void balance() {
+		}
+
+		@Transactional(propagation = Propagation.NOT_SUPPORTED)
+		@DistributedLock("account")
+		public void announce() {
+		}
+
+	}
+
+	static class Exports {
+
+		@Transactional
+		@DistributedLock(name = "export", permits = 2)
+		public void export() {
+		}
+
+	}
+
+	static class Documents {
+
+		@Transactional("mongo")
+		@DistributedLock("document")
+		public void save() {
+		}
+
+		@Transactional("reactive")
+		@DistributedLock("document")
+		public Mono<Void> stream() {
+			return Mono.empty();
+		}
+
+	}
+
+}
