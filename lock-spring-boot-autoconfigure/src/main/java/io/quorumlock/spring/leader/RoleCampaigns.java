@@ -1,11 +1,14 @@
 package io.quorumlock.spring.leader;
 
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,12 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 
 	private final RoleCheck check;
 
+	/** Whether the election belongs to a parent context, and so must not be stopped. */
+	private final boolean borrowed;
+
+	/** The running campaigns of all application contexts that share the election. */
+	private final Set<RoleCampaigns> family;
+
 	private Set<String> campaigns = Set.of();
 
 	private boolean running;
@@ -57,6 +66,17 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 	private @Nullable ApplicationContext context;
 
 	public RoleCampaigns(LeaderElection election, Supplier<Set<String>> roles, RoleCheck check) {
+		this(election, roles, check, null);
+	}
+
+	/**
+	 * Creates the campaigns of a context that may have a parent.
+	 * @param parent the campaigns of the nearest ancestor that has any
+	 */
+	public RoleCampaigns(LeaderElection election, Supplier<Set<String>> roles, RoleCheck check,
+			@Nullable RoleCampaigns parent) {
+		this.borrowed = parent != null && parent.election == election;
+		this.family = (parent != null && this.borrowed) ? parent.family : ConcurrentHashMap.newKeySet();
 		this.election = election;
 		this.roles = roles;
 		this.check = check;
@@ -70,6 +90,7 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 	@Override
 	public synchronized void start() {
 		this.running = true;
+		this.family.add(this);
 	}
 
 	/**
@@ -94,7 +115,15 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		if (this.ready && !this.quiesced) {
 			Set<String> former = this.campaigns;
 			this.campaigns = Set.copyOf(this.roles.get());
-			this.campaigns.stream().filter((role) -> !former.contains(role)).forEach(this.election::campaign);
+			this.campaigns.stream().filter((role) -> !former.contains(role)).forEach(this::campaign);
+		}
+	}
+
+	private void campaign(String role) {
+		Leadership leadership = this.election.campaign(role);
+		if (this.borrowed) {
+			// A child that was closed earlier may have given up the role
+			leadership.command(new LeadershipCommand.Resume(PauseReason.SUSPENDED));
 		}
 	}
 
@@ -123,8 +152,18 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 
 	private void command(ApplicationContextEvent event, LeadershipCommand command) {
 		if (event.getApplicationContext().equals(this.context)) {
-			this.election.roles().forEach((role) -> this.election.leadership(role).command(command));
+			command(command);
 		}
+	}
+
+	/** Applies a command to all roles, or in a child to those that only it needs. */
+	private void command(LeadershipCommand command) {
+		Set<String> own = new HashSet<>(this.election.roles());
+		if (this.borrowed) {
+			own.retainAll(this.roles.get());
+			this.family.stream().filter((other) -> other != this).forEach((other) -> own.removeAll(other.roles.get()));
+		}
+		own.forEach((role) -> this.election.leadership(role).command(command));
 	}
 
 	/**
@@ -139,7 +178,9 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 	synchronized void quiesce() {
 		if (!mayStartAgain()) {
 			this.quiesced = true;
-			this.election.quiesce();
+			if (!this.borrowed) {
+				this.election.quiesce();
+			}
 		}
 	}
 
@@ -160,6 +201,11 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		synchronized (this) {
 			this.running = false;
 			this.quiesced = true;
+		}
+		this.family.remove(this);
+		if (this.borrowed) {
+			command(new LeadershipCommand.Pause(PauseReason.SUSPENDED));
+			return CompletableFuture.completedFuture(null);
 		}
 		return this.election.stop();
 	}
