@@ -171,6 +171,11 @@ class AnnotatedMethodConfiguration {
 				shutdownOrder::endBeforeLocks);
 	}
 
+	@Bean(ContextHierarchyCheck.NAME)
+	ContextHierarchyCheck lockContextHierarchyCheck() {
+		return new ContextHierarchyCheck();
+	}
+
 	@Bean
 	ShutdownOrder lockShutdownOrder(ConfigurableListableBeanFactory beanFactory) {
 		return new ShutdownOrder(beanFactory);

@@ -71,7 +71,7 @@ public final class EarlyBeans implements BeanFactoryPostProcessor, PriorityOrder
 	 * Returns whether any of the proxies around a bean has, or may have, the advice for
 	 * the annotation.
 	 */
-	private static boolean isAdvised(Object bean, Class<? extends Annotation> annotationType) {
+	public static boolean isAdvised(Object bean, Class<? extends Annotation> annotationType) {
 		Object inner = bean;
 		while (inner instanceof Advised advised) {
 			if (Stream.of(advised.getAdvisors()).anyMatch((advisor) -> isFor(annotationType, advisor))

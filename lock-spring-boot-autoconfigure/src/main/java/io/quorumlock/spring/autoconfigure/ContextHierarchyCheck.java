@@ -1,0 +1,128 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.method.AnnotatedMethods;
+import io.quorumlock.spring.method.AnnotationLookup;
+import io.quorumlock.spring.method.EarlyBeans;
+import io.quorumlock.spring.method.LeasedMethod;
+import io.quorumlock.spring.method.ListenerKind;
+import io.quorumlock.spring.scheduler.TaskOwners;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.aop.framework.autoproxy.InfrastructureAdvisorAutoProxyCreator;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Warns of annotated methods in child and parent contexts that do not get what they ask
+ * for. Spring applies advice per context, and passes events only from child to parent.
+ * <p>
+ * The library does not add its advice to another context. It learns of most children only
+ * when their beans exist, and a new proxy could keep an application from starting.
+ */
+final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshedEvent> {
+
+	/** The name of this bean, which each context with the library's advice has. */
+	static final String NAME = "lockContextHierarchyCheck";
+
+	private static final Logger logger = LoggerFactory.getLogger(ContextHierarchyCheck.class);
+
+	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		ApplicationContext context = event.getApplicationContext();
+		ApplicationContext parent = context.getParent();
+		// All ancestors receive the event, and the nearest check handles it
+		if (parent == null || !context.containsBean(NAME) || context.getBean(NAME) != this) {
+			return;
+		}
+		if (parent.containsBean(NAME)) {
+			check(context);
+			return;
+		}
+		for (ApplicationContext ancestor = parent; ancestor != null; ancestor = ancestor.getParent()) {
+			check(ancestor);
+		}
+	}
+
+	private void check(ApplicationContext context) {
+		if (context instanceof ConfigurableApplicationContext configurable && configurable.isActive()) {
+			ConfigurableListableBeanFactory beans = configurable.getBeanFactory();
+			for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
+				for (Class<?> type : AnnotatedMethodScanner.typesOf(beans, bean)) {
+					check(beans, bean, type, DistributedLock.class);
+					check(beans, bean, type, LeaderOnly.class);
+				}
+			}
+		}
+	}
+
+	private void check(ConfigurableListableBeanFactory beans, String bean, Class<?> type,
+			Class<? extends Annotation> annotationType) {
+		try {
+			for (Method method : AnnotatedMethods.of(type, annotationType)) {
+				String warning = warning(beans, bean, new LeasedMethod(annotationType, type, method));
+				if (warning != null && this.logged.add(warning)) {
+					logger.warn(warning);
+				}
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Cannot read the methods of {}, so they are not checked", type, ex);
+		}
+	}
+
+	private static @Nullable String warning(ConfigurableListableBeanFactory beans, String bean, LeasedMethod method) {
+		LeaderOnly leader = AnnotationLookup.find(LeaderOnly.class, method.type(), method.method());
+		boolean needsLifecycle = leader != null || !TaskOwners.annotations(method.method()).isEmpty();
+		boolean isConfigured = beans.containsLocalBean(NAME);
+		if (!isConfigured && !inheritsAdvice(beans, bean, method)) {
+			boolean canImport = !needsLifecycle && beans.containsBean(NAME);
+			return method + " runs WITHOUT its lock or role, because the library is not configured in the application "
+					+ "context of its bean. Move the bean to the context that has the auto-configuration"
+					+ (canImport ? ", or add @ImportAutoConfiguration(LockAutoConfiguration.class) to the child context"
+							: "");
+		}
+		// Only a context that SpringApplication runs is told that it is ready
+		if (needsLifecycle && !(isConfigured && beans.containsLocalBean("springApplicationArguments"))) {
+			return method + " is in a child context where the library does not start jobs and campaigns, so it may "
+					+ "run too often or never. Move the bean to the parent context";
+		}
+		if (leader != null && beans.getBeanNamesForType(LeaderElection.class, true, false).length == 0
+				&& (leader.runOnGrant() || ListenerKind.of(method.type(), method.method()) == ListenerKind.MANAGED)) {
+			return method + " is in a child context, which is not told when this instance becomes the leader, so it "
+					+ "may never run. Move the bean to the parent context";
+		}
+		return null;
+	}
+
+	/**
+	 * A child with {@code @EnableAspectJAutoProxy} applies the advisors of its parent.
+	 */
+	private static boolean inheritsAdvice(ConfigurableListableBeanFactory beans, String name, LeasedMethod method) {
+		Object bean = beans.getSingleton(name);
+		if (bean != null && !(bean instanceof FactoryBean<?>)) {
+			return EarlyBeans.isAdvised(bean, method.annotationType());
+		}
+		Object creator = beans.getSingleton(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
+		return beans.containsBean(NAME) && creator != null
+				&& !(creator instanceof InfrastructureAdvisorAutoProxyCreator);
+	}
+
+}
