@@ -30,6 +30,10 @@ public interface Lease extends AutoCloseable {
 	 * Returns the lease of the locked method or action that the calling thread is
 	 * running. If locked calls are nested, this is the lease of the innermost call.
 	 * <p>
+	 * If the caller already held some keys of the call, the result stands for all leases
+	 * that hold those keys and the new ones. It has the newest of their tokens, and is
+	 * lost if any of them is lost. Extending or releasing it affects all of them.
+	 * <p>
 	 * If the code runs without a lock, this method returns a placeholder. That happens in
 	 * a unit test, with locks disabled, and in observe mode. The placeholder's
 	 * {@link #isHeld()} returns {@code false}, and its {@link #ensureHeld()} never

@@ -51,7 +51,8 @@ public final class LeaseScope implements AutoCloseable {
 		this.depth = (outer != null) ? outer.depth + 1 : 1;
 	}
 
-	static int depth() {
+	/** Returns how many scopes are open on this thread. */
+	public static int depth() {
 		LeaseScope scope = CURRENT.get();
 		return (scope != null) ? scope.depth : 0;
 	}
@@ -91,29 +92,18 @@ public final class LeaseScope implements AutoCloseable {
 	 * @return the leases, the outermost first
 	 */
 	public static List<SharedLease> shared(boolean carried) {
-		List<SharedLease> leases = new ArrayList<>();
-		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {
+		LeaseScope innermost = CURRENT.get();
+		if (innermost == null) {
+			return List.of();
+		}
+		List<SharedLease> leases = new ArrayList<>(innermost.depth);
+		for (LeaseScope scope = innermost; scope != null; scope = scope.outer) {
 			if (carried || !scope.carried) {
 				leases.add(scope.shared);
 			}
 		}
 		Collections.reverse(leases);
 		return leases;
-	}
-
-	/**
-	 * Returns the lease with which this thread already holds a lock, or {@code null} if
-	 * it does not hold the lock. A nested invocation shares that lease instead of
-	 * acquiring its own.
-	 */
-	public static @Nullable SharedLease find(Object source, LockName lock) {
-		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {
-			SharedLease shared = scope.shared;
-			if (shared.covers(source, lock)) {
-				return shared;
-			}
-		}
-		return null;
 	}
 
 	/**
@@ -128,7 +118,8 @@ public final class LeaseScope implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the leases of all locked invocations that this thread is running.
+	 * Returns the leases of all locked invocations that this thread is running. A
+	 * {@link CombinedLease} appears as its parts, so that each key has its own token.
 	 * @return the leases, the innermost first. Some of them may already be lost
 	 */
 	public static List<Lease> all() {
@@ -138,7 +129,13 @@ public final class LeaseScope implements AutoCloseable {
 		}
 		List<Lease> leases = new ArrayList<>();
 		for (LeaseScope each = scope; each != null; each = each.outer) {
-			leases.add(each.shared.lease());
+			Lease lease = each.shared.lease();
+			if (lease instanceof CombinedLease) {
+				leases.addAll(CombinedLease.partsOf(lease));
+			}
+			else {
+				leases.add(lease);
+			}
 		}
 		return leases;
 	}

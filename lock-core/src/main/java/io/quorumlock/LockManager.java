@@ -59,7 +59,8 @@ public interface LockManager {
 	 * <p>
 	 * This method is reentrant. If the calling thread is already running an action with
 	 * the same lock, both actions share one lease, which is released when the outer
-	 * action ends.
+	 * action ends. If the thread holds only some keys of the request, this method
+	 * acquires only the missing keys.
 	 * @param request the lock to acquire
 	 * @param action the action to run while the lock is held
 	 * @param <T> the type of the action's result

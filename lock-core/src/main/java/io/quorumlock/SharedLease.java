@@ -72,6 +72,17 @@ public final class SharedLease {
 		return other == this.source && this.lease.lock().covers(lock);
 	}
 
+	/** Returns whether this lease differs from a lock only in its keys, if at all. */
+	boolean hasNameOf(Object other, LockName lock) {
+		return other == this.source && this.lease.lock().name().equals(lock.name())
+				&& this.lease.lock().scope() == lock.scope();
+	}
+
+	/** Returns the parts of a {@link CombinedLease}, and otherwise this lease. */
+	List<SharedLease> parts() {
+		return (this.lease instanceof CombinedLease combined) ? combined.parts() : List.of(this);
+	}
+
 	/**
 	 * Adds an invocation, which uses the lease until it calls {@link #leave()}.
 	 * @return {@code false} if all invocations have left, so that the lease is already

@@ -72,7 +72,8 @@ import org.springframework.core.annotation.AliasFor;
  * </ul>
  * <p>
  * The lock is reentrant. If the method calls another method with the same lock, on the
- * same thread or in the same coroutine, both calls share one lease.
+ * same thread or in the same coroutine, both calls share one lease. A call with several
+ * keys acquires only those that its caller does not hold yet.
  * <p>
  * The properties {@code lock.locks.<name>.*} override the durations that the annotation
  * sets. With {@code lock.mode=observe}, the method runs even if it does not get the lock.

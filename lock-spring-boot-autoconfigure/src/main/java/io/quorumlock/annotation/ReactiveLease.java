@@ -5,9 +5,7 @@ import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
-import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -48,24 +46,6 @@ public final class ReactiveLease {
 			List<SharedLease> all = of(context).outermostFirst;
 			return Mono.just(all.isEmpty() ? LeaseScope.unlocked() : all.get(all.size() - 1).lease());
 		});
-	}
-
-	/**
-	 * Finds a lease with which the subscriber already holds a lock, so that a nested call
-	 * can share it. This method is for infrastructure code.
-	 * @param context the Reactor context of the subscriber
-	 * @param source the object that granted the lease, such as a lock manager or an
-	 * election
-	 * @param lock the lock that the nested call needs
-	 * @return a lease that covers the lock, or {@code null} if there is none
-	 */
-	public static @Nullable SharedLease find(ContextView context, Object source, LockName lock) {
-		for (SharedLease shared : of(context).outermostFirst) {
-			if (shared.covers(source, lock)) {
-				return shared;
-			}
-		}
-		return null;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import io.quorumlock.Lease
 import io.quorumlock.LeaseLostException
 import io.quorumlock.LeaseRequest
 import io.quorumlock.LeaseScope
+import io.quorumlock.LockName
 import io.quorumlock.LockNotAcquiredException
 import io.quorumlock.annotation.ReactiveLease
 import io.quorumlock.spring.fake.FakeLease
@@ -63,6 +64,21 @@ internal class ExecuteAndAwaitTests {
 	fun resultMayBeNullOrAFailureAsAValue() = runBlocking<Unit> {
 		assertThat(locks.executeAndAwait<String?>(job) { yield(); null }).isNull()
 		assertThat(locks.executeAndAwait(job) { yield(); runCatching { error("value") } }.isFailure).isTrue()
+	}
+
+	@Test
+	fun nestedCallTakesOnlyTheMissingKeys() = runBlocking<Unit> {
+		fun keys(vararg keys: String) = LeaseRequest.of(LockName.of("job", keys.toList()))
+		locks.heldElsewhere(LockName.of("job", "taken"))
+		locks.executeAndAwait(keys("7", "8")) { outer ->
+			val inner = locks.executeAndAwait(keys("7", "9")) { withContext(Dispatchers.IO) { Lease.current() } }
+			assertThat(inner.lock().keys()).containsExactly("7", "9")
+			assertThat(locks.lastLease().lock().keys()).containsExactly("9")
+			assertThat(runCatching { locks.executeAndAwait(keys("7", "taken")) { } }.exceptionOrNull())
+				.isInstanceOf(LockNotAcquiredException::class.java)
+			assertThat(outer.isHeld).isTrue()
+		}
+		assertThat(locks.leases.map { it.releases() }).containsExactly(1, 1)
 	}
 
 	@Test

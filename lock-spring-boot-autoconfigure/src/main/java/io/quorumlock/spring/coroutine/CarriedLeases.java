@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.LeaseScope;
-import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
@@ -29,7 +28,7 @@ public record CarriedLeases(List<SharedLease> outermostFirst, @Nullable Schedule
 	 */
 	public static CarriedLeases ofBlockingCalls() {
 		List<SharedLease> blocking = LeaseScope.shared(false);
-		return new CarriedLeases(blocking, (blocking.size() == LeaseScope.all().size()) ? RunScope.bound() : null);
+		return new CarriedLeases(blocking, (blocking.size() == LeaseScope.depth()) ? RunScope.bound() : null);
 	}
 
 	/** Returns these leases with a new innermost one. */
@@ -47,20 +46,6 @@ public record CarriedLeases(List<SharedLease> outermostFirst, @Nullable Schedule
 		all.removeAll(this.outermostFirst);
 		all.addAll(this.outermostFirst);
 		return new CarriedLeases(all, this.run);
-	}
-
-	/**
-	 * Joins the lease that covers a lock, so that a nested call needs none of its own.
-	 * @return the lease, which the caller must leave, or {@code null} if there is none
-	 */
-	public @Nullable SharedLease join(Object source, LockName lock) {
-		for (int i = this.outermostFirst.size() - 1; i >= 0; i--) {
-			SharedLease shared = this.outermostFirst.get(i);
-			if (shared.covers(source, lock) && shared.join()) {
-				return shared;
-			}
-		}
-		return null;
 	}
 
 	/**

@@ -1,11 +1,13 @@
 package io.quorumlock.spring.coroutine;
 
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.Reentry;
 import io.quorumlock.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
 import kotlin.ResultKt;
@@ -92,22 +94,30 @@ public final class SuspendingExecution extends ContinuationImpl {
 		JobKt.ensureActive(getContext());
 		CarriedLeases own = LeaseElement.leasesOf(getContext());
 		CarriedLeases outer = REACTOR_PRESENT ? ReactorLeases.read(own, getContext()) : own;
-		SharedLease joined = outer.join(this.locks, this.request.lock());
-		if (joined != null) {
-			return run(outer, joined);
+		Reentry reentry = Reentry.ofKeys(outer.outermostFirst(), this.locks, this.request, List.of());
+		if (reentry.isComplete()) {
+			return run(outer, reentry.lease());
 		}
-		CompletableFuture<Lease> acquired = this.locks.acquireAsync(this.request).toCompletableFuture();
-		this.next = (outcome) -> afterWait(outer, acquired, outcome);
+		CompletableFuture<Lease> acquired;
+		try {
+			acquired = this.locks.acquireAsync(reentry.remainder(this.request)).toCompletableFuture();
+		}
+		catch (RuntimeException | Error ex) {
+			reentry.abandon();
+			throw ex;
+		}
+		this.next = (outcome) -> afterWait(outer, reentry, acquired, outcome);
 		return FutureKt.await(acquired, this);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private @Nullable Object afterWait(CarriedLeases outer, CompletableFuture<Lease> acquired,
+	private @Nullable Object afterWait(CarriedLeases outer, Reentry reentry, CompletableFuture<Lease> acquired,
 			@Nullable Object outcome) {
 		if (outcome instanceof Lease lease) {
-			return run(outer, (this.locks instanceof QuorumLockManager manager) ? manager.share(lease)
-					: new SharedLease(this.locks, lease));
+			return run(outer, reentry.with((this.locks instanceof QuorumLockManager manager) ? manager.share(lease)
+					: new SharedLease(this.locks, lease)));
 		}
+		reentry.abandon();
 		// The caller may have been cancelled after the grant, but before it resumed
 		acquired.thenAccept(Lease::release);
 		return outcome;

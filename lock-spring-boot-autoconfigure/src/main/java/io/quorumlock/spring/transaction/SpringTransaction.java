@@ -50,15 +50,16 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	@Override
-	public @Nullable SharedLease find(Object source, LockName lock) {
-		for (Kept kept = bound(); kept != null; kept = kept.outer) {
-			SharedLease found = kept.find(source, lock);
-			if (found != null) {
-				enter(found);
-				return found;
-			}
+	public List<SharedLease> kept() {
+		Kept innermost = bound();
+		if (innermost == null) {
+			return List.of();
 		}
-		return null;
+		List<SharedLease> leases = new ArrayList<>();
+		for (Kept kept = innermost; kept != null; kept = kept.outer) {
+			leases.addAll(0, kept.leases);
+		}
+		return leases;
 	}
 
 	@Override
@@ -85,7 +86,8 @@ public final class SpringTransaction implements AmbientTransaction {
 		return (this.reads != null) ? this.reads.beforeMethod(call, acquired) : null;
 	}
 
-	private void enter(SharedLease lease) {
+	@Override
+	public void enter(SharedLease lease) {
 		if (this.policy == WithinTransaction.IMMEDIATE) {
 			return;
 		}
@@ -137,10 +139,6 @@ public final class SpringTransaction implements AmbientTransaction {
 		Kept(@Nullable Kept outer, boolean suspended) {
 			this.outer = outer;
 			this.suspended = suspended;
-		}
-
-		private @Nullable SharedLease find(Object source, LockName lock) {
-			return this.leases.stream().filter((each) -> each.covers(source, lock)).findFirst().orElse(null);
 		}
 
 		@Override

@@ -333,8 +333,12 @@ class LockObservationTests {
 		}
 
 		@Override
-		public SharedLease find(Object source, LockName lock) {
-			return null;
+		public List<SharedLease> kept() {
+			return List.of();
+		}
+
+		@Override
+		public void enter(SharedLease kept) {
 		}
 
 		@Override

@@ -313,8 +313,12 @@ class ObserveTests {
 		}
 
 		@Override
-		public @Nullable SharedLease find(Object source, LockName lock) {
-			return null;
+		public List<SharedLease> kept() {
+			return List.of();
+		}
+
+		@Override
+		public void enter(SharedLease kept) {
 		}
 
 		@Override

@@ -51,6 +51,16 @@ internal class SuspendingAdviceTests {
 	}
 
 	@Test
+	fun nestedFunctionTakesOnlyTheMissingKeys() {
+		val locks = FakeLockManager()
+		val jobs = LockedProxies.of(locks, Jobs())
+		val inner = runBlocking { jobs.keys(listOf(7, 8)) { jobs.keys(listOf(7, 9)) { Lease.current() } } }
+		assertThat(inner.lock().keys()).containsExactly("7", "9")
+		assertThat(locks.leases.map { it.lock().toString() }).containsExactly("job/[7, 8]", "job/9")
+		assertThat(locks.leases.map { it.releases() }).containsExactly(1, 1)
+	}
+
+	@Test
 	fun leaderHasItsPermitAndItsLock() {
 		runner.run { context ->
 			val election = context.getBean(FakeLeaderElection::class.java)
@@ -106,6 +116,9 @@ internal class SuspendingAdviceTests {
 
 	@EnableTransactionManagement
 	open class Jobs {
+
+		@DistributedLock(name = "job", key = "#p0")
+		open suspend fun keys(keys: List<Int>, body: suspend () -> Lease): Lease = withContext(Dispatchers.IO) { body() }
 
 		@Transactional
 		@DistributedLock("job")

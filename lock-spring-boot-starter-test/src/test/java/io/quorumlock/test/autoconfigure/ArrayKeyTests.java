@@ -72,6 +72,19 @@ class ArrayKeyTests {
 	}
 
 	@Test
+	void nestedCallSharesAFormerKeyThatItsCallerHolds() {
+		this.runner.run((context) -> {
+			Documents documents = context.getBean(Documents.class);
+			byte[] inner = { 1 };
+			documents.run(new byte[] { 1, 1 }, () -> documents.run(inner, () -> {
+				assertThat(Lease.current().lock().keys()).containsExactly(LockName.keyOf(inner), "1");
+				assertThat(documents.lock(inner)).isEqualTo(Lease.current().lock());
+			}));
+			assertThat(context.getBean(TestLocks.class).held()).isEmpty();
+		});
+	}
+
+	@Test
 	void checkpointIsFoundUnderAnotherFormerKey() {
 		this.runner.run((context) -> {
 			Documents documents = context.getBean(Documents.class);

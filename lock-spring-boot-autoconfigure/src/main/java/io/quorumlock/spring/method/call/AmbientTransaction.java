@@ -1,5 +1,6 @@
 package io.quorumlock.spring.method.call;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.LockName;
@@ -20,8 +21,12 @@ public interface AmbientTransaction {
 		}
 
 		@Override
-		public @Nullable SharedLease find(Object source, LockName lock) {
-			return null;
+		public List<SharedLease> kept() {
+			return List.of();
+		}
+
+		@Override
+		public void enter(SharedLease kept) {
 		}
 
 		@Override
@@ -39,10 +44,16 @@ public interface AmbientTransaction {
 	void check(LockName lock);
 
 	/**
-	 * Returns a lease that covers the lock and that the transaction keeps from an earlier
-	 * call, or {@code null} if there is none.
+	 * Returns the leases that the transactions of this thread keep from earlier calls,
+	 * the oldest first.
 	 */
-	@Nullable SharedLease find(Object source, LockName lock);
+	List<SharedLease> kept();
+
+	/**
+	 * Fences the running transaction with a kept lease that a call has joined. The
+	 * transaction that keeps the lease may be a suspended one.
+	 */
+	void enter(SharedLease kept);
 
 	/**
 	 * Asks the transaction to keep a lease until it is complete. The transaction then

@@ -1,10 +1,13 @@
 package io.quorumlock.spring.method.call;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
+import io.quorumlock.Reentry;
 import io.quorumlock.SharedLease;
 import io.quorumlock.StackReserve;
 import io.quorumlock.annotation.OnLeaseLost;
@@ -18,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A call takes these steps:
  * <ol>
- * <li>If the thread or its transaction already holds a lease that covers the lock, the
- * call joins that lease. This makes locks reentrant.
- * <li>Otherwise, the call blocks in {@link LeaseSource#acquire()}, and offers the new
- * lease to the caller's transaction. If the lease is refused, the source decides whether
- * the call is skipped, uses a fallback or fails.
+ * <li>The call joins the leases with which the thread or its transaction already holds
+ * any of its keys. This {@link Reentry} makes locks reentrant.
+ * <li>If keys are missing, the call blocks in {@link LeaseSource#acquire()}, and offers
+ * the new lease to the caller's transaction. If the lease is refused, the source decides
+ * whether the call is skipped, uses a fallback or fails.
  * <li>The call binds the lease to the thread, so that {@link Lease#current()} finds it,
  * and runs the method.
  * <li>The call checks that the lease is still held, and ends its {@link LeaseUse}. If the
@@ -62,21 +65,52 @@ final class BlockingCall {
 
 	@Nullable Object run() throws Throwable {
 		StackReserve.toJoin();
-		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
-		if (outer == null) {
-			outer = this.transaction.find(this.source.origin(), this.source.lock());
+		Reentry reentry = reenter();
+		if (reentry.isComplete()) {
+			return runUnder(new LeaseUse(reentry.lease(), null, CallObservation.NONE), false);
 		}
-		if (outer != null && outer.join()) {
-			return runUnder(new LeaseUse(outer, null, CallObservation.NONE), false);
+		try {
+			return acquireAndRun(reentry);
 		}
+		finally {
+			reentry.abandon();
+		}
+	}
+
+	/** Joins the leases that the thread or its transactions hold for any of the keys. */
+	private Reentry reenter() {
+		List<SharedLease> ofThread = LeaseScope.shared(true);
+		List<SharedLease> kept = this.transaction.kept();
+		if (kept.isEmpty()) {
+			return this.source.reenter(ofThread);
+		}
+		List<SharedLease> held = new ArrayList<>(kept);
+		held.addAll(ofThread);
+		Reentry reentry = this.source.reenter(held);
+		try {
+			for (SharedLease joined : reentry.joined()) {
+				if (!ofThread.contains(joined) && kept.contains(joined)) {
+					this.transaction.enter(joined);
+				}
+			}
+			return reentry;
+		}
+		catch (RuntimeException | Error ex) {
+			reentry.abandon();
+			throw ex;
+		}
+	}
+
+	private @Nullable Object acquireAndRun(Reentry reentry) throws Throwable {
 		CallObservation observation = CallObservation.NONE;
 		Lease lease;
 		try {
 			this.transaction.check(this.source.lock());
 			observation = this.observations.start(this.source::observation, null);
-			lease = this.source.acquire();
+			lease = this.source.remainder(reentry).acquire();
 		}
 		catch (RuntimeException ex) {
+			reentry.abandon();
 			observation.refused(ex);
 			if (!this.source.refusalType().isInstance(ex)) {
 				throw ex;
@@ -90,7 +124,8 @@ final class BlockingCall {
 		this.acquired = true;
 		observation.acquired(lease);
 		SharedLease shared = this.source.share(lease);
-		return runUnder(new LeaseUse(shared, keep(shared, observation), observation), this.source.isCheckedOnAcquire());
+		CompletionStage<Void> completion = keep(shared, observation);
+		return runUnder(new LeaseUse(reentry.with(shared), completion, observation), this.source.isCheckedOnAcquire());
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.method.call;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.SharedLease;
@@ -62,8 +63,8 @@ final class CoroutineWork extends PublisherWork {
 	}
 
 	@Override
-	@Nullable SharedLease join(LeaseSource source) {
-		return this.outer.join(source.origin(), source.lock());
+	List<SharedLease> held() {
+		return this.outer.outermostFirst();
 	}
 
 	@Override

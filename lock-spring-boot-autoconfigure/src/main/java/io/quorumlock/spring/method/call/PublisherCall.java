@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.quorumlock.Lease;
+import io.quorumlock.Reentry;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.observation.CallObservation;
@@ -29,8 +30,8 @@ import org.springframework.core.ReactiveAdapterRegistry;
  * The call itself acquires nothing and does not run the method. It returns a publisher
  * that takes these steps for each subscriber:
  * <ol>
- * <li>It joins a lease that the subscriber already holds, or else calls
- * {@link LeaseSource#acquireAsync()}.
+ * <li>It joins the leases with which the subscriber already holds any of the keys. For
+ * the missing keys, it calls {@link LeaseSource#acquireAsync()}.
  * <li>It checks the lease, calls the method, and subscribes to the method's publisher
  * with the lease in the Reactor context.
  * <li>When that publisher completes, it checks the lease again, so that a loss becomes an
@@ -90,27 +91,41 @@ final class PublisherCall {
 				|| KotlinResult.isFlow(this.call.method());
 		PublisherWork work = isCoroutine ? CoroutineWork.of(this.template, this.adapter, context)
 				: new PublisherWork(this.template, this.adapter, context);
-		SharedLease outer = work.join(this.source);
-		return work.deliver((outer != null) ? leased(work, new LeaseUse(outer, null, CallObservation.NONE))
-				: acquire(work, context));
+		Reentry reentry = this.source.reenter(work.held());
+		if (reentry.isComplete()) {
+			return work.deliver(leased(work, new LeaseUse(reentry.lease(), null, CallObservation.NONE)));
+		}
+		try {
+			return work.deliver(acquire(work, reentry, context));
+		}
+		catch (RuntimeException | Error ex) {
+			reentry.abandon();
+			throw ex;
+		}
 	}
 
-	private Flux<Object> acquire(PublisherWork work, ContextView context) {
+	private Flux<Object> acquire(PublisherWork work, Reentry reentry, ContextView context) {
 		Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		CallObservation observation = this.observations.start(this.source::observation, parent);
-		return Mono.fromFuture(() -> this.source.acquireAsync().toCompletableFuture())
-			.doOnError(observation::refused)
-			.doOnCancel(() -> observation.refused(new CancellationException()))
-			.<Publisher<Object>>map((lease) -> acquired(work, lease, observation))
+		return Mono.fromFuture(() -> this.source.remainder(reentry).acquireAsync().toCompletableFuture())
+			.doOnError((refusal) -> {
+				reentry.abandon();
+				observation.refused(refusal);
+			})
+			.doOnCancel(() -> {
+				reentry.abandon();
+				observation.refused(new CancellationException());
+			})
+			.<Publisher<Object>>map((lease) -> acquired(work, reentry, lease, observation))
 			.onErrorResume(this.source.refusalType(), (refusal) -> Mono.just(withoutLease(work, refusal)))
 			.switchIfEmpty(Mono.fromSupplier(() -> skipped(work, observation)))
 			.doOnDiscard(Lease.class, Lease::release)
 			.flatMapMany((publisher) -> publisher);
 	}
 
-	private Publisher<Object> acquired(PublisherWork work, Lease lease, CallObservation observation) {
+	private Publisher<Object> acquired(PublisherWork work, Reentry reentry, Lease lease, CallObservation observation) {
 		observation.acquired(lease);
-		return leased(work, new LeaseUse(this.source.share(lease), null, observation));
+		return leased(work, new LeaseUse(reentry.with(this.source.share(lease)), null, observation));
 	}
 
 	private Publisher<Object> skipped(PublisherWork work, CallObservation observation) {

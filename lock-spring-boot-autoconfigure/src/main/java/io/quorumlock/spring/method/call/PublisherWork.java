@@ -1,12 +1,13 @@
 package io.quorumlock.spring.method.call;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.LeaseScope;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.job.RunScope;
-import io.quorumlock.spring.coroutine.CarriedLeases;
 import io.quorumlock.spring.observation.CallObservation;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,11 @@ class PublisherWork {
 		this.context = context;
 	}
 
-	/** Joins a lease that the subscriber already holds, or returns {@code null}. */
-	@Nullable SharedLease join(LeaseSource source) {
-		SharedLease outer = ReactiveLease.find(this.context, source.origin(), source.lock());
-		if (outer != null && outer.join()) {
-			return outer;
-		}
-		return CarriedLeases.ofBlockingCalls().join(source.origin(), source.lock());
+	/** Returns the leases that the subscriber already holds, the outermost first. */
+	List<SharedLease> held() {
+		List<SharedLease> held = new ArrayList<>(LeaseScope.shared(false));
+		held.addAll(ReactiveLease.all(this.context));
+		return held;
 	}
 
 	/**
