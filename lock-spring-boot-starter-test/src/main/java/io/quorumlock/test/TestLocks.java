@@ -1,6 +1,7 @@
 package io.quorumlock.test;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -286,14 +287,13 @@ public final class TestLocks implements AutoCloseable {
 
 	/**
 	 * Returns whether the application currently holds a lock, either alone or as part of
-	 * a lease with more keys.
+	 * a lease with more keys. The keys may belong to different leases.
 	 * @param lock the lock, such as {@code orders/42}, or only its name if you pass keys
 	 * @param keys the keys of the lock, if they are not part of the first argument
 	 * @return {@code true} if the application holds the lock
 	 */
 	public boolean isHeld(String lock, String... keys) {
-		LockName name = parse(lock, keys);
-		return held().stream().anyMatch((held) -> held.covers(name));
+		return covers(held(), parse(lock, keys));
 	}
 
 	/**
@@ -347,9 +347,20 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	private boolean revoke(LockName lock) {
-		List<Lease> leases = leases().stream().filter((lease) -> lease.lock().covers(lock)).toList();
+		List<Lease> leases = leases().stream()
+			.filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock))
+			.toList();
+		if (!covers(leases.stream().map(Lease::lock).toList(), lock)) {
+			return false;
+		}
 		leases.forEach(this::revoke);
-		return !leases.isEmpty();
+		return true;
+	}
+
+	private static boolean covers(Collection<LockName> held, LockName lock) {
+		List<LockName> parts = held.stream().filter((each) -> VirtualWaiter.conflictsWith(each, lock)).toList();
+		return !parts.isEmpty()
+				&& parts.stream().flatMap((part) -> part.keys().stream()).toList().containsAll(lock.keys());
 	}
 
 	private void revoke(Lease lease) {
