@@ -1,6 +1,10 @@
 package io.quorumlock.spring.fencing;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.function.BiPredicate;
 
 import io.quorumlock.FencingToken;
@@ -14,6 +18,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -65,25 +70,31 @@ public final class FencingTokenFilter extends OncePerRequestFilter {
 			chain.doFilter(request, response);
 			return;
 		}
-		FencingTokenHeader header;
-		LockName lock;
+		List<ReceivedLease> leases = new ArrayList<>();
 		try {
-			header = FencingTokenHeader.parse(value);
-			lock = LockName.of(RECEIVED, header.locks());
+			for (String further : StringUtils
+				.commaDelimitedListToStringArray(request.getHeader(FencingTokenHeader.FURTHER))) {
+				leases.add(new ReceivedLease(FencingTokenHeader.parse(further)));
+			}
+			leases.add(new ReceivedLease(FencingTokenHeader.parse(value)));
 		}
 		catch (IllegalArgumentException ex) {
 			response.sendError(HttpStatus.BAD_REQUEST.value(), "The header " + FencingTokenHeader.NAME + " is invalid");
 			return;
 		}
-		for (String each : header.locks()) {
-			if (!this.highest.test(each, header.token())) {
+		for (ReceivedLease lease : leases) {
+			if (!lease.lock().keys().stream().allMatch((name) -> this.highest.test(name, lease.fencingToken()))) {
 				response.sendError(HttpStatus.CONFLICT.value(), "The lock has a newer holder");
 				return;
 			}
 		}
-		LeaseScope scope = LeaseScope.open(new SharedLease(this, new ReceivedLease(lock, header.token())));
-		try (scope) {
+		Deque<LeaseScope> scopes = new ArrayDeque<>();
+		try {
+			leases.forEach((lease) -> scopes.push(LeaseScope.open(new SharedLease(this, lease))));
 			chain.doFilter(request, response);
+		}
+		finally {
+			scopes.forEach(LeaseScope::close);
 		}
 	}
 
@@ -97,10 +108,10 @@ public final class FencingTokenFilter extends OncePerRequestFilter {
 
 		private final FencingToken token;
 
-		ReceivedLease(LockName lock, FencingToken token) {
+		ReceivedLease(FencingTokenHeader header) {
 			super(LeaseScope.unlocked());
-			this.lock = lock;
-			this.token = token;
+			this.lock = LockName.of(RECEIVED, header.locks());
+			this.token = header.token();
 		}
 
 		@Override

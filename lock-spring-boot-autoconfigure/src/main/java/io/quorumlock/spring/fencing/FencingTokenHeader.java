@@ -18,6 +18,13 @@ record FencingTokenHeader(FencingToken token, List<String> locks) {
 
 	static final String NAME = "Fencing-Token";
 
+	/**
+	 * The header for the older leases of a call whose keys belong to several leases. It
+	 * has one value of the same form for each lease, separated by commas. Versions up to
+	 * 0.4 ignore it.
+	 */
+	static final String FURTHER = "Further-Fencing-Tokens";
+
 	private static final String SEPARATOR = ";";
 
 	static FencingTokenHeader parse(String value) {

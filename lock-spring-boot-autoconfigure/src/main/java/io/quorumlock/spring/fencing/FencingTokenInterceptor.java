@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 
+import io.quorumlock.CombinedLease;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
@@ -53,8 +54,14 @@ public final class FencingTokenInterceptor implements ClientHttpRequestIntercept
 	void addTo(HttpHeaders headers, Lease lease) {
 		lease.ensureHeld();
 		if (lease != LeaseScope.unlocked() && lease.permits() == 1) {
-			headers.set(FencingTokenHeader.NAME,
-					new FencingTokenHeader(lease.fencingToken(), this.names.apply(lease.lock())).value());
+			List<String> values = CombinedLease.partsOf(lease)
+				.stream()
+				.map((part) -> new FencingTokenHeader(part.fencingToken(), this.names.apply(part.lock())).value())
+				.toList();
+			headers.set(FencingTokenHeader.NAME, values.get(0));
+			if (values.size() > 1) {
+				headers.set(FencingTokenHeader.FURTHER, String.join(",", values.subList(1, values.size())));
+			}
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.fencing;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -8,8 +9,10 @@ import java.util.function.Supplier;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
+import io.quorumlock.Reentry;
 import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.spring.autoconfigure.Unhurried;
@@ -28,6 +31,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -155,6 +159,27 @@ class FencingTokenTests {
 			.isEqualTo(new FencingTokenHeader(new FencingToken(7), names(LOCK)));
 		call.contextWrite((context) -> ReactiveLease.with(context, new SharedLease(this, lease(8)))).block();
 		assertThat(sent.get()).startsWith("8;");
+	}
+
+	@Test
+	void keysOfDifferentLeasesArriveWithTheirOwnTokens() throws Exception {
+		Lease added = new FakeLease(LockName.of("orders", "4,3"), 9, null, (released) -> {
+		});
+		SharedLease both = Reentry
+			.ofKeys(List.of(new SharedLease(this, lease(7))), this,
+					LeaseRequest.of(LockName.of("orders", List.of("42", "4,3"))), List.of())
+			.with(new SharedLease(this, added));
+		HttpHeaders headers = new HttpHeaders();
+		this.tokens.addTo(headers, both.lease());
+		MockHttpServletRequest request = new MockHttpServletRequest();
+		headers.forEach(request::addHeader);
+		List<String> checked = new ArrayList<>();
+		List<Lease> fenced = new ArrayList<>();
+		new FencingTokenFilter((name, token) -> checked.add(token + " " + name)).doFilter(request,
+				new MockHttpServletResponse(), (in, out) -> fenced.addAll(LeaseScope.all()));
+		assertThat(checked).containsExactly("7 shop/orders/42", "7 shop/orders/ä;/1", "9 shop/orders/4,3");
+		assertThat(fenced).extracting((lease) -> lease.fencingToken().value()).containsExactly(9L, 7L);
+		assertThat(LeaseScope.all()).isEmpty();
 	}
 
 	private <T> T under(long token, Supplier<T> work) {
