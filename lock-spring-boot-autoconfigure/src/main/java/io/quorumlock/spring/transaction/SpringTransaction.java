@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
@@ -30,6 +32,8 @@ public final class SpringTransaction implements AmbientTransaction {
 	private final Supplier<@Nullable FurtherFence> furtherFence;
 
 	private final @Nullable EarlierReads reads;
+
+	private final ReactiveTransactions reactive = new ReactiveTransactions();
 
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
@@ -98,6 +102,13 @@ public final class SpringTransaction implements AmbientTransaction {
 		FurtherFence further = this.furtherFence.get();
 		if (further != null) {
 			further.join(lease.lease());
+		}
+	}
+
+	@Override
+	public void acquiredReactively(MethodCall call, Lease lease, Function<Class<?>, @Nullable Object> context) {
+		if (this.policy != WithinTransaction.IMMEDIATE) {
+			this.reactive.check(call, lease, context);
 		}
 	}
 

@@ -10,6 +10,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration
 import io.quorumlock.spring.fake.FakeLeaderElection
 import io.quorumlock.spring.fake.FakeLease
 import io.quorumlock.spring.fake.FakeLockManager
+import io.quorumlock.spring.fake.Warnings
 import io.quorumlock.spring.transaction.LeaseTransactionListener
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.runBlocking
@@ -58,6 +59,18 @@ internal class SuspendingAdviceTests {
 		assertThat(inner.lock().keys()).containsExactly("7", "9")
 		assertThat(locks.leases.map { it.lock().toString() }).containsExactly("job/[7, 8]", "job/9")
 		assertThat(locks.leases.map { it.releases() }).containsExactly(1, 1)
+	}
+
+	@Test
+	fun lockWithinAReactiveTransactionCausesAWarning() {
+		runner.run { context ->
+			val jobs = context.getBean(Jobs::class.java)
+			Warnings(Class.forName("io.quorumlock.spring.transaction.ReactiveTransactions")).use { warnings ->
+				runBlocking { jobs.transactional() }
+				runBlocking { jobs.inTransaction { jobs.keys(listOf(7)) { Lease.current() } } }
+				assertThat(warnings.messages().single()).contains("Jobs.keys takes lock 'job'")
+			}
+		}
 	}
 
 	@Test
@@ -116,6 +129,9 @@ internal class SuspendingAdviceTests {
 
 	@EnableTransactionManagement
 	open class Jobs {
+
+		@Transactional
+		open suspend fun inTransaction(body: suspend () -> Lease): Lease = body()
 
 		@DistributedLock(name = "job", key = "#p0")
 		open suspend fun keys(keys: List<Int>, body: suspend () -> Lease): Lease = withContext(Dispatchers.IO) { body() }

@@ -2,7 +2,9 @@ package io.quorumlock.spring.method.call;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,15 @@ public interface AmbientTransaction {
 	 * transaction keeps the lease
 	 */
 	@Nullable CompletionStage<Void> keep(SharedLease shared);
+
+	/**
+	 * Reports that a reactive or suspending method has acquired a lease. Unlike the other
+	 * methods, this method may be called on any thread.
+	 * @param context looks up an entry of the subscriber's Reactor context, which is
+	 * where a reactive transaction is bound
+	 */
+	default void acquiredReactively(MethodCall call, Lease lease, Function<Class<?>, @Nullable Object> context) {
+	}
 
 	/**
 	 * Deals with the data that the caller has read before it held the lock. This method

@@ -72,7 +72,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 			return invocation.proceed();
 		}
 		if (source.style().returnStyle() == ReturnStyle.PUBLISHER) {
-			return new PublisherCall(this.observations.get(), source, call).run();
+			return new PublisherCall(this.transaction.get(), this.observations.get(), source, call).run();
 		}
 		return new BlockingCall(this.transaction.get(), this.observations.get(), source, call).run();
 	}

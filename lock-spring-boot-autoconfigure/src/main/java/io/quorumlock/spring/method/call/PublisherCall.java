@@ -48,9 +48,11 @@ import org.springframework.core.ReactiveAdapterRegistry;
  * No step blocks. The first step runs on the subscriber's thread, and the method runs on
  * the thread that delivers the lease. This object is immutable, and the state of one
  * subscription lives in its {@link PublisherWork}. Unlike {@link BlockingCall}, this
- * class ignores the caller's transaction, which is bound to a thread.
+ * class never lets the caller's transaction keep the lease.
  */
 final class PublisherCall {
+
+	private final AmbientTransaction transaction;
 
 	private final CallObservations observations;
 
@@ -67,7 +69,8 @@ final class PublisherCall {
 	 */
 	private final @Nullable ReactiveAdapter adapter;
 
-	PublisherCall(CallObservations observations, LeaseSource source, MethodCall call) {
+	PublisherCall(AmbientTransaction transaction, CallObservations observations, LeaseSource source, MethodCall call) {
+		this.transaction = transaction;
 		this.observations = observations;
 		this.source = source;
 		this.style = source.style();
@@ -108,6 +111,8 @@ final class PublisherCall {
 		Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		CallObservation observation = this.observations.start(this.source::observation, parent);
 		return Mono.fromFuture(() -> this.source.remainder(reentry).acquireAsync().toCompletableFuture())
+			.doOnNext((lease) -> this.transaction.acquiredReactively(this.call, lease,
+					(key) -> context.getOrDefault(key, null)))
 			.doOnError((refusal) -> {
 				reentry.abandon();
 				observation.refused(refusal);

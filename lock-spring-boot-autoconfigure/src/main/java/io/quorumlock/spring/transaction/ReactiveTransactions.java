@@ -1,0 +1,63 @@
+package io.quorumlock.spring.transaction;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import io.quorumlock.Lease;
+import io.quorumlock.spring.method.call.MethodCall;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.MethodClassKey;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.reactive.TransactionContext;
+
+/**
+ * Warns once for each method that takes a lock within its caller's reactive transaction,
+ * and therefore releases the lock before the commit.
+ * <p>
+ * Such a transaction cannot keep the lock as a blocking transaction does, because it may
+ * make several calls at once, as with {@code flatMap}. These calls would either wait for
+ * their own transaction, or share the lock and no longer exclude each other.
+ */
+final class ReactiveTransactions {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReactiveTransactions.class);
+
+	private final Set<MethodClassKey> checked = ConcurrentHashMap.newKeySet();
+
+	void check(MethodCall call, Lease lease, Function<Class<?>, @Nullable Object> context) {
+		if (context.apply(TransactionContext.class) instanceof TransactionContext transaction && mayWrite(transaction)
+				&& !lease.lock().isRole() && lease.permits() == 1
+				&& this.checked.add(new MethodClassKey(call.method(), call.targetClass()))
+				&& !suspendsTransaction(call)) {
+			logger.warn(
+					"{}.{} takes lock '{}' within its caller's reactive transaction, and releases it before the "
+							+ "commit, so updates can be lost. Take the lock first: put @DistributedLock on the method "
+							+ "that begins the transaction",
+					call.targetClass().getName(), call.method().getName(), lease.lock().name());
+		}
+	}
+
+	private static boolean mayWrite(TransactionContext transaction) {
+		// Spring removes the synchronizations before it reports the completion to them
+		return transaction.isActualTransactionActive() && !transaction.isCurrentTransactionReadOnly()
+				&& transaction.getSynchronizations() != null;
+	}
+
+	/**
+	 * Returns whether the method's writes are independent of the caller's transaction.
+	 */
+	private static boolean suspendsTransaction(MethodCall call) {
+		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+		// A timeout with an unresolved placeholder would be refused
+		attributes.setEmbeddedValueResolver((value) -> "");
+		TransactionDefinition own = attributes.getTransactionAttribute(call.method(), call.targetClass());
+		return own != null && (own.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+				|| own.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+	}
+
+}
