@@ -107,6 +107,22 @@ public final class LeaseScope implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the lease with which this thread already holds a lock, or {@code null} if
+	 * no single scope covers the lock. A nested invocation shares that lease instead of
+	 * acquiring its own. This is a shortcut for the usual nested call, which needs no
+	 * {@link Reentry}.
+	 */
+	public static @Nullable SharedLease find(Object source, LockName lock) {
+		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {
+			SharedLease shared = scope.shared;
+			if (shared.covers(source, lock)) {
+				return shared;
+			}
+		}
+		return null;
+	}
+
+	/**
 	 * Checks that all leases of this thread are still held. Call this before the work of
 	 * several nested invocations becomes final, as in a commit.
 	 * @throws LeaseLostException if any of the leases is no longer held

@@ -47,12 +47,12 @@ class LeaseScopeTests {
 		LeaseScope first = LeaseScope.open(new SharedLease(this.manager, both));
 		LeaseScope second = LeaseScope.open(new SharedLease(this.manager, other));
 		try (first; second) {
-			assertThat(find(this.manager, LockName.of("accounts", "a")) == both).isTrue();
-			assertThat(find(this.manager, LockName.of("orders")) == other).isTrue();
-			assertThat(find(this.manager, LockName.of("accounts", "c")) == null).isTrue();
-			assertThat(find(fake(LockManager.class, null), LockName.of("orders")) == null).isTrue();
+			assertThat(LeaseScope.find(this.manager, LockName.of("accounts", "a")).lease() == both).isTrue();
+			assertThat(LeaseScope.find(this.manager, LockName.of("orders")).lease() == other).isTrue();
+			assertThat(LeaseScope.find(this.manager, LockName.of("accounts", "c")) == null).isTrue();
+			assertThat(LeaseScope.find(fake(LockManager.class, null), LockName.of("orders")) == null).isTrue();
 		}
-		assertThat(find(this.manager, LockName.of("orders")) == null).isTrue();
+		assertThat(LeaseScope.find(this.manager, LockName.of("orders")) == null).isTrue();
 	}
 
 	@Test
@@ -67,11 +67,6 @@ class LeaseScopeTests {
 			assertThat(shared.leave().toCompletableFuture().isDone()).isEqualTo(!confirmed);
 			assertThat(shared.join()).isFalse();
 		}
-	}
-
-	private static Lease find(Object source, LockName lock) {
-		Reentry reentry = Reentry.ofWhole(LeaseScope.shared(true), source, lock);
-		return reentry.isComplete() ? reentry.lease().lease() : null;
 	}
 
 	private static <T> T fake(Class<T> type, Object result) {

@@ -65,6 +65,10 @@ final class BlockingCall {
 
 	@Nullable Object run() throws Throwable {
 		StackReserve.toJoin();
+		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
+		if (outer != null && outer.join()) {
+			return runUnder(new LeaseUse(outer, null, CallObservation.NONE), false);
+		}
 		Reentry reentry = reenter();
 		if (reentry.isComplete()) {
 			return runUnder(new LeaseUse(reentry.lease(), null, CallObservation.NONE), false);
