@@ -28,6 +28,11 @@ public abstract class ForwardingLease implements Lease {
 	public void failed(Throwable failure) {
 	}
 
+	/** Returns the lease behind any number of forwarding leases. */
+	public static Lease unwrap(Lease lease) {
+		return (lease instanceof ForwardingLease forwarding) ? unwrap(forwarding.lease) : lease;
+	}
+
 	@Override
 	public LockName lock() {
 		return this.lease.lock();
