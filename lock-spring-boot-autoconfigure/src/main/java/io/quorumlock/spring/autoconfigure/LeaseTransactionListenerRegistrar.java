@@ -10,6 +10,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /**
  * Adds the {@link LeaseTransactionListener} to every transaction manager, including those
@@ -26,8 +27,9 @@ record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener
 		if (bean instanceof ConfigurableTransactionManager manager) {
 			LeaseTransactionListener first = this.listener.getObject();
 			List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
-			all.remove(first);
-			all.add(0, first);
+			all.removeIf(LeaseTransactionListener.class::isInstance);
+			all.add(0,
+					(manager instanceof AbstractPlatformTransactionManager blocking) ? first.boundTo(blocking) : first);
 			this.reads.ifAvailable((last) -> {
 				all.remove(last);
 				all.add(last);

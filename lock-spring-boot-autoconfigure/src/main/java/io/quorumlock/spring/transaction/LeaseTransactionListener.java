@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
@@ -22,8 +22,28 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
+	private final @Nullable AbstractPlatformTransactionManager manager;
+
+	/**
+	 * Creates a listener for any transaction manager. It cannot end a transaction that
+	 * the fence has refused, and lets its commit fail instead.
+	 */
 	public LeaseTransactionListener(Supplier<@Nullable TransactionFence> fence) {
+		this(fence, null);
+	}
+
+	private LeaseTransactionListener(Supplier<@Nullable TransactionFence> fence,
+			@Nullable AbstractPlatformTransactionManager manager) {
 		this.fence = fence;
+		this.manager = manager;
+	}
+
+	/**
+	 * Returns a listener for one transaction manager, which ends a refused transaction
+	 * before its method runs.
+	 */
+	public LeaseTransactionListener boundTo(AbstractPlatformTransactionManager owner) {
+		return new LeaseTransactionListener(this.fence, owner);
 	}
 
 	@Override
@@ -34,10 +54,13 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 				found.begin(transaction);
 			}
 			catch (RuntimeException | Error ex) {
-				// Do not throw here, because nobody would end the transaction. Fail its
-				// commit instead
 				found.rollBack(transaction);
-				TransactionSynchronizationManager.registerSynchronization(new Refusal(ex));
+				if (this.manager != null && transaction instanceof DefaultTransactionStatus status) {
+					new Refusal(ex).abort(this.manager, this, status);
+				}
+				else {
+					TransactionSynchronizationManager.registerSynchronization(new Refusal(ex));
+				}
 			}
 		}
 	}
@@ -88,16 +111,6 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	 */
 	private @Nullable TransactionFence fence(TransactionExecution transaction) {
 		return (transaction.isNested() || LeaseScope.all().isEmpty()) ? null : this.fence.get();
-	}
-
-	/** Makes the commit of a transaction fail with the given exception. */
-	private record Refusal(Throwable reason) implements TransactionSynchronization {
-
-		@Override
-		public void beforeCommit(boolean readOnly) {
-			ReflectionUtils.rethrowRuntimeException(this.reason);
-		}
-
 	}
 
 }
