@@ -17,11 +17,13 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.mongodb.MongoFence;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
@@ -60,16 +62,24 @@ public final class MongoTransactionFence implements FurtherFence {
 
 	private final boolean isRequired;
 
+	private final Ticker ticker;
+
+	private final @Nullable Duration waitTime;
+
 	/**
 	 * Creates a fence for transactions.
 	 * @param names returns the stored names of a lock
 	 * @param later runs tasks after a few seconds
 	 * @param isRequired whether transactions fail if the user may not write to the fence
 	 * collection. Otherwise, they are not fenced, and a warning says so
+	 * @param waitTime how long to wait for former holders, or {@code null} for the
+	 * default
 	 */
-	public MongoTransactionFence(MongoFence fence, Function<LockName, List<String>> names, TransactionFence.Delay later,
-			boolean isRequired) {
-		this.fence = fence;
+	public MongoTransactionFence(Ticker ticker, Function<LockName, List<String>> names, TransactionFence.Delay later,
+			boolean isRequired, @Nullable Duration waitTime) {
+		this.fence = new MongoFence(ticker);
+		this.ticker = ticker;
+		this.waitTime = waitTime;
 		this.names = names;
 		this.later = later;
 		this.isRequired = isRequired;
@@ -111,11 +121,13 @@ public final class MongoTransactionFence implements FurtherFence {
 
 	/**
 	 * Fences a transaction that has just begun with all locks of this thread. If that
-	 * fails, so does the commit: if this method threw, nobody would end the transaction.
+	 * fails, so does the commit.
+	 * @return the refusal with which to abort the transaction, or {@code null} if the
+	 * transaction may continue
 	 */
-	public void begin(MongoDatabaseFactory factory, TransactionExecution execution) {
+	public @Nullable Refusal begin(MongoDatabaseFactory factory, TransactionExecution execution) {
 		if (execution.isReadOnly() || !TransactionSynchronizationManager.isSynchronizationActive()) {
-			return;
+			return null;
 		}
 		Transaction transaction = new Transaction(factory);
 		this.open.get().add(transaction);
@@ -135,6 +147,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		catch (Error ex) {
 			transaction.refusal = ex;
 		}
+		return (transaction.refusal != null) ? new Refusal(transaction.refusal) : null;
 	}
 
 	private void enter(Transaction transaction, List<Lease> leases) {
@@ -142,28 +155,36 @@ public final class MongoTransactionFence implements FurtherFence {
 		List<Entry> entries = leases.stream()
 			.flatMap((lease) -> transaction.reserve(outside.getName(), lease).stream())
 			.toList();
+		FenceWait wait = new FenceWait(this.waitTime, leases, this.ticker);
 		// The first statement takes the snapshot, which must show all raised tokens
-		entries.forEach((entry) -> raise(entry, outside));
+		entries.forEach((entry) -> raise(entry, outside, wait));
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
 		for (Entry entry : entries) {
 			if (!entry.slot().enter(inside)) {
 				// Throws if a later holder is the reason
-				raise(entry, outside);
+				raise(entry, outside, wait);
 				throw new ConcurrencyFailureException("The token of lock '" + entry.lease().lock()
 						+ "' was removed from the fence collection. Repeat the transaction");
 			}
 		}
 	}
 
-	private void raise(Entry entry, MongoDatabase outside) {
-		Runnable cancel = this.later.run(() -> logger
-			.warn("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
-					+ "holder. It goes on when that transaction ends or MongoDB aborts it, by default after 60 "
-					+ "seconds", entry.lease().lock()));
+	private void raise(Entry entry, MongoDatabase outside, FenceWait wait) {
+		Runnable cancel = this.later.run(() -> logger.warn(
+				"A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
+						+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'",
+				entry.lease().lock()));
 		try {
-			if (!entry.slot().raise(outside)) {
+			if (!entry.slot().raise(outside, wait.secondsLeft())) {
 				throw lost(entry.lease());
 			}
+		}
+		catch (MongoException ex) {
+			if (MongoFence.isTimeout(ex)) {
+				throw new CannotAcquireLockException(
+						wait.timedOut(entry.lease(), List.of(), "transactionLifetimeLimitSeconds"), ex);
+			}
+			throw ex;
 		}
 		finally {
 			cancel.run();

@@ -24,6 +24,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.jdbc.store.Commits;
 import io.quorumlock.jdbc.store.Commits.Work;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceBlockers;
 import io.quorumlock.jdbc.store.FencePassage;
 import io.quorumlock.jdbc.store.FenceTable;
 import io.quorumlock.jdbc.store.FenceTables;
@@ -60,7 +61,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * <p>
  * Read-only transactions do not enter. Neither do locks with several permits, whose
  * tokens do not order their holders. A transaction enters only once with each lease,
- * which {@link FencedTransactions} tracks.
+ * which {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits
+ * for former holders.
  * <p>
  * By default, only the {@code DataSource} of the locks is fenced, which
  * {@link DataSourceIdentity} recognizes behind proxies. {@link UnfencedTransactions}
@@ -95,6 +97,8 @@ public final class TransactionFence {
 
 	private final Ticker ticker;
 
+	private final @Nullable Duration waitTime;
+
 	private final FencedTransactions fenced = new FencedTransactions();
 
 	private final UnfencedTransactions unfenced = new UnfencedTransactions();
@@ -122,7 +126,7 @@ public final class TransactionFence {
 	 */
 	public TransactionFence(Fence fence, @Nullable DataSource only, Function<LockName, List<String>> names,
 			Ticker ticker, Delay later) {
-		this(fence, only, (dataSource) -> null, names, ticker, later);
+		this(fence, only, (dataSource) -> null, names, ticker, later, null);
 	}
 
 	/**
@@ -130,10 +134,13 @@ public final class TransactionFence {
 	 * beside the other tables for locks.
 	 * @param schemaOfLocks returns the schema in which a database has the tables of the
 	 * locks, or {@code null} if it has none
+	 * @param waitTime how long to wait for former holders, or {@code null} for the
+	 * default
 	 */
 	public TransactionFence(Fence fence, @Nullable DataSource only,
 			Function<DataSource, @Nullable String> schemaOfLocks, Function<LockName, List<String>> names, Ticker ticker,
-			Delay later) {
+			Delay later, @Nullable Duration waitTime) {
+		this.waitTime = waitTime;
 		this.schemaOfLocks = schemaOfLocks;
 		this.fence = fence;
 		this.only = only;
@@ -254,8 +261,8 @@ public final class TransactionFence {
 	}
 
 	/**
-	 * Makes a new transaction usable again after it was refused, because the caller's
-	 * code still runs in it.
+	 * Makes a new transaction usable again after it was refused, because other listeners
+	 * may still use it.
 	 */
 	void rollBack(TransactionExecution transaction) {
 		bound().filter((dataSource) -> isOf(transaction, dataSource))
@@ -337,9 +344,11 @@ public final class TransactionFence {
 				List<Lease> entering = leases.stream()
 					.filter((lease) -> !this.fenced.contains(lease, transaction.bean(), holder))
 					.toList();
+				JdbcFenceWait wait = new JdbcFenceWait(new FenceWait(this.waitTime, entering, this.ticker), holder,
+						connection);
 				boolean entered = entering.isEmpty();
 				while (!entered) {
-					entered = enter(entering, transaction);
+					entered = enter(entering, transaction, wait);
 				}
 			});
 		}
@@ -352,7 +361,7 @@ public final class TransactionFence {
 	 * Makes one attempt to enter. Returns {@code false} if the transaction was committed
 	 * to publish a token, and has to enter with all its locks again.
 	 */
-	private boolean enter(List<Lease> leases, Transaction transaction) {
+	private boolean enter(List<Lease> leases, Transaction transaction, JdbcFenceWait wait) {
 		DataSource dataSource = transaction.dataSource();
 		ConnectionHolder holder = transaction.holder();
 		Lease current = leases.get(0);
@@ -362,11 +371,10 @@ public final class TransactionFence {
 			}
 			FencePassage passage = this.tables
 				.computeIfAbsent(transaction.bean(), (key) -> new FenceTables(this.fence, () -> sharedSchema(key)))
-				.open(transaction.connection(), !this.fenced.contains(holder),
-						holder.hasTimeout() ? holder.getTimeToLiveInSeconds() : 0);
+				.open(transaction.connection(), !this.fenced.contains(holder), wait::secondsLeft);
 			for (Lease lease : leases) {
 				current = lease;
-				if (!enter(lease, passage, transaction)) {
+				if (!enter(lease, passage, transaction, wait)) {
 					return false;
 				}
 			}
@@ -374,14 +382,15 @@ public final class TransactionFence {
 			return true;
 		}
 		catch (SQLException ex) {
-			throw translate(current, ex);
+			throw FenceBlockers.isTimeout(ex) ? wait.giveUp(this.fence, current, ex) : translate(current, ex);
 		}
 	}
 
-	private boolean enter(Lease lease, FencePassage passage, Transaction transaction) throws SQLException {
+	private boolean enter(Lease lease, FencePassage passage, Transaction transaction, JdbcFenceWait wait)
+			throws SQLException {
 		Fence.State ofNew = lease.lock().isRole() ? Fence.State.ONE_OF_SEVERAL : Fence.State.NEW;
 		List<FenceTable> passed = this.fenced.tables(lease, transaction.bean());
-		Runnable cancel = this.later.run(() -> explain(lease, transaction.connection(), transaction.dataSource()));
+		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
 		try {
 			for (String name : this.names.apply(lease.lock())) {
 				Fence.Outcome outcome = passage.enter(transaction.isNew() ? ofNew : Fence.State.RUNNING, name,
@@ -429,20 +438,6 @@ public final class TransactionFence {
 	/** A transaction on one database, which is new if it has done nothing yet. */
 	private record Transaction(DataSource dataSource, DataSource bean, ConnectionHolder holder, Connection connection,
 			boolean isNew) {
-	}
-
-	private static void explain(Lease lease, Connection waiting, DataSource dataSource) {
-		StringBuilder blockers = new StringBuilder();
-		try {
-			withConnection(dataSource, (other) -> blockers.append(Fence.blockers(waiting, other)));
-		}
-		catch (SQLException | RuntimeException ex) {
-			logger.debug("The database does not tell what a transaction waits for", ex);
-		}
-		logger.warn(
-				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
-						+ "that is committed or rolled back, or when its session is terminated",
-				lease.lock(), blockers.isEmpty() ? "" : ": " + blockers);
 	}
 
 }

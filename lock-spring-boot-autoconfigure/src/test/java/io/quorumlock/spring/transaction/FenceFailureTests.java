@@ -16,6 +16,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
+import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.transaction.FailingPool.Call;
@@ -44,7 +45,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  */
 class FenceFailureTests {
 
-	private static final String H2 = "jdbc:h2:mem:fenceFailures;QUERY_CACHE_SIZE=64";
+	private static final String H2 = "jdbc:h2:mem:fenceFailures;QUERY_CACHE_SIZE=64;LOCK_TIMEOUT=3600000";
 
 	private static final List<Fault> FAULTS = List.of(Fault.values());
 
@@ -223,7 +224,7 @@ class FenceFailureTests {
 	private void use(Use use, Consumer<DataSource> method) throws SQLException {
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(
 				(use == Use.LAZY_CONNECTION) ? new LazyConnectionDataSourceProxy(this.pool) : this.pool);
-		manager.addListener(new LeaseTransactionListener(() -> this.fence));
+		manager.addListener(new LeaseTransactionListener(() -> this.fence).boundTo(manager));
 		TransactionTemplate transactions = new TransactionTemplate(manager);
 		Lease lease = new FakeLease((use == Use.LEADER) ? LockName.ofRole("accountant") : LockName.of("account"),
 				this.token, null, (released) -> {
@@ -266,6 +267,10 @@ class FenceFailureTests {
 				wrong.add("the query timeout has changed");
 				statement.setQueryTimeout(0);
 			}
+		}
+		if (Dialect.of(connection) == Dialect.H2
+				&& jdbc(connection).queryForObject("select lock_timeout()", Integer.class) != 3_600_000) {
+			wrong.add("the lock timeout has changed");
 		}
 		for (Object key : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
 			wrong.add("the thread keeps its transaction");

@@ -33,6 +33,7 @@ import org.springframework.data.mongodb.MongoTransactionManager;
 import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -162,9 +163,8 @@ class MongoFenceFailureTests {
 
 	private void arrange(Start start, Use use) {
 		this.token += 10;
-		this.fence = new MongoTransactionFence(new MongoFence(Ticker.system()), (lock) -> List.of(lock.name()),
-				(task) -> () -> {
-				}, true);
+		this.fence = new MongoTransactionFence(Ticker.system(), (lock) -> List.of(lock.name()), (task) -> () -> {
+		}, true, null);
 		if (start == Start.COLLECTION_MISSING) {
 			observed(MongoFence.COLLECTION).drop();
 			return;
@@ -189,7 +189,10 @@ class MongoFenceFailureTests {
 
 			@Override
 			public void afterBegin(TransactionExecution transaction, Throwable beginFailure) {
-				MongoFenceFailureTests.this.fence.begin(manager.getResourceFactory(), transaction);
+				Refusal refusal = MongoFenceFailureTests.this.fence.begin(manager.getResourceFactory(), transaction);
+				if (refusal != null) {
+					refusal.abort(manager, this, (DefaultTransactionStatus) transaction);
+				}
 			}
 
 		});

@@ -2,6 +2,7 @@ package io.quorumlock.spring.transaction;
 
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +20,7 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
-import io.quorumlock.mongodb.MongoFence;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
@@ -50,6 +52,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -208,19 +211,13 @@ class MongoTransactionFenceTests {
 		assertThatExceptionOfType(PermissionDeniedDataAccessException.class)
 			.isThrownBy(() -> this.former.fence.prepare(restricted))
 			.withMessageContaining("Grant the role 'readWrite' on the database 'shop'");
-		assertThat(new MongoTransactionFence(new MongoFence(Ticker.system()), (lock) -> List.of(), this::later, false)
+		assertThat(new MongoTransactionFence(Ticker.system(), (lock) -> List.of(), this::later, false, null)
 			.prepare(restricted)).isFalse();
 	}
 
 	@Test
 	void propertyFencesMongoDbBesideADataSource() {
-		ApplicationContextRunner runner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
-					TransactionFenceAutoConfiguration.class, MongoFenceAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
-			.withPropertyValues("spring.application.name=shop", "lock.nodes=datasource", "lock.fence-transactions=true")
-			.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:mongoFence;DB_CLOSE_DELAY=-1"))
-			.withBean(PlatformTransactionManager.class, () -> new MongoTransactionManager(this.factory));
+		ApplicationContextRunner runner = application();
 		runner.run((context) -> {
 			TransactionTemplate transactions = new TransactionTemplate(
 					context.getBean(PlatformTransactionManager.class));
@@ -236,6 +233,36 @@ class MongoTransactionFenceTests {
 		});
 		runner.withPropertyValues("lock.fence-transactions=")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(MongoTransactionFence.class));
+	}
+
+	@Test
+	void waitForAFrozenHolderEndsBeforeTheMethodRuns() {
+		application().withPropertyValues("lock.fence-wait-time=1s").run((context) -> {
+			TransactionTemplate transactions = new TransactionTemplate(
+					context.getBean(PlatformTransactionManager.class));
+			List<String> names = context.getBean(QuorumLockManager.class).engine().settings().fullNames(LOCK);
+			new Instance(names).run(LOCK, 1, () -> inOtherThread(() -> {
+				assertThatExceptionOfType(CannotAcquireLockException.class)
+					.isThrownBy(() -> under(lease(LOCK, 2), () -> transactions.execute((status) -> {
+						throw new AssertionError("The method has run");
+					})))
+					.withMessageContainingAll("transactionLifetimeLimitSeconds", "lock.fence-wait-time");
+				assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+			}).join());
+			new Instance(names).run(LOCK, 3, this::book);
+			assertThat(bookings()).isOne();
+		});
+	}
+
+	private ApplicationContextRunner application() {
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
+					TransactionFenceAutoConfiguration.class, MongoFenceAutoConfiguration.class))
+			.withPropertyValues(Patience.properties())
+			.withPropertyValues("spring.application.name=shop", "lock.nodes=datasource", "lock.fence-transactions=true")
+			.withBean(DataSource.class,
+					() -> new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"))
+			.withBean(PlatformTransactionManager.class, () -> new MongoTransactionManager(this.factory));
 	}
 
 	private boolean book() {
@@ -296,9 +323,9 @@ class MongoTransactionFenceTests {
 		Instance(List<String> keys) {
 			MongoDatabaseFactory factory = MongoTransactionFenceTests.this.factory;
 			factory.getMongoDatabase().createCollection("bookings");
-			this.fence = new MongoTransactionFence(new MongoFence(Ticker.system()),
+			this.fence = new MongoTransactionFence(Ticker.system(),
 					(lock) -> keys.isEmpty() ? List.of(lock.name()) : keys, MongoTransactionFenceTests.this::later,
-					true);
+					true, null);
 			MongoTransactionManager manager = new MongoTransactionManager(factory);
 			manager.addListener(this);
 			this.transactions = new TransactionTemplate(manager);

@@ -171,7 +171,7 @@ final class TenantDatabase {
 	/** The transactions of an instance that has the defaults. */
 	TransactionTemplate fenced(AbstractPlatformTransactionManager manager, DataSource dataSource) {
 		return fenced(manager, new TransactionFence(new Fence("lock_"), dataSource, (any) -> this.shared,
-				(lock) -> List.of(lock.name()), Ticker.system(), TenantDatabase::never));
+				(lock) -> List.of(lock.name()), Ticker.system(), TenantDatabase::never, null));
 	}
 
 	static TransactionTemplate fenced(AbstractPlatformTransactionManager manager, TransactionFence fence) {

@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import com.mongodb.ErrorCategory;
+import com.mongodb.MongoBulkWriteException;
+import com.mongodb.MongoExecutionTimeoutException;
+import com.mongodb.MongoOperationTimeoutException;
 import com.mongodb.MongoServerException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
@@ -84,6 +88,14 @@ public final class MongoFence {
 		return failure instanceof MongoServerException answer && MongoFailures.isForbidden(answer);
 	}
 
+	/** Returns whether a failure means that {@link Slot#raise} has run out of time. */
+	public static boolean isTimeout(RuntimeException failure) {
+		return failure instanceof MongoOperationTimeoutException || failure instanceof MongoExecutionTimeoutException
+				|| (failure instanceof MongoBulkWriteException bulk && bulk.getWriteErrors()
+					.stream()
+					.anyMatch((error) -> error.getCategory() == ErrorCategory.EXECUTION_TIMEOUT));
+	}
+
 	/** Creates the collection, with the index that removes unused slots. */
 	public void prepare(MongoDatabase database) {
 		try {
@@ -158,9 +170,10 @@ public final class MongoFence {
 		 * Raises the token before the first statement of a transaction, and waits for the
 		 * open transactions of former holders.
 		 * @param database the database without a session
+		 * @param seconds how long to wait, unless the client has a shorter timeout
 		 * @return {@code false} if a later holder has raised the token
 		 */
-		public boolean raise(MongoDatabase database) {
+		public boolean raise(MongoDatabase database, int seconds) {
 			long now = MongoFence.this.ticker.nanos();
 			synchronized (MongoFence.this) {
 				Long raisedAt = this.slots.raisedAt.get(this.number);
@@ -168,7 +181,9 @@ public final class MongoFence {
 					return true;
 				}
 			}
-			if (!raiseIn(outside(database))) {
+			Long own = database.getTimeout(TimeUnit.MILLISECONDS);
+			long millis = Math.min(seconds * 1000L, (own != null && own > 0) ? own : Long.MAX_VALUE);
+			if (!raiseIn(outside(database).withTimeout(millis, TimeUnit.MILLISECONDS))) {
 				return false;
 			}
 			synchronized (MongoFence.this) {

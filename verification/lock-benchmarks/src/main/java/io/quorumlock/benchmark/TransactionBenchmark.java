@@ -60,7 +60,7 @@ public class TransactionBenchmark {
 		this.pool.setJdbcUrl(this.server.url());
 		TransactionFence fence = new TransactionFence(new Fence("lock_"), this.pool, (dataSource) -> "public",
 				this.locks.engine().settings()::fullNames, Ticker.system(), (task) -> () -> {
-				});
+				}, null);
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.pool);
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		this.fenced = new TransactionTemplate(manager);

@@ -76,7 +76,8 @@ public final class TransactionFenceAutoConfiguration {
 				(task) -> manager.getObject()
 					.engine()
 					.timers()
-					.schedule(TIMEOUT.toNanos(), () -> threads.execute(task))::cancel);
+					.schedule(TIMEOUT.toNanos(), () -> threads.execute(task))::cancel,
+				properties.fenceWaitTime());
 	}
 
 	private static Function<DataSource, @Nullable String> schemaOfLocks(ObjectProvider<DatabaseNode> store) {

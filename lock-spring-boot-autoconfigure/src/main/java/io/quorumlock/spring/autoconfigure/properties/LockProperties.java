@@ -90,6 +90,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * collection 'lock_fence' in each database that it protects. Set it to 'true' to protect
  * all databases, including MongoDB, wherever the locks are kept. If not set, transactions
  * are fenced only if the locks are kept in the application's DataSource, and only there.
+ * @param fenceWaitTime How long a fenced transaction waits for an open transaction of a
+ * former holder, such as a frozen instance, before the call fails. It is rounded up to
+ * whole seconds, and is at least 1 s. If not set, it is 30 s, or the wait time of the
+ * call if that is longer.
  * @param confirmRelease Whether a locked method waits for the store to confirm the
  * release before it returns. Enable it if another instance must find the lock free right
  * after the method has returned. Otherwise, a call that does not wait for the lock may
@@ -117,11 +121,11 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		@Nullable Duration minNodeTimeout, @Nullable Duration restartGuard, @DefaultValue("true") boolean rollCall,
 		@DefaultValue("1h") Duration maxClockSkew, @DefaultValue("refuse") NodeSetConflict nodeSetConflict,
 		@DefaultValue("2147483547") int advisorOrder, @DefaultValue("defer") WithinTransaction transaction,
-		@Nullable Boolean fenceTransactions, @DefaultValue("false") boolean confirmRelease,
-		@DefaultValue("true") boolean formerArrayKeys, @DefaultValue("enforce") LockMode mode,
-		@DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks, @DefaultValue ClockDrift clockDrift,
-		@DefaultValue Retry retry, @DefaultValue Audit audit, @DefaultValue Leader leader,
-		@DefaultValue Shedlock shedlock) {
+		@Nullable Boolean fenceTransactions, @Nullable Duration fenceWaitTime,
+		@DefaultValue("false") boolean confirmRelease, @DefaultValue("true") boolean formerArrayKeys,
+		@DefaultValue("enforce") LockMode mode, @DefaultValue Policy policy, @DefaultValue Map<String, Lock> locks,
+		@DefaultValue ClockDrift clockDrift, @DefaultValue Retry retry, @DefaultValue Audit audit,
+		@DefaultValue Leader leader, @DefaultValue Shedlock shedlock) {
 
 	/**
 	 * The default of {@code lock.advisor-order}, which places the lock just outside of

@@ -2,11 +2,14 @@ package io.quorumlock.spring.autoconfigure.transaction;
 
 import java.time.Duration;
 
+import javax.sql.DataSource;
+
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.mongodb.MongoFence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.MongoTransactionFence;
@@ -21,6 +24,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.dao.PermissionDeniedDataAccessException;
@@ -37,6 +41,7 @@ import org.springframework.data.mongodb.MongoTransactionManager;
 @ConditionalOnClass({ MongoFence.class, MongoTransactionManager.class, MongoDatabase.class })
 @ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
+@EnableConfigurationProperties(LockProperties.class)
 public final class MongoFenceAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(MongoFenceAutoConfiguration.class);
@@ -51,13 +56,14 @@ public final class MongoFenceAutoConfiguration {
 
 	@Bean
 	MongoTransactionFence lockMongoTransactionFence(ObjectProvider<QuorumLockManager> manager,
-			ObjectProvider<TimeSource> time, BeanFactory beans) {
+			ObjectProvider<TimeSource> time, LockProperties properties, BeanFactory beans) {
 		// An application that also has a DataSource may have set the property only for
 		// that, in a version that did not fence MongoDB
 		boolean isRequired = !beans.containsBean("lockTransactionFence");
-		return new MongoTransactionFence(new MongoFence(SystemTimeSource.unlessDefined(time)),
+		return new MongoTransactionFence(SystemTimeSource.unlessDefined(time),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock),
-				(task) -> manager.getObject().engine().timers().schedule(TIMEOUT.toNanos(), task)::cancel, isRequired);
+				(task) -> manager.getObject().engine().timers().schedule(TIMEOUT.toNanos(), task)::cancel, isRequired,
+				properties.fenceWaitTime());
 	}
 
 	/**

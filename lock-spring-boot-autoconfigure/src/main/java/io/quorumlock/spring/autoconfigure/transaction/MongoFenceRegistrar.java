@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.transaction.MongoTransactionFence;
+import io.quorumlock.spring.transaction.Refusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -12,6 +13,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.data.mongodb.MongoTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Reports the new transactions of each {@link MongoTransactionManager} to the fence. */
@@ -34,7 +36,10 @@ record MongoFenceRegistrar(ObjectProvider<MongoTransactionFence> fence) implemen
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 			if (beginFailure == null) {
-				this.fence.get().begin(this.manager.getResourceFactory(), transaction);
+				Refusal refusal = this.fence.get().begin(this.manager.getResourceFactory(), transaction);
+				if (refusal != null && transaction instanceof DefaultTransactionStatus status) {
+					refusal.abort(this.manager, this, status);
+				}
 			}
 		}
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 
 /**
  * Keeps a transaction of a former holder from committing after a transaction of a later
@@ -154,7 +153,7 @@ public final class Fence {
 	/**
 	 * Enters the fence table with the token of a lock. Waits for the open transactions of
 	 * former holders.
-	 * @param seconds how long each statement may take, or 0 for no limit
+	 * @param seconds how long each statement may take, or 0 for no limit. H2 ignores it
 	 * @return whether the transaction may continue
 	 */
 	public Outcome enter(Connection connection, State state, String name, long token, int seconds) throws SQLException {
@@ -278,29 +277,6 @@ public final class Fence {
 		connection.commit();
 	}
 
-	/**
-	 * Describes the transactions that block a connection, for the log. Returns an empty
-	 * string if the database does not tell.
-	 */
-	public static String blockers(Connection waiting, Connection other) throws SQLException {
-		if (Dialect.of(other) != Dialect.POSTGRESQL) {
-			return "";
-		}
-		try (PreparedStatement statement = other
-			.prepareStatement("select 'session ' || pid || ' of ' || coalesce(nullif(application_name, ''), usename) "
-					+ "|| ', in a transaction since ' || xact_start from pg_stat_activity "
-					+ "where pid = any(pg_blocking_pids(?))")) {
-			statement.setInt(1, waiting.unwrap(PGConnection.class).getBackendPID());
-			List<String> found = new ArrayList<>();
-			try (ResultSet rows = statement.executeQuery()) {
-				while (rows.next()) {
-					found.add(rows.getString(1));
-				}
-			}
-			return String.join("; ", found);
-		}
-	}
-
 	private boolean isRaised(String table, String key, long token) {
 		synchronized (this.raised) {
 			return Long.valueOf(token).equals(this.raised.get(table + " " + key));
@@ -381,7 +357,10 @@ public final class Fence {
 	/** Runs a statement, and skips the result of a savepoint ahead of it. */
 	private static void execute(PreparedStatement statement, Entry entry, String sql, List<Object> values)
 			throws SQLException {
-		statement.setQueryTimeout(entry.seconds);
+		// See H2LockTimeout
+		if (entry.dialect != Dialect.H2) {
+			statement.setQueryTimeout(entry.seconds);
+		}
 		for (int i = 0; i < values.size(); i++) {
 			statement.setObject(i + 1, values.get(i));
 		}
@@ -391,7 +370,7 @@ public final class Fence {
 		}
 	}
 
-	private String named(String sql) {
+	String named(String sql) {
 		return Schema.withPrefix(this.prefix, sql);
 	}
 

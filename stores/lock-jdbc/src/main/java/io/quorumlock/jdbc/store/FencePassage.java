@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 
 import io.quorumlock.jdbc.store.Fence.Outcome;
 import io.quorumlock.jdbc.store.Fence.State;
@@ -33,7 +34,7 @@ public final class FencePassage {
 
 	private final Dialect dialect;
 
-	private final int seconds;
+	private final IntSupplier seconds;
 
 	private final boolean wantsSavepoint;
 
@@ -43,7 +44,7 @@ public final class FencePassage {
 
 	private List<FenceTable> tables = List.of();
 
-	FencePassage(Fence fence, FenceTables source, Connection connection, boolean first, int seconds)
+	FencePassage(Fence fence, FenceTables source, Connection connection, boolean first, IntSupplier seconds)
 			throws SQLException {
 		this.fence = fence;
 		this.source = source;
@@ -66,7 +67,10 @@ public final class FencePassage {
 	 * @throws UnreachableFenceException if the connection reaches no table
 	 */
 	public Outcome enter(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
-		try {
+		try (H2LockTimeout timeout = new H2LockTimeout(this.connection)) {
+			if (this.dialect == Dialect.H2) {
+				timeout.lowerTo(this.seconds.getAsInt());
+			}
 			if (this.tables.isEmpty()) {
 				Outcome outcome = passed.isEmpty() ? tryUsualTable(state, name, token) : null;
 				if (outcome != null) {
@@ -100,7 +104,8 @@ public final class FencePassage {
 			return null;
 		}
 		try {
-			Outcome outcome = this.fence.tryEnter(usual, savepoint(), this.connection, state, name, token, this.seconds)
+			Outcome outcome = this.fence
+				.tryEnter(usual, savepoint(), this.connection, state, name, token, this.seconds.getAsInt())
 				.orElse(null);
 			this.tables = (outcome != null) ? List.of(usual) : List.of();
 			return outcome;
@@ -150,7 +155,8 @@ public final class FencePassage {
 		try {
 			String role = (table.access() == Access.AS_LOGIN) ? PostgresTenant.leaveRole(this.connection) : null;
 			// A failure aborts the transaction, so nothing else runs without the role
-			Outcome outcome = this.fence.enter(table.sql(), this.connection, state, name, token, this.seconds);
+			Outcome outcome = this.fence.enter(table.sql(), this.connection, state, name, token,
+					this.seconds.getAsInt());
 			if (role != null) {
 				PostgresTenant.takeRole(this.connection, role);
 			}

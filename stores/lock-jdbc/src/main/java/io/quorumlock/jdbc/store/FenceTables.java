@@ -2,7 +2,10 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+
+import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +56,9 @@ public final class FenceTables {
 	/**
 	 * Starts the passage of a transaction.
 	 * @param first whether the transaction has not yet entered with any lock
-	 * @param seconds how long each statement may take, or 0 for no limit
+	 * @param seconds supplies how long the next statement may take, which is at least 1
 	 */
-	public FencePassage open(Connection connection, boolean first, int seconds) throws SQLException {
+	public FencePassage open(Connection connection, boolean first, IntSupplier seconds) throws SQLException {
 		return new FencePassage(this.fence, this, connection, first, seconds);
 	}
 

@@ -1,0 +1,108 @@
+package io.quorumlock.spring.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.Lease;
+import io.quorumlock.jdbc.store.Commits;
+import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceBlockers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The {@link FenceWait} of a JDBC transaction. The limit is the query timeout of the
+ * fence's own statements, which costs no round trip and changes no setting of the
+ * session. This class also tells the user what the transaction has waited for.
+ */
+final class JdbcFenceWait {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+
+	private final FenceWait time;
+
+	private final ConnectionHolder holder;
+
+	private final Connection connection;
+
+	/** The blocking sessions that {@link #warn} has found. */
+	private volatile List<String> seen = List.of();
+
+	JdbcFenceWait(FenceWait time, ConnectionHolder holder, Connection connection) {
+		this.time = time;
+		this.holder = holder;
+		this.connection = connection;
+	}
+
+	int secondsLeft() {
+		int seconds = this.time.secondsLeft();
+		return this.holder.hasTimeout() ? Math.min(seconds, this.holder.getTimeToLiveInSeconds()) : seconds;
+	}
+
+	/** Warns of a long wait. This method uses another thread and another connection. */
+	void warn(Lease lease, DataSource dataSource) {
+		List<String> sessions = new ArrayList<>();
+		try (Connection spare = dataSource.getConnection()) {
+			Commits.around(spare, (other) -> sessions.addAll(FenceBlockers.during(this.connection, other)));
+		}
+		catch (SQLException | RuntimeException ex) {
+			logger.debug("The database does not tell what a transaction waits for", ex);
+		}
+		this.seen = sessions;
+		logger.warn(
+				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
+						+ "that transaction ends, or fails after 'lock.fence-wait-time'",
+				lease.lock(), sessions.isEmpty() ? ", or by a slow database" : ": " + String.join("; ", sessions));
+	}
+
+	/**
+	 * Returns the exception for a wait that has timed out, and lets the commit fail with
+	 * it. The caller may catch the exception, although the database may have discarded
+	 * the earlier work of the transaction.
+	 */
+	RuntimeException giveUp(Fence fence, Lease lease, SQLException timeout) {
+		String message = explain(fence, lease);
+		RuntimeException failure = hasTransactionTimedOut() ? new TransactionTimedOutException(message, timeout)
+				: new CannotAcquireLockException(message, timeout);
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new Refusal(failure));
+		}
+		return failure;
+	}
+
+	/** Uses the transaction's own connection, because the pool may have no other. */
+	private String explain(Fence fence, Lease lease) {
+		List<String> sessions = this.seen;
+		String setting = null;
+		try {
+			setting = FenceBlockers.setting(this.connection);
+			List<String> possible = FenceBlockers.after(fence, this.connection, this.time.elapsed());
+			List<String> certain = possible.stream().filter(sessions::contains).toList();
+			sessions = certain.isEmpty() ? possible : certain;
+		}
+		catch (SQLException | RuntimeException ex) {
+			// PostgreSQL has aborted the transaction unless this is its first lock
+			logger.debug("The database does not tell what a transaction has waited for", ex);
+		}
+		return this.time.timedOut(lease, sessions, setting);
+	}
+
+	private boolean hasTransactionTimedOut() {
+		try {
+			return this.holder.hasTimeout() && this.holder.getTimeToLiveInMillis() <= 0;
+		}
+		catch (TransactionTimedOutException ex) {
+			return true;
+		}
+	}
+
+}
