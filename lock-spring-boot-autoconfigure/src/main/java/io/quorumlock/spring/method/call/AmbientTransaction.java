@@ -93,4 +93,20 @@ public interface AmbientTransaction {
 
 	}
 
+	/**
+	 * Runs a call whose work ends when its method returns, and watches what becomes of
+	 * its transactions.
+	 */
+	default @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
+		return work.run();
+	}
+
+	/** A whole call, from acquiring the lock to releasing it. */
+	@FunctionalInterface
+	interface LockedCall {
+
+		@Nullable Object run() throws Throwable;
+
+	}
+
 }

@@ -74,7 +74,9 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 		if (source.style().returnStyle() == ReturnStyle.PUBLISHER) {
 			return new PublisherCall(this.transaction.get(), this.observations.get(), source, call).run();
 		}
-		return new BlockingCall(this.transaction.get(), this.observations.get(), source, call).run();
+		AmbientTransaction ambient = this.transaction.get();
+		BlockingCall blocking = new BlockingCall(ambient, this.observations.get(), source, call);
+		return source.style().isStage() ? blocking.run() : ambient.watch(call, blocking::run);
 	}
 
 	private D definition(MethodCall call) {
