@@ -16,6 +16,8 @@ public final class LeaseLostException extends LockException {
 
 	private final FencingToken token;
 
+	private volatile boolean rolledBack;
+
 	/**
 	 * Creates an exception.
 	 * @param lock the lock whose lease has ended
@@ -36,6 +38,27 @@ public final class LeaseLostException extends LockException {
 	 */
 	public FencingToken getToken() {
 		return this.token;
+	}
+
+	/**
+	 * Returns whether the call is known to have been rolled back. That is so if the
+	 * outermost locked method began its own blocking transaction with
+	 * {@code @Transactional}, used no other transaction or {@code DataSource}, and the
+	 * rollback succeeded. Other effects remain, such as an email or the work of another
+	 * thread.
+	 * @return {@code false} if some or all of the work may have been committed
+	 */
+	public boolean isRolledBack() {
+		return this.rolledBack;
+	}
+
+	/**
+	 * Records what has become of the call. This method is internal and may change in any
+	 * version.
+	 * @param rolledBack whether the call is known to have been rolled back
+	 */
+	public void setRolledBack(boolean rolledBack) {
+		this.rolledBack = rolledBack;
 	}
 
 }

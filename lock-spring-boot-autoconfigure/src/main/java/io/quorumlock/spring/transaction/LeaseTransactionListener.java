@@ -48,6 +48,9 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+		if (beginFailure == null) {
+			RollbackWatch.begun(transaction);
+		}
 		TransactionFence found = fence(transaction);
 		if (found != null && beginFailure == null && !transaction.isReadOnly()) {
 			try {
