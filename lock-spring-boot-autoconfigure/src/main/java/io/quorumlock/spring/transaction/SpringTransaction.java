@@ -45,6 +45,11 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	@Override
+	public @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
+		return RollbackWatch.around(call, work);
+	}
+
+	@Override
 	public void check(LockName lock) {
 		if (this.policy == WithinTransaction.REFUSE && isActive()) {
 			throw new IllegalStateException("Lock '" + lock + "' is taken within a transaction, whose snapshot may be "
