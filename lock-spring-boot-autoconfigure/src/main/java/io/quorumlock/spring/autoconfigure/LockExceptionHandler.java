@@ -29,12 +29,18 @@ class LockExceptionHandler {
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handle(LockNotAcquiredException ex) {
-		return retryLater(HttpStatus.CONFLICT, "Another request is working on this. Try again later.");
+		return retryLater(HttpStatus.CONFLICT, "The resource is locked. Try again later.");
 	}
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handle(LeaseLostException ex) {
-		return retryLater(HttpStatus.CONFLICT, "Another request has taken over this work. Try again later.");
+		if (ex.isRolledBack()) {
+			return retryLater(HttpStatus.CONFLICT,
+					"The operation lost its lock, and its transaction was rolled back. Try again later.");
+		}
+		return ResponseEntity.status(HttpStatus.CONFLICT)
+			.body(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
+					"The operation lost its lock, and may have taken effect in whole or in part. Check its result."));
 	}
 
 	@ExceptionHandler

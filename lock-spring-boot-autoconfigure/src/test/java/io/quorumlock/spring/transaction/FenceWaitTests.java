@@ -224,7 +224,8 @@ class FenceWaitTests {
 		application().run((context) -> {
 			QuorumLockManager locks = context.getBean(QuorumLockManager.class);
 			freeze(locks.engine().settings().fullNames(LOCK).get(0), Long.MAX_VALUE).commit();
-			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(context.getBean(Accounts.class)::mustNotRun);
+			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(context.getBean(Accounts.class)::mustNotRun)
+				.matches(LeaseLostException::isRolledBack);
 		});
 	}
 

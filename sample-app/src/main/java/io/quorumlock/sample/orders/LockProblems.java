@@ -1,5 +1,6 @@
 package io.quorumlock.sample.orders;
 
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockException;
 import io.quorumlock.LockNotAcquiredException;
 
@@ -10,7 +11,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Turns failures to get a lock into HTTP responses that tell the client to try again.
+ * Turns failures to get a lock into HTTP responses that tell the client to try again,
+ * unless the work may already have been done.
  */
 @RestControllerAdvice
 class LockProblems {
@@ -27,6 +29,10 @@ class LockProblems {
 
 	@ExceptionHandler
 	ProblemDetail unavailable(LockException ex) {
+		if (ex instanceof LeaseLostException lost && !lost.isRolledBack()) {
+			return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE,
+					"This may or may not have worked. Check the result");
+		}
 		return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, "Try again in a moment");
 	}
 
