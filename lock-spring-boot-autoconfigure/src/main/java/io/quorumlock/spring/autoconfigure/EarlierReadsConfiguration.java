@@ -4,6 +4,7 @@ import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.reads.MyBatisCache;
 import io.quorumlock.spring.reads.SessionCache;
 import io.quorumlock.spring.reads.jpa.PersistenceContexts;
+import io.quorumlock.spring.transaction.RefreshListener;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -23,6 +24,13 @@ class EarlierReadsConfiguration {
 	EarlierReads lockEarlierReads(ObjectProvider<SessionCache> caches,
 			ObjectProvider<TransactionAttributeSource> attributes) {
 		return new EarlierReads(caches.orderedStream().toList(), attributes.getIfUnique());
+	}
+
+	// Spring Boot adds this bean to its transaction manager, even if that is created too
+	// early for post-processors
+	@Bean
+	RefreshListener lockRefreshListener(EarlierReads reads) {
+		return new RefreshListener(reads, null);
 	}
 
 	@Bean

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
+import io.quorumlock.spring.transaction.RefreshListener;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -15,9 +16,9 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 /**
  * Adds the {@link LeaseTransactionListener} to every transaction manager, including those
  * that the application defines itself. The listener is placed first, because it may
- * commit before any other work in the transaction begins. {@link EarlierReads} is placed
- * last, because the application's own listeners may choose the tenant whose data it
- * reads.
+ * commit before any other work in the transaction begins. The {@link RefreshListener} is
+ * placed last, because the application's own listeners may choose the tenant whose data
+ * it reads.
  */
 record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener> listener,
 		ObjectProvider<EarlierReads> reads) implements BeanPostProcessor {
@@ -28,11 +29,12 @@ record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener
 			LeaseTransactionListener first = this.listener.getObject();
 			List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
 			all.removeIf(LeaseTransactionListener.class::isInstance);
-			all.add(0,
-					(manager instanceof AbstractPlatformTransactionManager blocking) ? first.boundTo(blocking) : first);
-			this.reads.ifAvailable((last) -> {
-				all.remove(last);
-				all.add(last);
+			AbstractPlatformTransactionManager owner = (manager instanceof AbstractPlatformTransactionManager blocking)
+					? blocking : null;
+			all.add(0, (owner != null) ? first.boundTo(owner) : first);
+			this.reads.ifAvailable((found) -> {
+				all.removeIf(RefreshListener.class::isInstance);
+				all.add(new RefreshListener(found, owner));
 			});
 			manager.setTransactionExecutionListeners(all);
 		}

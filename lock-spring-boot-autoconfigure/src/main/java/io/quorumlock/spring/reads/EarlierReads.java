@@ -19,8 +19,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -45,7 +43,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Roles and locks with several permits are left alone, because their calls run side by
  * side anyway. Thread-safe.
  */
-public final class EarlierReads implements TransactionExecutionListener {
+public final class EarlierReads {
 
 	private static final Logger logger = LoggerFactory.getLogger(EarlierReads.class);
 
@@ -59,6 +57,12 @@ public final class EarlierReads implements TransactionExecutionListener {
 
 	/** The innermost call of each thread that has cached data, but no transaction. */
 	private final ThreadLocal<@Nullable Call> outsideTransaction = new ThreadLocal<>();
+
+	/**
+	 * The transactional methods that have once ended without a refresh. Their transaction
+	 * manager may not report to this class, so their refresh is no longer postponed.
+	 */
+	private final Set<String> unseen = ConcurrentHashMap.newKeySet();
 
 	private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
 
@@ -144,31 +148,30 @@ public final class EarlierReads implements TransactionExecutionListener {
 		if (!holdsData) {
 			return null;
 		}
-		if (!beginsTransaction) {
+		if (!beginsTransaction || (!this.unseen.isEmpty() && this.unseen.contains(call.name.get()))) {
 			refresh(call);
 		}
 		Call outer = this.outsideTransaction.get();
 		this.outsideTransaction.set(call);
-		return () -> this.outsideTransaction.set(outer);
+		return () -> {
+			this.outsideTransaction.set(outer);
+			if (!call.refreshed) {
+				this.unseen.add(call.name.get());
+			}
+		};
 	}
 
-	@Override
-	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+	/**
+	 * Continues the work for the thread's call, whose transaction has passed the fence.
+	 */
+	public void transactionBegun(boolean readOnly) {
 		Call call = this.outsideTransaction.get();
-		if (call == null || beginFailure != null || !isInTransaction()) {
+		if (call == null || !isInTransaction()) {
 			return;
 		}
-		if (!call.refreshed || !(call.fenced || transaction.isReadOnly())) {
-			try {
-				refresh(call);
-				call.fenced = !transaction.isReadOnly();
-			}
-			catch (RuntimeException | Error ex) {
-				// Nobody would end the transaction if this method threw
-				call.addCheck(() -> {
-					throw ex;
-				});
-			}
+		if (!call.refreshed || !(call.fenced || readOnly)) {
+			refresh(call);
+			call.fenced = !readOnly;
 		}
 		call.checkAtCommit();
 	}

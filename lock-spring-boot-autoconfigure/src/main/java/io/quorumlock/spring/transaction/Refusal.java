@@ -7,7 +7,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Keeps a transaction that could not be fenced from committing.
+ * Keeps a transaction that could not be fenced or refreshed from committing.
  *
  * @param reason the exception that the caller gets
  */

@@ -384,6 +384,15 @@ class EarlierReadsTests {
 	}
 
 	@Test
+	void refreshDoesNotWaitAgainForATransactionManagerThatReportsNothing() {
+		this.application.getBean(JpaTransactionManager.class).setTransactionExecutionListeners(List.of());
+		product();
+		this.service.locked(NOTHING);
+		change("update product set sold = 5");
+		this.service.locked(() -> assertThat(product().sold).isEqualTo(5));
+	}
+
+	@Test
 	void changeThatTheMethodMakesBeforeItsTransactionIsNotReported() {
 		product();
 		this.service.withoutTransaction(() -> {
@@ -440,6 +449,7 @@ class EarlierReadsTests {
 		finally {
 			change("alter table away rename to " + table);
 		}
+		assertThat(product.sold).as("the method has not run").isZero();
 		this.service.locked(NOTHING);
 		assertThat(sold()).isZero();
 		assertThat(column("select tags from product_tags")).hasSize(1);
