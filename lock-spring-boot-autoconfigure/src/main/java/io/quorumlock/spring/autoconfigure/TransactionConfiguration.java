@@ -6,6 +6,7 @@ import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
+import io.quorumlock.spring.transaction.TransactionalActions;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,6 +29,17 @@ class TransactionConfiguration {
 			ObjectProvider<FurtherFence> furtherFence, ObjectProvider<EarlierReads> reads) {
 		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
 				reads.getIfAvailable());
+	}
+
+	@Bean
+	TransactionalActions lockTransactionalActions(SpringTransaction transaction, LockProperties properties,
+			ObjectProvider<EarlierReads> reads) {
+		return new TransactionalActions(transaction, properties.transaction(), reads.getIfAvailable());
+	}
+
+	@Bean
+	static ActionContextRegistrar lockActionContextRegistrar(ObjectProvider<TransactionalActions> actions) {
+		return new ActionContextRegistrar(actions);
 	}
 
 	@Bean

@@ -77,12 +77,27 @@ public final class EarlierReads {
 
 	/** Does the work of {@link AmbientTransaction#beforeMethod}. */
 	public AmbientTransaction.@Nullable Scope beforeMethod(MethodCall method, boolean acquired) {
-		if (TransactionSynchronizationManager.getResourceMap().isEmpty() || !isExclusive(Lease.current())
-				|| !(acquired || OwedRefresh.exists())) {
+		if (!mayBeOutdated(acquired)) {
 			return null;
 		}
-		Call call = new Call(() -> InvalidAnnotation.describe(method.targetClass(), method.method()));
-		int propagation = propagation(method);
+		return begin(new Call(() -> InvalidAnnotation.describe(method.targetClass(), method.method())),
+				propagation(method));
+	}
+
+	/**
+	 * Does the same for an action of the lock manager.
+	 * @param caller names the method that has passed the action
+	 */
+	public AmbientTransaction.@Nullable Scope beforeAction(Supplier<String> caller, boolean acquired) {
+		return mayBeOutdated(acquired) ? begin(new Call(caller), TransactionDefinition.PROPAGATION_SUPPORTS) : null;
+	}
+
+	private static boolean mayBeOutdated(boolean acquired) {
+		return !TransactionSynchronizationManager.getResourceMap().isEmpty() && isExclusive(Lease.current())
+				&& (acquired || OwedRefresh.exists());
+	}
+
+	private AmbientTransaction.@Nullable Scope begin(Call call, int propagation) {
 		if (!isInTransaction()) {
 			return outsideTransaction(call,
 					propagation == TransactionDefinition.PROPAGATION_REQUIRED

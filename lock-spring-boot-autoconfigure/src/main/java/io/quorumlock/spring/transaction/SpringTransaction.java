@@ -132,7 +132,7 @@ public final class SpringTransaction implements AmbientTransaction {
 		TransactionSynchronizationManager.bindResource(this, kept);
 	}
 
-	private static boolean isActive() {
+	static boolean isActive() {
 		return TransactionSynchronizationManager.isActualTransactionActive()
 				&& TransactionSynchronizationManager.isSynchronizationActive();
 	}

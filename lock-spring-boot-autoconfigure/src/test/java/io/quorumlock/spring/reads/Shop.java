@@ -54,7 +54,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Configuration(proxyBeanMethods = false)
 @EnableTransactionManagement
 @ImportAutoConfiguration({ AopAutoConfiguration.class, LockAutoConfiguration.class })
-@Import({ FakeLockManager.class, Shop.Service.class })
+@Import(Shop.Service.class)
 class Shop {
 
 	static final List<String> statements = new CopyOnWriteArrayList<>();
@@ -62,7 +62,7 @@ class Shop {
 	static AnnotationConfigApplicationContext start(String... properties) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues.of(properties).applyTo(context);
-		context.register(Shop.class);
+		context.register(Shop.class, FakeLockManager.class);
 		context.refresh();
 		return context;
 	}

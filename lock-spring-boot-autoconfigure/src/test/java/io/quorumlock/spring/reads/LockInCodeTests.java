@@ -1,0 +1,121 @@
+package io.quorumlock.spring.reads;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.reads.Shop.Database;
+import io.quorumlock.spring.reads.Shop.Product;
+import io.quorumlock.spring.reads.Shop.Service;
+import io.quorumlock.spring.transaction.TransactionalActions;
+import jakarta.persistence.EntityManager;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The caller of {@link LockManager#execute} has read entities, or has a transaction. */
+@Tag("gate")
+class LockInCodeTests {
+
+	private final AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext();
+
+	private final Warnings warnings = new Warnings(TransactionalActions.class);
+
+	private TransactionTemplate transactions;
+
+	@BeforeEach
+	void start() {
+		new Unhurried().initialize(this.application);
+		TestPropertyValues.of("lock.restart-guard=0").applyTo(this.application);
+		this.application.registerBean(DataSource.class, () -> Database.SOURCE);
+		this.application.register(Shop.class, InDatabase.class);
+		this.application.refresh();
+		this.transactions = new TransactionTemplate(this.application.getBean(JpaTransactionManager.class));
+	}
+
+	@AfterEach
+	void stop() {
+		this.warnings.close();
+		this.application.close();
+	}
+
+	@Test
+	void actionSeesTheCurrentState() {
+		JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
+		database.update("insert into product (id, sold, width) values (9, 0, 0)");
+		try (EntityManager entities = Database.FACTORY.createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(Database.FACTORY, new EntityManagerHolder(entities));
+			Product product = entities.find(Product.class, 9);
+			database.update("update product set sold = 5");
+			execute(() -> this.transactions.executeWithoutResult((status) -> execute(() -> product.sold++)));
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(Database.FACTORY);
+		}
+		assertThat(database.queryForObject("select sold from product where id = 9", Integer.class)).isEqualTo(6);
+		assertThat(this.warnings.messages()).isEmpty();
+	}
+
+	@Test
+	void releaseBeforeTheCommitIsReportedOnce() {
+		this.transactions.setReadOnly(true);
+		this.transactions.executeWithoutResult((status) -> execute(Lease::current));
+		assertThat(this.warnings.messages()).isEmpty();
+		this.transactions.setReadOnly(false);
+		this.transactions.executeWithoutResult((status) -> execute(Lease::current));
+		this.transactions.executeWithoutResult((status) -> execute(Lease::current));
+		assertThat(this.warnings.messages()).singleElement()
+			.asString()
+			.contains("LockInCodeTests.execute takes a lock in code");
+	}
+
+	@Test
+	void actionSharesALockThatTheTransactionKeeps() {
+		List<Lease> leases = new ArrayList<>();
+		this.transactions.executeWithoutResult((status) -> {
+			this.application.getBean(Service.class).locked(() -> leases.add(Lease.current()));
+			execute(() -> leases.add(Lease.current()));
+			assertThat(leases.get(1)).isSameAs(leases.get(0)).matches(Lease::isHeld);
+		});
+		assertThat(leases).noneMatch(Lease::isHeld);
+		assertThat(this.warnings.messages()).isEmpty();
+	}
+
+	private void execute(Runnable action) {
+		try {
+			this.application.getBean(LockManager.class).execute(LeaseRequest.of("product"), (lease) -> {
+				action.run();
+				return lease;
+			});
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	@ImportAutoConfiguration({ JdbcLockAutoConfiguration.class, TransactionFenceAutoConfiguration.class })
+	static class InDatabase {
+
+	}
+
+}
