@@ -31,6 +31,8 @@ lock:
   parts: 1
   confirm-release: true
   fence-transactions: true
+  fence-wait-time: 5m
+  refresh-entities: true
   transaction: defer
   mode: enforce
   advisor-order: 2147483547
