@@ -56,6 +56,7 @@ public final class EarlierReads {
 	private final Snapshots snapshots = new Snapshots();
 
 	/** The innermost call of each thread that has cached data, but no transaction. */
+	@SuppressWarnings("ThreadLocalUsage") // Each application has its own calls
 	private final ThreadLocal<@Nullable Call> outsideTransaction = new ThreadLocal<>();
 
 	/**

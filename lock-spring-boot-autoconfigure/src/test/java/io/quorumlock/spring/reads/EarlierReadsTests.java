@@ -51,9 +51,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("gate")
 class EarlierReadsTests {
 
-	private static final Runnable NOTHING = () -> {
-	};
-
 	private final JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
 
 	private final EntityManager entities = Database.FACTORY.createEntityManager();
@@ -184,7 +181,7 @@ class EarlierReadsTests {
 		Product product = product();
 		Review review = this.entities.find(Review.class, 1);
 		change("update review set product_id = 2", "insert into manual (id, product_id) values (7, 1)");
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertThat(product.manual.id).isEqualTo(7);
 		assertThat(review.product).isNotSameAs(product).matches(Hibernate::isInitialized);
 	}
@@ -230,7 +227,7 @@ class EarlierReadsTests {
 		change("update product set supplier_id = 1");
 		Hibernate.initialize(this.entities.find(Supplier.class, 1).products);
 		change("delete from product where id = 2");
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertWarned("locked", "still refers to it");
 		assertThat(column("select id from product")).containsExactly("1");
 	}
@@ -249,7 +246,7 @@ class EarlierReadsTests {
 	@Test
 	void pendingChangeAmongOnlyVersionedEntitiesIsNotReported() {
 		this.entities.find(Supplier.class, 1).debt++;
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertThat(column("select debt from supplier")).containsExactly("1");
 	}
 
@@ -273,7 +270,7 @@ class EarlierReadsTests {
 				case "persisted" -> this.entities.persist(review(3));
 				default -> this.entities.remove(this.entities.find(Review.class, 1));
 			}
-			this.service.locked(NOTHING);
+			this.service.locked(this::nothing);
 		});
 		assertThat(column("select " + query)).containsExactly(expected);
 		assertWarned("locked", "pending change");
@@ -300,12 +297,12 @@ class EarlierReadsTests {
 	void contextBeyondTheLimitIsReportedOnceForEachMethod() {
 		change("insert into review (id, stars) select x, 0 from system_range(3, 100)");
 		this.entities.createQuery("from review", Review.class).getResultList();
-		assertThat(statementsOf(() -> this.service.locked(NOTHING))).hasSize(100);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(100);
 		product();
-		assertThat(statementsOf(() -> this.service.locked(NOTHING))).isEmpty();
-		this.service.locked(NOTHING);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
+		this.service.locked(this::nothing);
 		assertWarned("locked", "more than 100 entities");
-		this.service.withoutTransaction(NOTHING);
+		this.service.withoutTransaction(this::nothing);
 		assertWarned("withoutTransaction", "more than 100 entities");
 	}
 
@@ -313,13 +310,13 @@ class EarlierReadsTests {
 	void arrayIsReported() {
 		change("insert into shelf (id) values (1)");
 		this.entities.find(Shelf.class, 1);
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertWarned("locked", "as an array");
 	}
 
 	@Test
 	void callFromAnEntityListenerIsReported() {
-		product().onUpdate = () -> this.service.withoutTransaction(NOTHING);
+		product().onUpdate = () -> this.service.withoutTransaction(this::nothing);
 		asCaller(true, () -> product().sold++);
 		assertThat(sold()).isOne();
 		assertWarned("withoutTransaction", "entity listener");
@@ -330,7 +327,7 @@ class EarlierReadsTests {
 		EntityManager other = Mockito.mock(EntityManager.class, (call) -> call.getMethod().getName().equals("isOpen"));
 		TransactionSynchronizationManager.bindResource(this, new EntityManagerHolder(other));
 		try {
-			this.service.locked(NOTHING);
+			this.service.locked(this::nothing);
 		}
 		finally {
 			TransactionSynchronizationManager.unbindResource(this);
@@ -342,14 +339,14 @@ class EarlierReadsTests {
 	void emptyContextAndNestedCallCostNoStatement() {
 		assertThat(statementsOf(() -> this.service.withoutTransaction(() -> {
 			product();
-			this.service.locked(() -> this.service.locked(NOTHING));
+			this.service.locked(() -> this.service.locked(this::nothing));
 		}))).hasSize(1);
 	}
 
 	@Test
 	void refreshCostsOneStatementForEachEntityAndLoadedCollection() {
 		Hibernate.initialize(product().tags);
-		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(NOTHING)))).hasSize(2);
+		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(this::nothing)))).hasSize(2);
 	}
 
 	@Test
@@ -387,7 +384,7 @@ class EarlierReadsTests {
 	void refreshDoesNotWaitAgainForATransactionManagerThatReportsNothing() {
 		this.application.getBean(JpaTransactionManager.class).setTransactionExecutionListeners(List.of());
 		product();
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		change("update product set sold = 5");
 		this.service.locked(() -> assertThat(product().sold).isEqualTo(5));
 	}
@@ -397,7 +394,7 @@ class EarlierReadsTests {
 		product();
 		this.service.withoutTransaction(() -> {
 			product().sold++;
-			asCaller(true, NOTHING);
+			asCaller(true, this::nothing);
 		});
 		assertThat(sold()).isOne();
 	}
@@ -408,7 +405,7 @@ class EarlierReadsTests {
 			product();
 			assertThat(statementsOf(() -> this.service.inOwnTransaction(() -> change("update product set sold = 5"))))
 				.isEmpty();
-			this.service.inOwnTransaction(() -> this.service.locked(NOTHING));
+			this.service.inOwnTransaction(() -> this.service.locked(this::nothing));
 			this.service.locked(() -> product().sold++);
 			this.service.locked(() -> product().sold++);
 		});
@@ -418,11 +415,11 @@ class EarlierReadsTests {
 	@Test
 	void snapshotIsReportedOnlyIfTheMethodReadsFromIt() {
 		this.transactions.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-		asCaller(true, () -> this.service.inOwnTransaction(NOTHING));
-		this.service.withoutTransaction(() -> asCaller(true, () -> this.service.locked(NOTHING)));
+		asCaller(true, () -> this.service.inOwnTransaction(this::nothing));
+		this.service.withoutTransaction(() -> asCaller(true, () -> this.service.locked(this::nothing)));
 		assertThat(this.warnings.messages()).isEmpty();
-		asCaller(true, () -> this.service.locked(NOTHING));
-		asCaller(true, () -> this.service.locked(NOTHING));
+		asCaller(true, () -> this.service.locked(this::nothing));
+		asCaller(true, () -> this.service.locked(this::nothing));
 		assertWarned("locked", "Take the lock before the transaction begins");
 	}
 
@@ -433,7 +430,7 @@ class EarlierReadsTests {
 			connection.setAutoCommit(false);
 		});
 		product();
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertWarned("locked", "without auto-commit");
 	}
 
@@ -450,7 +447,7 @@ class EarlierReadsTests {
 			change("alter table away rename to " + table);
 		}
 		assertThat(product.sold).as("the method has not run").isZero();
-		this.service.locked(NOTHING);
+		this.service.locked(this::nothing);
 		assertThat(sold()).isZero();
 		assertThat(column("select tags from product_tags")).hasSize(1);
 	}
@@ -460,7 +457,10 @@ class EarlierReadsTests {
 	void refreshCanBeSwitchedOff(String property) {
 		start(property);
 		product();
-		assertThat(statementsOf(() -> this.service.locked(NOTHING))).isEmpty();
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
+	}
+
+	private void nothing() {
 	}
 
 	private void asCaller(boolean inTransaction, Runnable work) {

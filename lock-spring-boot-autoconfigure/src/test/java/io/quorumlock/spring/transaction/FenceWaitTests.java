@@ -324,8 +324,8 @@ class FenceWaitTests {
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
 		// Even a method that swallows exceptions must neither wait again nor commit
 		Runnable method = () -> {
-			catchThrowable(() -> jdbc.update("insert into booking values (1)"));
-			catchThrowable(() -> jdbc.update(DEPOSIT));
+			Throwable unused = catchThrowable(() -> jdbc.update("insert into booking values (1)"));
+			unused = catchThrowable(() -> jdbc.update(DEPOSIT));
 		};
 		Runnable lockInside = () -> {
 			if (use != Use.LAZY_RUNNING) {

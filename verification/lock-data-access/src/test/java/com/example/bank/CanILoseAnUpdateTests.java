@@ -124,7 +124,7 @@ class CanILoseAnUpdateTests {
 				.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))
 				.findFirst()
 				.orElseThrow()
-				.split(" \\| ");
+				.split(" \\| ", -1);
 			for (int choices = 0; choices < 8; choices++) {
 				Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
 				assertThat(outcome(way)).as("%s", way)

@@ -2,8 +2,6 @@ package io.quorumlock.spring.autoconfigure.transaction;
 
 import java.time.Duration;
 
-import javax.sql.DataSource;
-
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.mongodb.MongoFence;
 import io.quorumlock.quorum.QuorumLockManager;

@@ -16,6 +16,7 @@ import org.hibernate.engine.spi.CollectionKey;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.type.CollectionType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +76,7 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 		if (!this.collection.wasInitialized()) {
 			return this;
 		}
-		PersistentCollection<?> elements = this.persister.getCollectionType()
-			.instantiate(this.session, this.persister, this.key);
+		PersistentCollection<?> elements = type().instantiate(this.session, this.persister, this.key);
 		elements.setOwner(this.collection.getOwner());
 		HeldCollection current = new HeldCollection(this.session, elements, this.persister, this.key);
 		replaceBy(current);
@@ -119,7 +119,14 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 	}
 
 	private Type elementType() {
-		return this.persister.getCollectionType().getElementType(this.persister.getFactory());
+		return type().getElementType(this.persister.getFactory());
+	}
+
+	// All supported versions have this method, and their own dirty checks rely on the
+	// type
+	@SuppressWarnings("removal")
+	private CollectionType type() {
+		return this.persister.getCollectionType();
 	}
 
 	/** Makes the session use another collection for the same rows. */

@@ -5,8 +5,6 @@ import java.sql.SQLException;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-import javax.sql.DataSource;
-
 import org.jspecify.annotations.Nullable;
 
 /**
