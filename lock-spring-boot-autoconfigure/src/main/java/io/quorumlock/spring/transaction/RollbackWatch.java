@@ -85,9 +85,11 @@ final class RollbackWatch implements TransactionSynchronization {
 
 	/** Spring names a transaction after its method, which may be overloaded. */
 	private boolean encloses(MethodCall call) {
+		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+		// A timeout with an unresolved placeholder would be refused
+		attributes.setEmbeddedValueResolver((value) -> "");
 		return ClassUtils.getQualifiedMethodName(call.method(), call.targetClass()).equals(this.name)
-				&& new AnnotationTransactionAttributeSource(false).getTransactionAttribute(call.method(),
-						call.targetClass()) != null;
+				&& attributes.getTransactionAttribute(call.method(), call.targetClass()) != null;
 	}
 
 	private static int boundDataSources() {

@@ -165,7 +165,7 @@ class LostLeaseResponseTests {
 
 	static class Work {
 
-		@Transactional
+		@Transactional(timeoutString = "${work.timeout:3600}")
 		@DistributedLock("transactional")
 		public void transactional(Runnable... steps) {
 			List.of(steps).forEach(Runnable::run);

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -26,7 +26,7 @@ import org.springframework.util.ClassUtils;
  */
 final class UnfencedMethods {
 
-	private final TransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+	private final AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -36,6 +36,7 @@ final class UnfencedMethods {
 
 	UnfencedMethods(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
+		this.attributes.setEmbeddedValueResolver(new EmbeddedValueResolver(beans));
 		beans.getBeansOfType(AnnotatedMethodScanner.class)
 			.values()
 			.forEach((scanner) -> scanner.methods().forEach(this::add));

@@ -91,7 +91,7 @@ class UnfencedMethodsTests {
 		}
 	}
 
-	@Transactional
+	@Transactional(timeoutString = "${work.timeout:3600}")
 	static class Accounts {
 
 		@DistributedLock("account")
