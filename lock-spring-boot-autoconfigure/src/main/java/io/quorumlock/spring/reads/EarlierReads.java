@@ -47,7 +47,7 @@ public final class EarlierReads {
 
 	private static final Logger logger = LoggerFactory.getLogger(EarlierReads.class);
 
-	private static final String LOCK_FIRST = "Take the lock before the transaction begins";
+	private static final String LOCK_FIRST = "Take the lock before the transaction begins, with all its keys";
 
 	private final List<SessionCache> caches;
 
@@ -60,8 +60,9 @@ public final class EarlierReads {
 	private final ThreadLocal<@Nullable Call> outsideTransaction = new ThreadLocal<>();
 
 	/**
-	 * The transactional methods that have once ended without a refresh. Their transaction
-	 * manager may not report to this class, so their refresh is no longer postponed.
+	 * The transactional methods whose last call ended without a refresh. Their
+	 * transaction manager may not report to this class, so their refresh is not
+	 * postponed.
 	 */
 	private final Set<String> unseen = ConcurrentHashMap.newKeySet();
 
@@ -108,10 +109,10 @@ public final class EarlierReads {
 		if (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
 				|| propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED) {
 			OwedRefresh.add();
+			// The sessions of other transaction managers are not suspended
+			return (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW) ? awaitTransaction(call) : null;
 		}
-		else {
-			withinTransaction(call);
-		}
+		withinTransaction(call);
 		return null;
 	}
 
@@ -167,6 +168,10 @@ public final class EarlierReads {
 		if (!beginsTransaction || (!this.unseen.isEmpty() && this.unseen.contains(call.name.get()))) {
 			refresh(call);
 		}
+		return awaitTransaction(call);
+	}
+
+	private AmbientTransaction.Scope awaitTransaction(Call call) {
 		Call outer = this.outsideTransaction.get();
 		this.outsideTransaction.set(call);
 		return () -> {
@@ -184,6 +189,9 @@ public final class EarlierReads {
 		Call call = this.outsideTransaction.get();
 		if (call == null || !isInTransaction()) {
 			return;
+		}
+		if (!this.unseen.isEmpty()) {
+			this.unseen.remove(call.name.get());
 		}
 		if (!call.refreshed || !(call.fenced || readOnly)) {
 			refresh(call);

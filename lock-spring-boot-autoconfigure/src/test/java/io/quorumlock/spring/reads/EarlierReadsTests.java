@@ -1,6 +1,7 @@
 package io.quorumlock.spring.reads;
 
 import java.sql.Connection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ import io.quorumlock.spring.reads.Shop.Review;
 import io.quorumlock.spring.reads.Shop.Service;
 import io.quorumlock.spring.reads.Shop.Shelf;
 import io.quorumlock.spring.reads.Shop.Supplier;
+import io.quorumlock.spring.transaction.RefreshListener;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import org.hibernate.Hibernate;
@@ -307,6 +309,39 @@ class EarlierReadsTests {
 	}
 
 	@Test
+	void collectionWithASetterIsReportedAndKeepsItsRows() {
+		change("insert into basket (id) values (1)", "insert into basket_items (basket_id, items) values (1, 'tea')");
+		this.entities.find(Shop.Basket.class, 1);
+		this.service.locked(this::nothing);
+		assertThat(column("select items from basket_items")).containsExactly("tea");
+		assertWarned("locked", "property access");
+	}
+
+	@Test
+	void lobIsRefreshedOnlyInATransaction() {
+		change("insert into photo (id) values (1)");
+		this.entities.find(Shop.Photo.class, 1);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
+		assertThat(statementsOf(() -> this.service.withoutTransaction(this::nothing))).isEmpty();
+		assertWarned("withoutTransaction", "has a LOB");
+	}
+
+	@Test
+	void changeOfAReplacedCollectionFailsTheCommit() {
+		Set<String> former = loadedProduct().tags;
+		change("delete from product_tags");
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> this.service.locked(() -> former.add("sale")));
+	}
+
+	@Test
+	void listWithoutAnOrderIsKeptIfOnlyItsOrderDiffers() {
+		List<Review> reviews = loadedProduct().reviews;
+		asCaller(true, () -> Collections.reverse(reviews));
+		this.service.locked(() -> assertThat(product().reviews).isSameAs(reviews));
+	}
+
+	@Test
 	void arrayIsReported() {
 		change("insert into shelf (id) values (1)");
 		this.entities.find(Shelf.class, 1);
@@ -387,6 +422,10 @@ class EarlierReadsTests {
 		this.service.locked(this::nothing);
 		change("update product set sold = 5");
 		this.service.locked(() -> assertThat(product().sold).isEqualTo(5));
+		JpaTransactionManager manager = this.application.getBean(JpaTransactionManager.class);
+		manager.setTransactionExecutionListeners(List.of(this.application.getBean(RefreshListener.class)));
+		this.service.locked(this::nothing);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
 	}
 
 	@Test

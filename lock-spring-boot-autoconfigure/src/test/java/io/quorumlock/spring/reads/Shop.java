@@ -14,6 +14,8 @@ import javax.sql.DataSource;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLockManager;
+import jakarta.persistence.Access;
+import jakarta.persistence.AccessType;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embeddable;
@@ -22,6 +24,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OneToOne;
@@ -88,10 +91,10 @@ class Shop {
 			hibernate.setGenerateDdl(true);
 			factory.setDataSource(SOURCE);
 			factory.setJpaVendorAdapter(hibernate);
-			factory.setManagedTypes(PersistenceManagedTypes
-				.of(Stream.of(Product.class, Review.class, Supplier.class, Manual.class, Shelf.class)
-					.map(Class::getName)
-					.toArray(String[]::new)));
+			factory.setManagedTypes(PersistenceManagedTypes.of(Stream
+				.of(Product.class, Review.class, Supplier.class, Manual.class, Shelf.class, Basket.class, Photo.class)
+				.map(Class::getName)
+				.toArray(String[]::new)));
 			factory.getJpaPropertyMap()
 				.put("hibernate.session_factory.statement_inspector", (StatementInspector) (sql) -> {
 					statements.add(sql);
@@ -217,6 +220,43 @@ class Shop {
 
 		@OneToMany(mappedBy = "supplier", cascade = CascadeType.ALL)
 		List<Product> products = new ArrayList<>();
+
+	}
+
+	@Entity(name = "photo")
+	static class Photo {
+
+		@Id
+		int id;
+
+		@Lob
+		byte[] data;
+
+	}
+
+	@Entity(name = "basket")
+	static class Basket {
+
+		@Id
+		int id;
+
+		private transient List<String> content;
+
+		@ElementCollection
+		@Access(AccessType.PROPERTY)
+		List<String> getItems() {
+			return this.content;
+		}
+
+		void setItems(List<String> items) {
+			if (this.content == null) {
+				this.content = items;
+			}
+			else {
+				this.content.clear();
+				this.content.addAll(items);
+			}
+		}
 
 	}
 

@@ -89,10 +89,8 @@ final class EntityReload {
 				this.context.addProxy(entry.getEntityKey(), proxy);
 			}
 		}
-		if (this.persister.isMutable()) {
-			this.context.getEntry(entity).setLockMode(entry.getLockMode());
-			this.context.setReadOnly(entity, entry.isReadOnly());
-		}
+		this.context.getEntry(entity).setLockMode(entry.getLockMode());
+		this.context.setReadOnly(entity, entry.isReadOnly());
 		return found;
 	}
 

@@ -2,8 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +56,14 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 		return this.persister.isArray();
 	}
 
+	/**
+	 * Returns whether Hibernate calls a setter, which may clear the collection that it
+	 * finds.
+	 */
+	boolean hasSetter() {
+		return this.persister.getAttributeMapping().getPropertyAccess().getSetter().getMethod() != null;
+	}
+
 	/** Returns whether elements were added or removed. This also works once detached. */
 	boolean wasModified() {
 		return this.collection.isDirty() || this.collection.hasQueuedOperations();
@@ -100,18 +107,16 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 		}
 		Object[] before = ((Collection<?>) this.collection).toArray();
 		Object[] after = ((Collection<?>) other).toArray();
-		if (other instanceof Set && !elementType().isComponentType()) {
-			return asSet(before).equals(asSet(after));
+		boolean ordered = this.persister.hasIndex() || this.persister.hasOrdering()
+				|| this.persister.hasManyToManyOrdering();
+		if (!ordered && !elementType().isComponentType()) {
+			Map<Object, Integer> surplus = elementType().isEntityType() ? new IdentityHashMap<>() : new HashMap<>();
+			Stream.of(before).forEach((each) -> surplus.merge(HeldEntity.target(each), 1, Integer::sum));
+			Stream.of(after).forEach((each) -> surplus.merge(HeldEntity.target(each), -1, Integer::sum));
+			return surplus.values().stream().allMatch((count) -> count == 0);
 		}
 		return before.length == after.length
 				&& IntStream.range(0, before.length).allMatch((i) -> isSame(before[i], after[i]));
-	}
-
-	private Set<Object> asSet(Object[] elements) {
-		Set<Object> set = elementType().isEntityType() ? Collections.newSetFromMap(new IdentityHashMap<>())
-				: new HashSet<>();
-		Stream.of(elements).map(HeldEntity::target).forEach(set::add);
-		return set;
 	}
 
 	private boolean isSame(@Nullable Object before, @Nullable Object after) {
@@ -142,6 +147,22 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 		}
 		else {
 			context.addUninitializedCollection(this.persister, other.collection, this.key);
+		}
+	}
+
+	/** Repairs a set whose elements have got other hash codes in the refresh. */
+	@SuppressWarnings("unchecked")
+	void rehash() {
+		if (this.collection.wasInitialized() && this.collection instanceof Set<?> set
+				&& !set.stream().allMatch(set::contains)) {
+			List<Object> elements = new ArrayList<>(set);
+			set.clear();
+			((Set<Object>) set).addAll(elements);
+			this.collection.clearDirty();
+			detach();
+			this.collection.setCurrentSession(this.session);
+			this.session.getPersistenceContextInternal()
+				.addInitializedCollection(this.persister, this.collection, this.key);
 		}
 	}
 

@@ -12,6 +12,7 @@ import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
+import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.type.CompositeType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,20 @@ import org.jspecify.annotations.Nullable;
 record HeldEntity(SessionImplementor session, Object entity, EntityEntry entry) {
 
 	boolean needsRefresh() {
-		return !this.entry.getPersister().isVersioned() && isStored();
+		return !this.entry.getPersister().isVersioned() && this.entry.getPersister().isMutable() && isStored();
+	}
+
+	/**
+	 * Returns whether the entity has a LOB, which PostgreSQL reads only in a transaction.
+	 */
+	boolean hasLob() {
+		return hasLob(this.entry.getPersister().getPropertyTypes());
+	}
+
+	private static boolean hasLob(Type[] types) {
+		return Stream.of(types)
+			.anyMatch((type) -> (type instanceof JdbcMapping column && column.getJdbcType().isLob())
+					|| (type instanceof CompositeType embedded && hasLob(embedded.getSubtypes())));
 	}
 
 	private boolean isStored() {

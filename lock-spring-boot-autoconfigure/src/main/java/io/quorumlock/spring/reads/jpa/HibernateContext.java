@@ -76,8 +76,18 @@ final class HibernateContext {
 			findings.outdated("an entity maps a collection as an array, which cannot be refreshed",
 					PersistenceContexts.READ_UNDER_LOCK + ", or map the collection as a List");
 		}
+		else if (collections.stream().anyMatch(HeldCollection::hasSetter)) {
+			findings.outdated("an entity maps a collection with property access, whose setter could discard elements",
+					PersistenceContexts.READ_UNDER_LOCK + ", or map the collection with field access");
+		}
+		else if (!this.session.isTransactionInProgress() && outdated.stream().anyMatch(HeldEntity::hasLob)) {
+			findings.outdated("an entity has a LOB, which is refreshed only in a transaction",
+					PersistenceContexts.READ_UNDER_LOCK + ", or make the method @Transactional");
+		}
 		else {
 			List<HeldEntity> deleted = reload(outdated, collections);
+			HeldCollection.allOf(this.session).forEach(HeldCollection::rehash);
+			collections.forEach((each) -> guardIfReplaced(each, findings));
 			if (isAnyReferredTo(deleted)) {
 				findings.outdated("an entity has been deleted, but another one, such as one with a @Version, still "
 						+ "refers to it", PersistenceContexts.READ_UNDER_LOCK);
@@ -85,6 +95,19 @@ final class HibernateContext {
 			else {
 				deleted.forEach((entity) -> detach(entity, collections, findings));
 			}
+		}
+	}
+
+	/**
+	 * Fails the commit if a change goes to a collection that Hibernate no longer saves.
+	 */
+	private void guardIfReplaced(HeldCollection former, SessionCache.Findings findings) {
+		if (this.context.getCollectionEntry(former.collection()) == null) {
+			findings.addCheck(() -> {
+				if (former.wasModified()) {
+					throw new ObjectOptimisticLockingFailureException(former.persister().getRole(), former.key());
+				}
+			});
 		}
 	}
 
