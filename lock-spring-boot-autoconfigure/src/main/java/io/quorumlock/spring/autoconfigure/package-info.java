@@ -1,7 +1,7 @@
 /**
  * Auto-configuration for distributed locks and leader election. Internal, except for
- * {@link LockConnectionDetails} and {@link LockCredentialsProvider}: may change in any
- * version.
+ * {@link LockAutoConfiguration}, {@link LockConnectionDetails} and
+ * {@link LockCredentialsProvider}: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure;
