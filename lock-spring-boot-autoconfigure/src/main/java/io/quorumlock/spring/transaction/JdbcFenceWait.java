@@ -8,7 +8,6 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
-import io.quorumlock.jdbc.store.Commits;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
 import org.slf4j.Logger;
@@ -51,8 +50,9 @@ final class JdbcFenceWait {
 	/** Warns of a long wait. This method uses another thread and another connection. */
 	void warn(Lease lease, DataSource dataSource) {
 		List<String> sessions = new ArrayList<>();
-		try (Connection spare = dataSource.getConnection()) {
-			Commits.around(spare, (other) -> sessions.addAll(FenceBlockers.during(this.connection, other)));
+		try {
+			TransactionFence.withConnection(dataSource,
+					(other) -> sessions.addAll(FenceBlockers.during(this.connection, other)));
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The database does not tell what a transaction waits for", ex);

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
@@ -58,12 +56,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 			}
 			catch (RuntimeException | Error ex) {
 				found.rollBack(transaction);
-				if (this.manager != null && transaction instanceof DefaultTransactionStatus status) {
-					new Refusal(ex).abort(this.manager, this, status);
-				}
-				else {
-					TransactionSynchronizationManager.registerSynchronization(new Refusal(ex));
-				}
+				new Refusal(ex).apply(this.manager, this, transaction);
 			}
 		}
 	}

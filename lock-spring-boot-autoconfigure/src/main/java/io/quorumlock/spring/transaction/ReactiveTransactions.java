@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.core.MethodClassKey;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.reactive.TransactionContext;
 
 /**
@@ -52,10 +51,7 @@ final class ReactiveTransactions {
 	 * Returns whether the method's writes are independent of the caller's transaction.
 	 */
 	private static boolean suspendsTransaction(MethodCall call) {
-		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
-		// A timeout with an unresolved placeholder would be refused
-		attributes.setEmbeddedValueResolver((value) -> "");
-		TransactionDefinition own = attributes.getTransactionAttribute(call.method(), call.targetClass());
+		TransactionDefinition own = DeclaredTransaction.of(call);
 		return own != null && (own.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
 				|| own.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
 	}

@@ -7,7 +7,6 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Lets {@link EarlierReads} refresh the caller's data once a transaction has begun. If
@@ -29,12 +28,7 @@ public record RefreshListener(EarlierReads reads,
 			this.reads.transactionBegun(transaction.isReadOnly());
 		}
 		catch (RuntimeException | Error ex) {
-			if (this.manager != null) {
-				new Refusal(ex).abort(this.manager, this, status);
-			}
-			else {
-				TransactionSynchronizationManager.registerSynchronization(new Refusal(ex));
-			}
+			new Refusal(ex).apply(this.manager, this, transaction);
 		}
 	}
 

@@ -1,9 +1,13 @@
 package io.quorumlock.spring.transaction;
 
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -16,6 +20,20 @@ public record Refusal(Throwable reason) implements TransactionSynchronization {
 	@Override
 	public void beforeCommit(boolean readOnly) {
 		ReflectionUtils.rethrowRuntimeException(this.reason);
+	}
+
+	/**
+	 * Aborts a transaction that has just begun. If its manager is not known, lets its
+	 * commit fail instead.
+	 */
+	void apply(@Nullable AbstractPlatformTransactionManager manager, TransactionExecutionListener caller,
+			TransactionExecution transaction) {
+		if (manager != null && transaction instanceof DefaultTransactionStatus status) {
+			abort(manager, caller, status);
+		}
+		else {
+			TransactionSynchronizationManager.registerSynchronization(this);
+		}
 	}
 
 	/**

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
 import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -43,7 +42,7 @@ final class RollbackWatch implements TransactionSynchronization {
 
 	/** Runs a locked call, and tells its exception whether it was rolled back. */
 	static @Nullable Object around(MethodCall call, AmbientTransaction.LockedCall work) throws Throwable {
-		if (CURRENT.get() != null || !LeaseScope.all().isEmpty()
+		if (CURRENT.get() != null || LeaseScope.depth() > 0
 				|| TransactionSynchronizationManager.isActualTransactionActive()) {
 			return work.run();
 		}
@@ -85,11 +84,8 @@ final class RollbackWatch implements TransactionSynchronization {
 
 	/** Spring names a transaction after its method, which may be overloaded. */
 	private boolean encloses(MethodCall call) {
-		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
-		// A timeout with an unresolved placeholder would be refused
-		attributes.setEmbeddedValueResolver((value) -> "");
 		return ClassUtils.getQualifiedMethodName(call.method(), call.targetClass()).equals(this.name)
-				&& attributes.getTransactionAttribute(call.method(), call.targetClass()) != null;
+				&& DeclaredTransaction.of(call) != null;
 	}
 
 	private static int boundDataSources() {

@@ -168,7 +168,7 @@ public final class TransactionFence {
 		});
 	}
 
-	private static void withConnection(DataSource dataSource, Work work) throws SQLException {
+	static void withConnection(DataSource dataSource, Work work) throws SQLException {
 		try (Connection connection = dataSource.getConnection()) {
 			Commits.around(connection, work);
 		}

@@ -140,13 +140,17 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 			return;
 		}
 		detach();
+		other.attach();
+	}
+
+	private void attach() {
 		PersistenceContext context = this.session.getPersistenceContextInternal();
-		other.collection.setCurrentSession(this.session);
-		if (other.collection.wasInitialized()) {
-			context.addInitializedCollection(this.persister, other.collection, this.key);
+		this.collection.setCurrentSession(this.session);
+		if (this.collection.wasInitialized()) {
+			context.addInitializedCollection(this.persister, this.collection, this.key);
 		}
 		else {
-			context.addUninitializedCollection(this.persister, other.collection, this.key);
+			context.addUninitializedCollection(this.persister, this.collection, this.key);
 		}
 	}
 
@@ -160,9 +164,7 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 			((Set<Object>) set).addAll(elements);
 			this.collection.clearDirty();
 			detach();
-			this.collection.setCurrentSession(this.session);
-			this.session.getPersistenceContextInternal()
-				.addInitializedCollection(this.persister, this.collection, this.key);
+			attach();
 		}
 	}
 
