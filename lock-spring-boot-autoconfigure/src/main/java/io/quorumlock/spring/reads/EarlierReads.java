@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
@@ -66,7 +67,7 @@ public final class EarlierReads {
 	 */
 	private final Set<String> unseen = ConcurrentHashMap.newKeySet();
 
-	private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates the guard for all threads.
@@ -234,9 +235,31 @@ public final class EarlierReads {
 
 		@Override
 		public void outdated(String reason, String remedy) {
-			if (!this.refreshed && EarlierReads.this.warned.add(List.of(this.name.get(), reason))) {
-				logger.warn("{} may work on data that was read before its lock, and lose updates, because {}. {}",
-						this.name.get(), reason, remedy);
+			if (!this.refreshed) {
+				warnOfOutdatedData(reason, remedy);
+			}
+		}
+
+		@Override
+		public void outdatedIf(BooleanSupplier condition, String reason, String remedy) {
+			if (!this.refreshed) {
+				addCheck(() -> {
+					if (condition.getAsBoolean()) {
+						warnOfOutdatedData(reason, remedy);
+					}
+				});
+			}
+		}
+
+		private void warnOfOutdatedData(String reason, String remedy) {
+			warn("may work on data that was read before its lock, and lose updates, because " + reason + ". " + remedy);
+		}
+
+		@Override
+		public void warn(String text) {
+			String message = this.name.get() + " " + text;
+			if (EarlierReads.this.warned.add(message)) {
+				logger.warn(message);
 			}
 		}
 

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.reads;
 
 import java.sql.Connection;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,19 @@ public interface SessionCache {
 		 * @param remedy a sentence without its full stop
 		 */
 		void outdated(String reason, String remedy);
+
+		/**
+		 * Reports an unwanted effect of the refresh itself.
+		 * @param text continues a sentence that begins with the name of the method
+		 */
+		void warn(String text);
+
+		/**
+		 * Reports that the cache was outdated if a condition holds when the locked call
+		 * commits.
+		 * @see #outdated
+		 */
+		void outdatedIf(BooleanSupplier condition, String reason, String remedy);
 
 		/** Adds a check that fails the commits of the locked call by throwing. */
 		void addCheck(Runnable check);

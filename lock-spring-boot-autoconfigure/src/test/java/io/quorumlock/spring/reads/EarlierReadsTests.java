@@ -5,15 +5,10 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
-import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.reads.Shop.Database;
 import io.quorumlock.spring.reads.Shop.Manual;
 import io.quorumlock.spring.reads.Shop.Product;
 import io.quorumlock.spring.reads.Shop.Review;
-import io.quorumlock.spring.reads.Shop.Service;
 import io.quorumlock.spring.reads.Shop.Shelf;
 import io.quorumlock.spring.reads.Shop.Supplier;
 import io.quorumlock.spring.transaction.RefreshListener;
@@ -21,8 +16,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,10 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -47,57 +40,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A caller reads entities, another holder of the lock changes them, and the caller then
- * calls a locked method. Each test runs in a persistence context like that of a web
- * request.
+ * calls a locked method.
  */
 @Tag("gate")
-class EarlierReadsTests {
-
-	private final JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
-
-	private final EntityManager entities = Database.FACTORY.createEntityManager();
-
-	private final Warnings warnings = new Warnings(EarlierReads.class);
-
-	private int expectedWarnings;
-
-	private ConfigurableApplicationContext application;
-
-	private Service service;
-
-	private TransactionTemplate transactions;
-
-	@BeforeEach
-	void openView() {
-		Stream.of("review", "manual", "product_tags", "product_boxes", "product", "supplier", "shelf")
-			.forEach((table) -> change("delete from " + table));
-		change("insert into supplier (id, version, debt) values (1, 0, 0)",
-				"insert into product (id, sold, width, supplier_id) values (1, 0, 10, 1), (2, 0, 10, null)",
-				"insert into review (id, stars, product_id) values (1, 1, 1), (2, 2, 1)",
-				"insert into product_tags (product_id, tags) values (1, 'new')",
-				"insert into product_boxes (product_id, boxes_key, width) values (1, 'small', 11)");
-		start();
-		TransactionSynchronizationManager.bindResource(Database.FACTORY, new EntityManagerHolder(this.entities));
-	}
-
-	private void start(String... properties) {
-		if (this.application != null) {
-			this.application.close();
-		}
-		this.application = Shop.start(properties);
-		this.service = this.application.getBean(Service.class);
-		this.transactions = new TransactionTemplate(this.application.getBean(JpaTransactionManager.class));
-	}
-
-	@AfterEach
-	void closeView() {
-		TransactionSynchronizationManager.unbindResource(Database.FACTORY);
-		this.entities.close();
-		this.application.close();
-		this.warnings.close();
-		assertThat(this.warnings.messages()).hasSize(this.expectedWarnings);
-		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
-	}
+class EarlierReadsTests extends OpenView {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -169,9 +115,10 @@ class EarlierReadsTests {
 			Product proxy = this.entities.getReference(Product.class, 1);
 			assertThat(proxy.sold()).isZero();
 			change("update product set sold = 5");
-			this.entities.unwrap(Session.class).setReadOnly(proxy, true);
 			Review review = this.entities.find(Review.class, 1, LockModeType.PESSIMISTIC_WRITE);
 			this.service.locked(() -> assertThat(proxy.sold()).isEqualTo(5));
+			this.entities.unwrap(Session.class).setReadOnly(proxy, true);
+			this.service.underOtherLock(this::nothing);
 			assertThat(product()).isSameAs(proxy).isSameAs(review.product);
 			assertThat(this.entities.unwrap(Session.class).isReadOnly(Hibernate.unproxy(proxy))).isTrue();
 			assertThat(this.entities.getLockMode(review)).isEqualTo(LockModeType.PESSIMISTIC_WRITE);
@@ -477,6 +424,7 @@ class EarlierReadsTests {
 	@CsvSource({ "review, false", "review, true", "manual, false", "manual, true" })
 	void failedRefreshFailsTheCallAndSavesNothing(String table, boolean inTransaction) {
 		Product product = loadedProduct();
+		this.service.locked(this::nothing);
 		change("alter table " + table + " rename to away");
 		try {
 			assertThatExceptionOfType(DataAccessException.class)
@@ -499,58 +447,13 @@ class EarlierReadsTests {
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
 	}
 
-	private void nothing() {
-	}
-
-	private void asCaller(boolean inTransaction, Runnable work) {
-		if (inTransaction) {
-			this.transactions.executeWithoutResult((status) -> work.run());
-		}
-		else {
-			work.run();
-		}
-	}
-
-	private void assertWarned(String method, String text) {
-		assertThat(this.warnings.messages()).hasSize(++this.expectedWarnings)
-			.last()
-			.asString()
-			.contains("Service." + method + "(", text);
-	}
-
-	private Product product() {
-		return this.entities.find(Product.class, 1);
-	}
-
-	private Product loadedProduct() {
-		Product product = product();
-		Stream.of(product.reviews, product.tags, product.boxes).forEach(Hibernate::initialize);
-		return product;
-	}
-
-	private static Review review(int id) {
-		Review review = new Review();
-		review.id = id;
-		return review;
-	}
-
-	/** Commits on another connection, as the previous holder of the lock does. */
-	private void change(String... statements) {
-		CompletableFuture.runAsync(() -> this.database.batchUpdate(statements)).join();
-	}
-
-	private int sold() {
-		return this.database.queryForObject("select sold from product where id = 1", Integer.class);
-	}
-
-	private List<String> column(String query) {
-		return this.database.queryForList(query, String.class);
-	}
-
-	private static List<String> statementsOf(Runnable work) {
-		Shop.statements.clear();
-		work.run();
-		return List.copyOf(Shop.statements);
+	@Test
+	void ownTransactionIsRefreshedWithinATransactionOfAnotherDatabase() {
+		product();
+		change("update product set sold = 5");
+		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+			.executeWithoutResult((status) -> this.service.inOwnTransaction(() -> product().sold++));
+		assertThat(sold()).isEqualTo(6);
 	}
 
 }

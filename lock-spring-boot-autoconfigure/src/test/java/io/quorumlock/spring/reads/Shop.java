@@ -24,16 +24,19 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OneToOne;
+import jakarta.persistence.OrderBy;
 import jakarta.persistence.OrderColumn;
 import jakarta.persistence.PostUpdate;
 import jakarta.persistence.Version;
 import org.hibernate.annotations.BatchSize;
 import org.hibernate.annotations.Fetch;
 import org.hibernate.annotations.FetchMode;
+import org.hibernate.annotations.Immutable;
 import org.hibernate.annotations.SQLRestriction;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
 
@@ -44,6 +47,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -92,7 +96,8 @@ class Shop {
 			factory.setDataSource(SOURCE);
 			factory.setJpaVendorAdapter(hibernate);
 			factory.setManagedTypes(PersistenceManagedTypes.of(Stream
-				.of(Product.class, Review.class, Supplier.class, Manual.class, Shelf.class, Basket.class, Photo.class)
+				.of(Product.class, Review.class, Supplier.class, Manual.class, Shelf.class, Basket.class, Photo.class,
+						Chart.class, Song.class, Total.class, FixedTotal.class)
 				.map(Class::getName)
 				.toArray(String[]::new)));
 			factory.getJpaPropertyMap()
@@ -101,6 +106,7 @@ class Shop {
 					return sql;
 				});
 			factory.afterPropertiesSet();
+			new JdbcTemplate(SOURCE).batchUpdate("drop table total", "drop table fixed_total");
 			return factory.getObject();
 		}
 
@@ -220,6 +226,61 @@ class Shop {
 
 		@OneToMany(mappedBy = "supplier", cascade = CascadeType.ALL)
 		List<Product> products = new ArrayList<>();
+
+	}
+
+	@Entity(name = "chart")
+	static class Chart {
+
+		@Id
+		int id;
+
+		@OneToMany
+		@JoinColumn(name = "chart_id")
+		@OrderBy("place")
+		Set<Song> songs;
+
+		@ElementCollection
+		List<Size> posters;
+
+	}
+
+	/** An entity whose hash code changes with its state. */
+	@Entity(name = "song")
+	static class Song {
+
+		@Id
+		int id;
+
+		int place;
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Song song && song.place == this.place;
+		}
+
+		@Override
+		public int hashCode() {
+			return this.place;
+		}
+
+	}
+
+	/** The result of a native query, which has no table. */
+	@Entity(name = "total")
+	static class Total {
+
+		@Id
+		int id;
+
+	}
+
+	@Entity(name = "fixed_total")
+	@Immutable
+	static class FixedTotal {
+
+		@Id
+		int id;
 
 	}
 

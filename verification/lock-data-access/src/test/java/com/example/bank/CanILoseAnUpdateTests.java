@@ -19,6 +19,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
+import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +102,20 @@ class CanILoseAnUpdateTests {
 	void withoutTheRefreshHalfOfTheUpdatesAreLost() throws Exception {
 		start(PostgresDatabase.create().url(), "lock.refresh-entities=false");
 		assertThat(outcome(new Way("Spring Data JPA", false, true, true))).isEqualTo(ROUNDS + " updates are lost");
+	}
+
+	@Test
+	@Tag("slow")
+	void entityWithoutATableDoesNotEndTheTransactionOnPostgreSql() {
+		start(PostgresDatabase.create().url());
+		ConfigurableApplicationContext bank = this.instances.get(0);
+		bank.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+			this.database.update("update account set balance = 10");
+			bank.getBean(EntityManager.class).createNativeQuery("select 1 as id", Total.class).getResultList();
+			bank.getBean(Deposits.class).add(1, bank.getBean("JPA", Access.class));
+		});
+		assertThat(this.database.queryForObject("select balance from account", Integer.class)).isEqualTo(11);
+		assertThat(this.log.getAll()).contains("Total cannot be read by its ID");
 	}
 
 	private void start(String url, String... properties) {

@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.List;
 
+import io.quorumlock.spring.reads.SessionCache;
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
 import org.hibernate.bytecode.enhance.spi.interceptor.LazyAttributeLoadingInterceptor;
@@ -40,9 +41,15 @@ final class EntityReload {
 
 	private final List<HeldCollection> collections;
 
-	EntityReload(SessionImplementor session, HeldEntity held, List<HeldCollection> collections) {
-		this.session = session;
-		this.context = session.getPersistenceContextInternal();
+	private final SessionCache.Findings findings;
+
+	private final CommitChecks checks;
+
+	EntityReload(HeldEntity held, List<HeldCollection> collections, SessionCache.Findings findings) {
+		this.session = held.session();
+		this.findings = findings;
+		this.checks = new CommitChecks(this.session, findings);
+		this.context = this.session.getPersistenceContextInternal();
 		this.held = held;
 		this.persister = held.entry().getPersister();
 		this.collections = collections;
@@ -58,14 +65,32 @@ final class EntityReload {
 		this.context.getBatchFetchQueue().removeSubselect(this.held.entry().getEntityKey());
 		List<HeldCollection> current = this.collections.stream().map(HeldCollection::current).toList();
 		if (!load(current)) {
-			return false;
+			return wasAlreadyHidden();
 		}
 		keepWhatTheCallerHas(before);
+		for (int i = 0; i < current.size(); i++) {
+			if (current.get(i).collection() != this.collections.get(i).collection()) {
+				this.checks.replaced(this.collections.get(i), current.get(i));
+			}
+		}
 		// A flush would delete the rows of a collection that no entity refers to
 		current.stream()
 			.filter((each) -> this.held.associations().noneMatch((value) -> value == each.collection()))
 			.forEach(HeldCollection::detach);
 		return true;
+	}
+
+	/**
+	 * A hidden row that has changed counts as deleted. If it is unchanged, the caller has
+	 * probably hidden it itself, or has found it with a native query.
+	 */
+	private boolean wasAlreadyHidden() {
+		boolean unchanged = this.held.matchesItsRow();
+		if (unchanged) {
+			this.findings.outdated("a restriction hides the row of a " + this.persister.getEntityName(),
+					PersistenceContexts.READ_UNDER_LOCK);
+		}
+		return unchanged;
 	}
 
 	private boolean load(List<HeldCollection> current) {
@@ -114,10 +139,23 @@ final class EntityReload {
 			if (before[i] == after[i] || !HeldEntity.isFetched(before[i]) || !HeldEntity.isFetched(after[i])) {
 				continue;
 			}
-			if (types[i].isEntityType() && Hibernate.isInitialized(before[i])) {
+			boolean same = types[i].isSame(HeldEntity.target(before[i]), HeldEntity.target(after[i]));
+			if (!same && this.held.entry().isReadOnly() && !HeldEntity.hasCollection(types[i])) {
+				// Without a loaded state, nothing tells whether the caller made the
+				// change
+				this.persister.setValue(entity, i, before[i]);
+				this.findings.outdated("a read-only " + this.persister.getEntityName() + " differs from its row",
+						PersistenceContexts.READ_UNDER_LOCK + ", or do not load them as read-only");
+			}
+			else if (types[i].isEntityType() && Hibernate.isInitialized(before[i])) {
 				Hibernate.initialize(after[i]);
 			}
-			else if (types[i].isMutable() && types[i].isSame(before[i], after[i])) {
+			else if (!same) {
+				this.checks.replaced(types[i], before[i],
+						this.persister.getEntityName() + "." + this.persister.getPropertyNames()[i],
+						this.held.entry().getId());
+			}
+			else if (types[i].isMutable()) {
 				this.persister.setValue(entity, i, before[i]);
 			}
 		}

@@ -7,13 +7,15 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionKey;
+import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.engine.spi.TypedValue;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.type.CollectionType;
 import org.hibernate.type.Type;
@@ -50,6 +52,12 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 
 	boolean belongsTo(Object entity) {
 		return this.collection.getOwner() == entity;
+	}
+
+	/** Returns whether this is a loaded {@code mappedBy} collection. */
+	boolean isLoadedInverse() {
+		return this.persister.isInverse() && !isArray() && this.collection.wasInitialized()
+				&& this.collection.getOwner() != null;
 	}
 
 	boolean isArray() {
@@ -97,33 +105,68 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 		finally {
 			current.replaceBy(this);
 		}
-		return hasSameElements(elements) ? this : current;
+		return hasSameElements(current) ? this : current;
 	}
 
-	private boolean hasSameElements(Object other) {
-		if (this.collection instanceof Map<?, ?> before && other instanceof Map<?, ?> after) {
+	private boolean hasSameElements(HeldCollection other) {
+		if (this.collection instanceof Map<?, ?> before && other.collection instanceof Map<?, ?> after) {
 			return before.size() == after.size()
 					&& before.entrySet().stream().allMatch((each) -> isSame(each.getValue(), after.get(each.getKey())));
 		}
-		Object[] before = ((Collection<?>) this.collection).toArray();
-		Object[] after = ((Collection<?>) other).toArray();
+		List<Object> before = elements();
+		List<Object> after = other.elements();
+		if (before.size() != after.size()) {
+			return false;
+		}
 		boolean ordered = this.persister.hasIndex() || this.persister.hasOrdering()
 				|| this.persister.hasManyToManyOrdering();
-		if (!ordered && !elementType().isComponentType()) {
-			Map<Object, Integer> surplus = elementType().isEntityType() ? new IdentityHashMap<>() : new HashMap<>();
-			Stream.of(before).forEach((each) -> surplus.merge(HeldEntity.target(each), 1, Integer::sum));
-			Stream.of(after).forEach((each) -> surplus.merge(HeldEntity.target(each), -1, Integer::sum));
-			return surplus.values().stream().allMatch((count) -> count == 0);
+		return IntStream.range(0, before.size()).allMatch((i) -> isSame(before.get(i), after.get(i)))
+				|| (!ordered && without(other).isEmpty());
+	}
+
+	/** Returns a copy of the elements, or of the values of a map. */
+	List<Object> elements() {
+		return new ArrayList<>(
+				(this.collection instanceof Map<?, ?> map) ? map.values() : (Collection<?>) this.collection);
+	}
+
+	/** Returns the elements that another collection lacks. */
+	List<Object> without(HeldCollection other) {
+		return other.lacking(elements());
+	}
+
+	/** Returns whether none of these elements has been removed or deleted. */
+	boolean stillHas(List<Object> elements) {
+		return lacking(elements).isEmpty() && elements.stream().noneMatch(this::isDeleted);
+	}
+
+	private boolean isDeleted(@Nullable Object element) {
+		EntityEntry entry = (element != null && elementType().isEntityType())
+				? this.session.getPersistenceContextInternal().getEntry(HeldEntity.target(element)) : null;
+		return entry != null && entry.getStatus().isDeletedOrGone();
+	}
+
+	/** Compares as Hibernate does, because the elements may have no equals method. */
+	private List<Object> lacking(List<Object> wanted) {
+		Type type = elementType();
+		Function<Object, @Nullable Object> identity = type.isEntityType() ? HeldEntity::target
+				: (each) -> new TypedValue(type, each);
+		Map<Object, Integer> available = type.isEntityType() ? new IdentityHashMap<>() : new HashMap<>();
+		elements().forEach((each) -> available.merge(identity.apply(each), 1, Integer::sum));
+		List<Object> lacking = new ArrayList<>();
+		for (Object each : wanted) {
+			if (available.merge(identity.apply(each), -1, Integer::sum) < 0) {
+				lacking.add(each);
+			}
 		}
-		return before.length == after.length
-				&& IntStream.range(0, before.length).allMatch((i) -> isSame(before[i], after[i]));
+		return lacking;
 	}
 
 	private boolean isSame(@Nullable Object before, @Nullable Object after) {
 		return elementType().isSame(HeldEntity.target(before), HeldEntity.target(after));
 	}
 
-	private Type elementType() {
+	Type elementType() {
 		return type().getElementType(this.persister.getFactory());
 	}
 

@@ -3,16 +3,19 @@ package io.quorumlock.spring.reads.jpa;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.hibernate.Hibernate;
+import org.hibernate.LockMode;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.CompositeType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +38,15 @@ record HeldEntity(SessionImplementor session, Object entity, EntityEntry entry) 
 		return hasLob(this.entry.getPersister().getPropertyTypes());
 	}
 
-	private static boolean hasLob(Type[] types) {
+	static boolean hasLob(Type... types) {
 		return Stream.of(types)
 			.anyMatch((type) -> (type instanceof JdbcMapping column && column.getJdbcType().isLob())
 					|| (type instanceof CompositeType embedded && hasLob(embedded.getSubtypes())));
+	}
+
+	static boolean hasCollection(Type type) {
+		return type.isCollectionType() || (type instanceof CompositeType embedded
+				&& Stream.of(embedded.getSubtypes()).anyMatch(HeldEntity::hasCollection));
 	}
 
 	private boolean isStored() {
@@ -66,6 +74,27 @@ record HeldEntity(SessionImplementor session, Object entity, EntityEntry entry) 
 			}
 		}
 		return this.entry.getPersister().findDirty(current, loaded, this.entity, this.session) != null;
+	}
+
+	/** Returns whether the transaction fails unless the row still had this version. */
+	boolean checksVersion(Object version) {
+		return !Objects.equals(version, this.entry.getVersion()) || !isStored()
+				|| this.entry.getLockMode().greaterThan(LockMode.READ) || hasPendingChange();
+	}
+
+	/**
+	 * Returns whether the row exists as the session knows it. This query ignores
+	 * restrictions such as {@code @SQLRestriction}, and does not read embedded objects.
+	 */
+	boolean matchesItsRow() {
+		EntityPersister persister = this.entry.getPersister();
+		Object[] row = persister.getDatabaseSnapshot(this.entry.getId(), this.session);
+		if (row == null) {
+			return false;
+		}
+		int[] modified = persister.findModified(row, values(), this.entity, this.session);
+		return modified == null
+				|| IntStream.of(modified).allMatch((i) -> persister.getPropertyTypes()[i].isComponentType());
 	}
 
 	Object[] values() {

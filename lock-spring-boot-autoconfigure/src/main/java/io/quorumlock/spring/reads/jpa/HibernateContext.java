@@ -16,7 +16,6 @@ import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.orm.ObjectOptimisticLockingFailureException;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 
 /**
@@ -28,6 +27,11 @@ final class HibernateContext {
 
 	/** The most entities to refresh. Each costs a statement while the lock is held. */
 	static final int LIMIT = 100;
+
+	private static final int MANY_RELOADS = 1000;
+
+	/** The property in which a session counts its reloads. */
+	private static final String RELOADS = "io.quorumlock.reloads";
 
 	private final SessionImplementor session;
 
@@ -52,7 +56,10 @@ final class HibernateContext {
 		return connection.isPhysicallyConnected() ? connection.getPhysicalConnection() : null;
 	}
 
-	void refresh(SessionCache.Findings findings) {
+	void refresh(ReadableTypes types, SessionCache.Findings findings) {
+		CommitChecks checks = new CommitChecks(this.session, findings);
+		List<HeldCollection> collections = HeldCollection.allOf(this.session);
+		collections.stream().filter(HeldCollection::isLoadedInverse).limit(LIMIT).forEach(checks::ofVersionedOwner);
 		List<HeldEntity> outdated = entities().filter(HeldEntity::needsRefresh).limit(LIMIT + 1L).toList();
 		if (outdated.isEmpty()) {
 			return;
@@ -62,7 +69,6 @@ final class HibernateContext {
 					PersistenceContexts.READ_UNDER_LOCK + ", or give them a @Version");
 			return;
 		}
-		List<HeldCollection> collections = HeldCollection.allOf(this.session);
 		if (this.context.isFlushing() || this.context.getCascadeLevel() > 0 || !this.context.isLoadFinished()) {
 			findings.outdated("it is called while Hibernate loads or saves entities",
 					"Call it from a service instead of an entity listener");
@@ -85,29 +91,29 @@ final class HibernateContext {
 					PersistenceContexts.READ_UNDER_LOCK + ", or make the method @Transactional");
 		}
 		else {
-			List<HeldEntity> deleted = reload(outdated, collections);
+			count(outdated.size(), findings);
+			List<HeldEntity> deleted = reload(outdated, collections, types, findings);
 			HeldCollection.allOf(this.session).forEach(HeldCollection::rehash);
-			collections.forEach((each) -> guardIfReplaced(each, findings));
 			if (isAnyReferredTo(deleted)) {
 				findings.outdated("an entity has been deleted, but another one, such as one with a @Version, still "
 						+ "refers to it", PersistenceContexts.READ_UNDER_LOCK);
 			}
 			else {
-				deleted.forEach((entity) -> detach(entity, collections, findings));
+				deleted.forEach((entity) -> detach(entity, collections, checks));
 			}
 		}
 	}
 
 	/**
-	 * Fails the commit if a change goes to a collection that Hibernate no longer saves.
+	 * Warns of a loop over entities, whose cost grows with the square of their number.
 	 */
-	private void guardIfReplaced(HeldCollection former, SessionCache.Findings findings) {
-		if (this.context.getCollectionEntry(former.collection()) == null) {
-			findings.addCheck(() -> {
-				if (former.wasModified()) {
-					throw new ObjectOptimisticLockingFailureException(former.persister().getRole(), former.key());
-				}
-			});
+	private void count(int entities, SessionCache.Findings findings) {
+		long total = entities + ((this.session.getProperties().get(RELOADS) instanceof Long before) ? before : 0);
+		this.session.setProperty(RELOADS, total);
+		if (total > MANY_RELOADS) {
+			findings.warn("is slow, because locks have refreshed the entities of its caller's persistence context more "
+					+ "than " + MANY_RELOADS + " times. In a loop, pass IDs and clear the EntityManager after each "
+					+ "call, or lock all keys in one call around the loop");
 		}
 	}
 
@@ -118,11 +124,16 @@ final class HibernateContext {
 	}
 
 	/** Returns the entities whose rows no longer exist. */
-	private List<HeldEntity> reload(List<HeldEntity> entities, List<HeldCollection> collections) {
+	private List<HeldEntity> reload(List<HeldEntity> entities, List<HeldCollection> collections, ReadableTypes types,
+			SessionCache.Findings findings) {
 		List<HeldEntity> deleted = new ArrayList<>();
 		try {
 			for (HeldEntity entity : entities) {
-				if (!new EntityReload(this.session, entity, entity.own(collections)).run()) {
+				if (!types.includes(entity)) {
+					findings.outdated("a " + entity.entry().getEntityName() + " cannot be read by its ID",
+							"If the entity only maps the result of a query, mark it as @Immutable");
+				}
+				else if (!new EntityReload(entity, entity.own(collections), findings).run()) {
 					deleted.add(entity);
 				}
 			}
@@ -152,17 +163,11 @@ final class HibernateContext {
 	 * Removes a deleted entity from the session, so that the method does not find it.
 	 * {@code Session.detach} would cascade to entities that still exist.
 	 */
-	private void detach(HeldEntity deleted, List<HeldCollection> collections, SessionCache.Findings findings) {
+	private void detach(HeldEntity deleted, List<HeldCollection> collections, CommitChecks checks) {
 		List<HeldCollection> own = deleted.own(collections);
 		own.forEach(HeldCollection::detach);
 		deleted.detach();
-		// Hibernate fails an update of a deleted row, but ignores a detached entity
-		findings.addCheck(() -> {
-			if (deleted.hasPendingChange() || own.stream().anyMatch(HeldCollection::wasModified)) {
-				throw new ObjectOptimisticLockingFailureException(deleted.entry().getEntityName(),
-						deleted.entry().getId());
-			}
-		});
+		checks.deleted(deleted, own);
 	}
 
 }

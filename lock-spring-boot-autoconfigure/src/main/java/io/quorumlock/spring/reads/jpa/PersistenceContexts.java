@@ -22,6 +22,8 @@ public final class PersistenceContexts implements SessionCache {
 	private static final boolean HIBERNATE_SUPPORTED = ClassUtils.isPresent("org.hibernate.Version",
 			PersistenceContexts.class.getClassLoader()) && isSupported(Version.getVersionString());
 
+	private final ReadableTypes types = new ReadableTypes();
+
 	/**
 	 * Returns whether a version of Hibernate is known to have the SPI that a refresh
 	 * uses. A repackaged Hibernate may not know its version, and is then taken for a
@@ -43,7 +45,7 @@ public final class PersistenceContexts implements SessionCache {
 		EntityManager manager = manager(resource);
 		HibernateContext context = hibernate(manager);
 		if (context != null) {
-			context.refresh(findings);
+			context.refresh(this.types, findings);
 		}
 		else if (manager != null) {
 			findings.outdated("only the persistence contexts of Hibernate 6.6 and 7 can be refreshed",

@@ -1,0 +1,77 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+import org.hibernate.Session;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.exception.SQLGrammarException;
+import org.hibernate.persister.entity.EntityPersister;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows which types of entities can be read by their ID. An entity that only maps the
+ * result of a native query may have no table, or columns that its table lacks.
+ * <p>
+ * The only way to find out is to try. On PostgreSQL, a failed statement ends the
+ * transaction, and Hibernate 7 marks it for rollback. So each type is tried once, behind
+ * a savepoint and in a session of its own. Thread-safe.
+ */
+final class ReadableTypes {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReadableTypes.class);
+
+	private final Map<EntityPersister, Boolean> readable = Collections.synchronizedMap(new WeakHashMap<>());
+
+	/** Returns {@code false} if the database has no table from which to reload. */
+	boolean includes(HeldEntity entity) {
+		EntityPersister type = entity.entry().getPersister();
+		Boolean known = this.readable.get(type);
+		if (known == null) {
+			known = entity.session().doReturningWork((connection) -> tryBehindSavepoint(entity, connection));
+			this.readable.put(type, known);
+		}
+		return known;
+	}
+
+	private static boolean tryBehindSavepoint(HeldEntity entity, Connection connection) throws SQLException {
+		if (connection.getAutoCommit()) {
+			return tryToRead(entity, connection);
+		}
+		Savepoint start;
+		try {
+			start = connection.setSavepoint();
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not set a savepoint, which is usual in a JTA transaction", ex);
+			return true;
+		}
+		boolean success = tryToRead(entity, connection);
+		connection.rollback(start);
+		return success;
+	}
+
+	private static boolean tryToRead(HeldEntity entity, Connection connection) {
+		Session callers = entity.session();
+		try (Session own = callers.getSessionFactory()
+			.withOptions()
+			.connection(connection)
+			.autoJoinTransactions(false)
+			.tenantIdentifier(callers.getTenantIdentifierValue())
+			.openSession()) {
+			entity.entry().getPersister().getDatabaseSnapshot(entity.entry().getId(), (SessionImplementor) own);
+			return true;
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Could not read a {} by its ID", entity.entry().getEntityName(), ex);
+			// If another kind of failure lasts, the refresh reports it
+			return !(ex instanceof SQLGrammarException);
+		}
+	}
+
+}
