@@ -27,6 +27,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.util.ClassUtils;
 
 /**
  * Warns of annotated methods in child and parent contexts that do not get what they ask
@@ -39,6 +40,8 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 
 	/** The name of this bean, which each context with the library's advice has. */
 	static final String NAME = "lockContextHierarchyCheck";
+
+	private static final String MANAGER = "org.springframework.transaction.PlatformTransactionManager";
 
 	private static final Logger logger = LoggerFactory.getLogger(ContextHierarchyCheck.class);
 
@@ -58,6 +61,9 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 		}
 		for (ApplicationContext ancestor = parent; ancestor != null; ancestor = ancestor.getParent()) {
 			check(ancestor);
+			if (ancestor instanceof ConfigurableApplicationContext configurable && configurable.isActive()) {
+				checkTransactions(configurable.getBeanFactory());
+			}
 		}
 	}
 
@@ -78,13 +84,34 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 		try {
 			for (Method method : AnnotatedMethods.of(type, annotationType)) {
 				String warning = warning(beans, bean, new LeasedMethod(annotationType, type, method));
-				if (warning != null && this.logged.add(warning)) {
-					logger.warn(warning);
+				if (warning != null) {
+					warn(warning);
+				}
+				else {
+					checkTransactions(beans);
 				}
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
 			logger.debug("Cannot read the methods of {}, so they are not checked", type, ex);
+		}
+	}
+
+	/** The library listens only to the transaction managers of its own contexts. */
+	private void checkTransactions(ConfigurableListableBeanFactory beans) {
+		ClassLoader loader = beans.getBeanClassLoader();
+		if (!beans.containsLocalBean(NAME) && ClassUtils.isPresent(MANAGER, loader)) {
+			for (String bean : beans.getBeanNamesForType(ClassUtils.resolveClassName(MANAGER, loader), true, false)) {
+				warn("The transactions of bean '" + bean + "' are not fenced, and can commit after their lock is lost, "
+						+ "because the library is not configured in the application context of that bean. Move the "
+						+ "transaction manager to the context that has the auto-configuration");
+			}
+		}
+	}
+
+	private void warn(String warning) {
+		if (this.logged.add(warning)) {
+			logger.warn(warning);
 		}
 	}
 

@@ -35,6 +35,8 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final ReactiveTransactions reactive = new ReactiveTransactions();
 
+	private final MissingFence missingFence = new MissingFence();
+
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
 			Supplier<@Nullable FurtherFence> furtherFence, @Nullable EarlierReads reads) {
@@ -42,6 +44,11 @@ public final class SpringTransaction implements AmbientTransaction {
 		this.fence = fence;
 		this.furtherFence = furtherFence;
 		this.reads = reads;
+	}
+
+	/** Returns the check for an application without a fence. */
+	public MissingFence missingFence() {
+		return this.missingFence;
 	}
 
 	@Override
@@ -104,6 +111,7 @@ public final class SpringTransaction implements AmbientTransaction {
 		if (found != null) {
 			found.join(lease.lease());
 		}
+		this.missingFence.check(lease.lease());
 		FurtherFence further = this.furtherFence.get();
 		if (further != null) {
 			further.join(lease.lease());

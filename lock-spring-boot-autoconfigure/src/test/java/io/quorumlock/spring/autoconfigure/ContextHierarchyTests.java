@@ -33,8 +33,11 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -126,6 +129,23 @@ class ContextHierarchyTests {
 	}
 
 	@Test
+	void transactionManagerOfAChildIsReportedIfOnlyItsLocksWork() {
+		plain(parent, OwnManager.class).close();
+		plain(parent, Imported.class, OwnManager.class, Payments.class).close();
+		assertThat(this.warnings.messages()).isEmpty();
+		plain(parent, Aspects.class, OwnManager.class, Payments.class).close();
+		assertThat(this.warnings.messages()).singleElement().asString().contains("'ledger' are not fenced");
+	}
+
+	@Test
+	void transactionManagerOfAParentWithoutAutoConfigurationIsReported() {
+		try (var root = new AnnotationConfigApplicationContext(OwnManager.class)) {
+			application(root, Imported.class).close();
+		}
+		assertThat(this.warnings.messages()).singleElement().asString().contains("'ledger' are not fenced");
+	}
+
+	@Test
 	void runOnGrantOfAChildIsReported() {
 		application(parent, Imported.class, WarmUp.class).close();
 		assertThat(this.warnings.messages()).singleElement().asString().contains("WarmUp.load()", "is not told");
@@ -186,6 +206,15 @@ class ContextHierarchyTests {
 
 	@EnableTransactionManagement
 	static class Transactions {
+
+	}
+
+	static class OwnManager {
+
+		@Bean
+		JdbcTransactionManager ledger() {
+			return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+		}
 
 	}
 

@@ -6,6 +6,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.node.LockUsage;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.method.LeasedMethod;
+import io.quorumlock.spring.transaction.SpringTransaction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,12 +46,19 @@ public final class MissingFenceAutoConfiguration {
 		Boolean wanted = properties.fenceTransactions();
 		boolean hasDataSource = !new DataSourceBeans(beans).isEmpty();
 		if (wanted == null) {
-			boolean isReported = !LockUsage.isReplacedByTest(beans) && has(beans, ANY) && reportMethods(beans);
-			if (!isReported && hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
+			boolean hasTransactions = !LockUsage.isReplacedByTest(beans) && has(beans, ANY);
+			if (hasTransactions && reportMethods(beans)) {
+				return;
+			}
+			if (hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
 					&& has(beans, DatabaseNode.class)) {
 				logger.warn("Transactions under a lock are not fenced, because 'lock.jdbc.url' may name another "
 						+ "database than the DataSource does. Set 'lock.fence-transactions' to true to fence them, or "
 						+ "to false to accept that");
+			}
+			else if (hasTransactions && (hasDataSource || has(beans, MONGODB))
+					&& !beans.containsBean("lockTransactionFence")) {
+				beans.getBeanProvider(SpringTransaction.class).ifUnique((found) -> found.missingFence().watch(beans));
 			}
 		}
 		else if (wanted && !hasDataSource && !has(beans, MONGODB)) {

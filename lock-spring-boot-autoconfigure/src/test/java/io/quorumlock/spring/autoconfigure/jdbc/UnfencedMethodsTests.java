@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
 import java.util.List;
+import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
@@ -9,9 +10,12 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.transaction.MissingFence;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -23,24 +27,27 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.MongoTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the warning at startup of transactional methods that are not fenced. */
+/** Tests the warnings of transactions that are not fenced. */
 class UnfencedMethodsTests {
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+	private final ApplicationContextRunner empty = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(JdbcLockAutoConfiguration.class, RedisLockAutoConfiguration.class,
 				TransactionFenceAutoConfiguration.class, MissingFenceAutoConfiguration.class,
 				LockAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop")
 		.withPropertyValues(Patience.properties())
-		.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:unfenced"))
-		.withBean(Accounts.class);
+		.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:unfenced;DB_CLOSE_DELAY=-1"));
+
+	private final ApplicationContextRunner runner = this.empty.withBean(Accounts.class);
 
 	@Test
 	void databaseOfTheLocksNeedsNoWarning() {
@@ -59,6 +66,32 @@ class UnfencedMethodsTests {
 				.doesNotContain("balance()", "announce()", "export()");
 			assertThat(warnings(cached.withPropertyValues("lock.fence-transactions=false"))).isEmpty();
 			assertThat(warnings(cached.withPropertyValues("lock.fence-transactions=true"))).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, lock.enabled=true, 1", "false, lock.enabled=true, 1", "true, lock.fence-transactions=false, 0",
+			"true, lock.fence-transactions=true, 0" })
+	void transactionOfAnotherBeanIsReportedWhenItRuns(boolean lockFirst, String property, int expected) {
+		try (RedisServer redis = RedisServer.shared(); Warnings warnings = new Warnings(MissingFence.class)) {
+			this.empty.withBean(Facade.class)
+				.withPropertyValues("lock.nodes=redis://127.0.0.1:" + redis.port(), "lock.restart-guard=0", property)
+				.run((context) -> {
+					Facade facade = context.getBean(Facade.class);
+					var transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+					transactions.setName("Orders.save");
+					Runnable call = lockFirst ? () -> facade.locked(() -> transactions.execute((status) -> 1))
+							: () -> transactions.execute((status) -> facade.locked(() -> 1));
+					transactions.execute((status) -> 1);
+					transactions.setReadOnly(true);
+					call.run();
+					assertThat(warnings.messages()).isEmpty();
+					transactions.setReadOnly(false);
+					call.run();
+					call.run();
+				});
+			assertThat(warnings.messages()).hasSize(expected)
+				.allMatch((message) -> message.contains("Orders.save under lock 'order' is not fenced"));
 		}
 	}
 
@@ -110,6 +143,15 @@ class UnfencedMethodsTests {
 		@Transactional(propagation = Propagation.NOT_SUPPORTED)
 		@DistributedLock("account")
 		public void announce() {
+		}
+
+	}
+
+	static class Facade {
+
+		@DistributedLock(name = "order", waitTime = "10m")
+		public int locked(IntSupplier work) {
+			return work.getAsInt();
 		}
 
 	}
