@@ -233,10 +233,12 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 
 	/**
 	 * Returns the first scheduled time for which no run has begun. A time whose run was
-	 * cut short has its own entry in the history, and does not count as skipped.
+	 * cut short has its own entry in the history, and does not count as skipped. After a
+	 * loss of data, the history can also know a later run than the saved last run.
 	 */
 	private @Nullable Instant firstWithoutRun(Schedule schedule, Instant next) {
-		HistoryEntry begun = unfinished();
+		HistoryEntry latest = this.view.latestRun();
+		HistoryEntry begun = (latest != null && !latest.dueAt().isBefore(next)) ? latest : unfinished();
 		return (begun != null && !begun.dueAt().isBefore(next.minus(schedule.tolerance()))) ? schedule.following(begun)
 				: next;
 	}

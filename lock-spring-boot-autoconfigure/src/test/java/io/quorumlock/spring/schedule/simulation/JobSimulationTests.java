@@ -49,6 +49,7 @@ class JobSimulationTests {
 			1798372050113, the store loses a round that a fast clock has opened early
 			1798372050126, an instance dies while it opens a first round that is late
 			1798372050170, an operator repeats a run that was cut short long ago
+			1798400228162, an operator repeats a run whose saved time the store has lost
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
