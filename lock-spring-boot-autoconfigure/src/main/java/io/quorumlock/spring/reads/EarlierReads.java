@@ -276,7 +276,17 @@ public final class EarlierReads {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			this.checks.forEach(Runnable::run);
+			if (readOnly) {
+				return;
+			}
+			try {
+				this.checks.forEach(Runnable::run);
+			}
+			catch (RuntimeException ex) {
+				// The method may read the data again, and retry in another transaction
+				this.checks.clear();
+				throw ex;
+			}
 		}
 
 	}

@@ -434,6 +434,7 @@ class EarlierReadsTests extends OpenView {
 			change("alter table away rename to " + table);
 		}
 		assertThat(product.sold).as("the method has not run").isZero();
+		assertWarned("locked", "has failed while its lock refreshed");
 		this.service.locked(this::nothing);
 		assertThat(sold()).isZero();
 		assertThat(column("select tags from product_tags")).hasSize(1);

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.reads;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -148,6 +149,8 @@ class Shop {
 
 		int sold;
 
+		Instant soldAt;
+
 		@Embedded
 		Size size;
 
@@ -186,6 +189,8 @@ class Shop {
 	static class Size {
 
 		int width;
+
+		Instant measuredAt;
 
 	}
 

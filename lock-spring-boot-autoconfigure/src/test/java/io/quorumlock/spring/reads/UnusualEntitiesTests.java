@@ -1,6 +1,9 @@
 package io.quorumlock.spring.reads;
 
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -13,16 +16,20 @@ import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.dao.OptimisticLockingFailureException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests the entities and collections for which a plain reload would do harm. */
 @Tag("gate")
 class UnusualEntitiesTests extends OpenView {
+
+	private static final Instant FINER_THAN_ITS_COLUMN = Instant.ofEpochSecond(1, 123_456_789);
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -39,6 +46,62 @@ class UnusualEntitiesTests extends OpenView {
 	}
 
 	@Test
+	void tableThatWasMissingOnceIsRefreshedLater() {
+		Review review = this.entities.find(Review.class, 1);
+		change("update review set stars = 5", "alter table review rename to away");
+		try {
+			this.service.locked(this::nothing);
+		}
+		finally {
+			change("alter table away rename to review");
+		}
+		assertWarned("locked", "Review cannot be read");
+		this.service.locked(() -> assertThat(review.stars).isEqualTo(5));
+	}
+
+	@Test
+	void timeThatTheDatabaseHasRoundedIsNoChange() {
+		List<Shop.Size> sizes = List.of(product().size, product().boxes.get("small"));
+		asCaller(true, () -> sizes.forEach((size) -> size.measuredAt = FINER_THAN_ITS_COLUMN));
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).allMatch((sql) -> sql.startsWith("select"));
+		this.service.locked(() -> sizes.forEach((size) -> size.width++));
+		assertThat(column("select width from product where id = 1")).containsExactly("11");
+		assertThat(column("select width from product_boxes")).containsExactly("12");
+	}
+
+	@Test
+	void methodCanRetryAfterAChangeOfAReplacedObject() {
+		Shop.Size former = product().size;
+		change("update product set width = 20");
+		this.service.withoutTransaction(() -> {
+			former.width++;
+			this.transactions.setReadOnly(true);
+			asCaller(true, this::nothing);
+			this.transactions.setReadOnly(false);
+			assertThatExceptionOfType(OptimisticLockingFailureException.class)
+				.isThrownBy(() -> asCaller(true, this::nothing));
+			asCaller(true, () -> product().size.width++);
+		});
+		assertThat(column("select width from product where id = 1")).containsExactly("21");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "reverse, false", "persist, false", "add, true", "remove, true" })
+	void changeOfAReplacedInverseCollectionFailsOnlyIfItWouldBeLost(String kind, boolean fails) {
+		List<Review> former = loadedProduct().reviews;
+		change("insert into review (id, stars, product_id) values (3, 3, 1)");
+		Throwable failure = catchThrowable(() -> this.service.locked(() -> {
+			switch (kind) {
+				case "reverse" -> Collections.reverse(former);
+				case "persist" -> former.add(this.entities.merge(review(4)));
+				case "add" -> former.add(review(4));
+				default -> former.remove(0);
+			}
+		}));
+		assertThat(failure).matches(fails ? OptimisticLockingFailureException.class::isInstance : Objects::isNull);
+	}
+
+	@Test
 	void immutableEntityIsLeftAlone() {
 		this.entities.createNativeQuery("select 1 as id", Shop.FixedTotal.class).getResultList();
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
@@ -47,6 +110,7 @@ class UnusualEntitiesTests extends OpenView {
 	@Test
 	void rowThatTheCallerHasHiddenCanBeRestored() {
 		Product product = loadedProduct();
+		product.soldAt = FINER_THAN_ITS_COLUMN;
 		asCaller(true, () -> product.sold = -1);
 		this.service.locked(() -> this.entities.merge(product).sold = 3);
 		assertThat(sold()).isEqualTo(3);

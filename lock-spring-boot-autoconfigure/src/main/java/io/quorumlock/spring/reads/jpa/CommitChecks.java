@@ -38,8 +38,9 @@ record CommitChecks(SessionImplementor session, SessionCache.Findings findings) 
 	/** Fails the commit of a change to a collection that Hibernate no longer saves. */
 	void replaced(HeldCollection former, HeldCollection current) {
 		String role = former.persister().getRole();
-		failIf(former::wasModified, role, former.key());
-		former.elements().forEach((each) -> replaced(former.elementType(), each, role, former.key()));
+		List<Object> original = former.elements();
+		failIf(() -> former.hasUnsavedChange(original), role, former.key());
+		original.forEach((each) -> replaced(former.elementType(), each, role, former.key()));
 		if (former.without(current).isEmpty()) {
 			grown(current, current.without(former));
 		}

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.sql.Blob;
+import java.sql.Clob;
 import java.util.List;
 
 import io.quorumlock.spring.reads.SessionCache;
@@ -139,13 +141,14 @@ final class EntityReload {
 			if (before[i] == after[i] || !HeldEntity.isFetched(before[i]) || !HeldEntity.isFetched(after[i])) {
 				continue;
 			}
-			boolean same = types[i].isSame(HeldEntity.target(before[i]), HeldEntity.target(after[i]));
-			if (!same && this.held.entry().isReadOnly() && !HeldEntity.hasCollection(types[i])) {
+			boolean same = StoredValues.isSame(types[i], before[i], after[i]);
+			if (!same && this.held.entry().isReadOnly() && !HeldEntity.hasCollection(types[i])
+					&& !(before[i] instanceof Blob || before[i] instanceof Clob)) {
 				// Without a loaded state, nothing tells whether the caller made the
 				// change
 				this.persister.setValue(entity, i, before[i]);
 				this.findings.outdated("a read-only " + this.persister.getEntityName() + " differs from its row",
-						PersistenceContexts.READ_UNDER_LOCK + ", or do not load them as read-only");
+						PersistenceContexts.READ_UNDER_LOCK + ", or load them without a read-only transaction or hint");
 			}
 			else if (types[i].isEntityType() && Hibernate.isInitialized(before[i])) {
 				Hibernate.initialize(after[i]);
@@ -156,8 +159,17 @@ final class EntityReload {
 						this.held.entry().getId());
 			}
 			else if (types[i].isMutable()) {
-				this.persister.setValue(entity, i, before[i]);
+				putBack(i, before[i]);
 			}
+		}
+	}
+
+	/** Restores an unchanged value, without letting a rounded time cause an update. */
+	private void putBack(int attribute, Object value) {
+		this.persister.setValue(this.held.entity(), attribute, value);
+		Object[] loaded = this.context.getEntry(this.held.entity()).getLoadedState();
+		if (loaded != null) {
+			loaded[attribute] = this.persister.getPropertyTypes()[attribute].deepCopy(value, this.session.getFactory());
 		}
 	}
 

@@ -132,12 +132,26 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 
 	/** Returns the elements that another collection lacks. */
 	List<Object> without(HeldCollection other) {
-		return other.lacking(elements());
+		return lacking(elements(), other.elements());
 	}
 
 	/** Returns whether none of these elements has been removed or deleted. */
 	boolean stillHas(List<Object> elements) {
-		return lacking(elements).isEmpty() && elements.stream().noneMatch(this::isDeleted);
+		return lacking(elements, elements()).isEmpty() && elements.stream().noneMatch(this::isDeleted);
+	}
+
+	/**
+	 * Returns whether a detached collection has a change that Hibernate would have saved.
+	 * A {@code mappedBy} collection only saves new elements and deletes orphans.
+	 * @param original the elements with which it was detached
+	 */
+	boolean hasUnsavedChange(List<Object> original) {
+		if (!wasModified() || !this.persister.isInverse() || this.persister.hasIndex()) {
+			return wasModified();
+		}
+		return !lacking(elements(), original).stream().allMatch(this.session::contains)
+				|| (this.persister.hasOrphanDelete()
+						&& lacking(original, elements()).stream().anyMatch(this.session::contains));
 	}
 
 	private boolean isDeleted(@Nullable Object element) {
@@ -147,12 +161,12 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 	}
 
 	/** Compares as Hibernate does, because the elements may have no equals method. */
-	private List<Object> lacking(List<Object> wanted) {
+	private List<Object> lacking(List<Object> wanted, List<Object> present) {
 		Type type = elementType();
 		Function<Object, @Nullable Object> identity = type.isEntityType() ? HeldEntity::target
 				: (each) -> new TypedValue(type, each);
 		Map<Object, Integer> available = type.isEntityType() ? new IdentityHashMap<>() : new HashMap<>();
-		elements().forEach((each) -> available.merge(identity.apply(each), 1, Integer::sum));
+		present.forEach((each) -> available.merge(identity.apply(each), 1, Integer::sum));
 		List<Object> lacking = new ArrayList<>();
 		for (Object each : wanted) {
 			if (available.merge(identity.apply(each), -1, Integer::sum) < 0) {
@@ -163,7 +177,7 @@ record HeldCollection(SessionImplementor session, PersistentCollection<?> collec
 	}
 
 	private boolean isSame(@Nullable Object before, @Nullable Object after) {
-		return elementType().isSame(HeldEntity.target(before), HeldEntity.target(after));
+		return StoredValues.isSame(elementType(), before, after);
 	}
 
 	Type elementType() {

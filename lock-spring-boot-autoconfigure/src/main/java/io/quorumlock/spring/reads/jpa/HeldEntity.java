@@ -92,9 +92,11 @@ record HeldEntity(SessionImplementor session, Object entity, EntityEntry entry) 
 		if (row == null) {
 			return false;
 		}
-		int[] modified = persister.findModified(row, values(), this.entity, this.session);
-		return modified == null
-				|| IntStream.of(modified).allMatch((i) -> persister.getPropertyTypes()[i].isComponentType());
+		Object[] values = values();
+		int[] modified = persister.findModified(row, values, this.entity, this.session);
+		return modified == null || IntStream.of(modified)
+			.allMatch((i) -> persister.getPropertyTypes()[i].isComponentType()
+					|| StoredValues.isRounded(values[i], row[i]));
 	}
 
 	Object[] values() {

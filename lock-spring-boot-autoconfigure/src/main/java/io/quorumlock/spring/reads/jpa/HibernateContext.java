@@ -3,8 +3,10 @@ package io.quorumlock.spring.reads.jpa;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -13,6 +15,7 @@ import jakarta.persistence.EntityManager;
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.exception.SQLGrammarException;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.jspecify.annotations.Nullable;
 
@@ -127,9 +130,10 @@ final class HibernateContext {
 	private List<HeldEntity> reload(List<HeldEntity> entities, List<HeldCollection> collections, ReadableTypes types,
 			SessionCache.Findings findings) {
 		List<HeldEntity> deleted = new ArrayList<>();
+		Map<String, Boolean> readable = new HashMap<>();
 		try {
 			for (HeldEntity entity : entities) {
-				if (!types.includes(entity)) {
+				if (!readable.computeIfAbsent(entity.entry().getEntityName(), (name) -> types.includes(entity))) {
 					findings.outdated("a " + entity.entry().getEntityName() + " cannot be read by its ID",
 							"If the entity only maps the result of a query, mark it as @Immutable");
 				}
@@ -140,6 +144,10 @@ final class HibernateContext {
 			return deleted;
 		}
 		catch (RuntimeException ex) {
+			if (ex instanceof SQLGrammarException) {
+				findings.warn("has failed while its lock refreshed the caller's entities. If one of them only maps the "
+						+ "result of a query, mark it as @Immutable, or set 'lock.refresh-entities' to false");
+			}
 			// As after any failed read, this marks the transaction for rollback
 			RuntimeException converted = this.session.getExceptionConverter().convert(ex);
 			RuntimeException translated = EntityManagerFactoryUtils.convertJpaAccessExceptionIfPossible(converted);

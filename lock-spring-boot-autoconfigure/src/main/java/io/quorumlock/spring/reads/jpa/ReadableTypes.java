@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.Collections;
-import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 
 import org.hibernate.Session;
@@ -19,24 +19,26 @@ import org.slf4j.LoggerFactory;
  * result of a native query may have no table, or columns that its table lacks.
  * <p>
  * The only way to find out is to try. On PostgreSQL, a failed statement ends the
- * transaction, and Hibernate 7 marks it for rollback. So each type is tried once, behind
- * a savepoint and in a session of its own. Thread-safe.
+ * transaction, and Hibernate 7 marks it for rollback. So the trial runs behind a
+ * savepoint and in a session of its own. It does not read embedded objects. Only a
+ * success is remembered, because a failure may concern one moment or one tenant.
+ * Thread-safe.
  */
 final class ReadableTypes {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReadableTypes.class);
 
-	private final Map<EntityPersister, Boolean> readable = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Set<EntityPersister> readable = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	/** Returns {@code false} if the database has no table from which to reload. */
 	boolean includes(HeldEntity entity) {
 		EntityPersister type = entity.entry().getPersister();
-		Boolean known = this.readable.get(type);
-		if (known == null) {
-			known = entity.session().doReturningWork((connection) -> tryBehindSavepoint(entity, connection));
-			this.readable.put(type, known);
+		if (!this.readable.contains(type)
+				&& entity.session().doReturningWork((connection) -> tryBehindSavepoint(entity, connection))) {
+			this.readable.add(type);
 		}
-		return known;
+		return this.readable.contains(type);
 	}
 
 	private static boolean tryBehindSavepoint(HeldEntity entity, Connection connection) throws SQLException {
