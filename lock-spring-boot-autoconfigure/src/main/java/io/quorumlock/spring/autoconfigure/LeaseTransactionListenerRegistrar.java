@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
+import io.quorumlock.spring.transaction.MissingFence;
 import io.quorumlock.spring.transaction.RefreshListener;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,7 +22,7 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * it reads.
  */
 record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener> listener,
-		ObjectProvider<EarlierReads> reads) implements BeanPostProcessor {
+		ObjectProvider<MissingFence> missingFence, ObjectProvider<EarlierReads> reads) implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -32,6 +33,8 @@ record LeaseTransactionListenerRegistrar(ObjectProvider<LeaseTransactionListener
 			AbstractPlatformTransactionManager owner = (manager instanceof AbstractPlatformTransactionManager blocking)
 					? blocking : null;
 			all.add(0, (owner != null) ? first.boundTo(owner) : first);
+			all.removeIf(MissingFence.class::isInstance);
+			all.add(this.missingFence.getObject());
 			this.reads.ifAvailable((found) -> {
 				all.removeIf(RefreshListener.class::isInstance);
 				all.add(new RefreshListener(found, owner));

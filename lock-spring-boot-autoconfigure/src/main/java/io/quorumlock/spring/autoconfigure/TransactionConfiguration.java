@@ -4,6 +4,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
+import io.quorumlock.spring.transaction.MissingFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.spring.transaction.TransactionalActions;
@@ -26,9 +27,14 @@ class TransactionConfiguration {
 
 	@Bean
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
-			ObjectProvider<FurtherFence> furtherFence, ObjectProvider<EarlierReads> reads) {
+			ObjectProvider<FurtherFence> furtherFence, MissingFence missingFence, ObjectProvider<EarlierReads> reads) {
 		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
-				reads.getIfAvailable());
+				missingFence, reads.getIfAvailable());
+	}
+
+	@Bean
+	MissingFence lockMissingFence() {
+		return new MissingFence();
 	}
 
 	@Bean
@@ -44,8 +50,9 @@ class TransactionConfiguration {
 
 	@Bean
 	static LeaseTransactionListenerRegistrar lockLeaseTransactionListenerRegistrar(
-			ObjectProvider<LeaseTransactionListener> listener, ObjectProvider<EarlierReads> reads) {
-		return new LeaseTransactionListenerRegistrar(listener, reads);
+			ObjectProvider<LeaseTransactionListener> listener, ObjectProvider<MissingFence> missingFence,
+			ObjectProvider<EarlierReads> reads) {
+		return new LeaseTransactionListenerRegistrar(listener, missingFence, reads);
 	}
 
 	@Bean

@@ -1,7 +1,5 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.Lease;
@@ -10,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -28,18 +24,9 @@ public final class MissingFence implements TransactionExecutionListener {
 
 	private final AtomicBoolean watching = new AtomicBoolean();
 
-	MissingFence() {
-	}
-
-	/** Begins to watch the transactions of a context. */
-	public void watch(ListableBeanFactory beans) {
+	/** Lets the next transaction under a lock cause the warning. */
+	public void watch() {
 		this.watching.set(true);
-		beans.getBeansOfType(AbstractPlatformTransactionManager.class, false, false).values().forEach((manager) -> {
-			// Another thread may be reading the manager's list
-			List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
-			all.add(this);
-			manager.setTransactionExecutionListeners(all);
-		});
 	}
 
 	@Override

@@ -35,20 +35,16 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final ReactiveTransactions reactive = new ReactiveTransactions();
 
-	private final MissingFence missingFence = new MissingFence();
+	private final MissingFence missingFence;
 
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
-			Supplier<@Nullable FurtherFence> furtherFence, @Nullable EarlierReads reads) {
+			Supplier<@Nullable FurtherFence> furtherFence, MissingFence missingFence, @Nullable EarlierReads reads) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;
+		this.missingFence = missingFence;
 		this.reads = reads;
-	}
-
-	/** Returns the check for an application without a fence. */
-	public MissingFence missingFence() {
-		return this.missingFence;
 	}
 
 	@Override

@@ -6,7 +6,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.node.LockUsage;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.method.LeasedMethod;
-import io.quorumlock.spring.transaction.SpringTransaction;
+import io.quorumlock.spring.transaction.MissingFence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,7 @@ public final class MissingFenceAutoConfiguration {
 			}
 			else if (hasTransactions && (hasDataSource || has(beans, MONGODB))
 					&& !beans.containsBean("lockTransactionFence")) {
-				beans.getBeanProvider(SpringTransaction.class).ifUnique((found) -> found.missingFence().watch(beans));
+				beans.getBeanProvider(MissingFence.class).ifUnique(MissingFence::watch);
 			}
 		}
 		else if (wanted && !hasDataSource && !has(beans, MONGODB)) {

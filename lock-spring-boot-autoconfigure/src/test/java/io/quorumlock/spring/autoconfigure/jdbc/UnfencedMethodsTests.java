@@ -24,9 +24,12 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.MongoTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionManager;
@@ -75,10 +78,12 @@ class UnfencedMethodsTests {
 	void transactionOfAnotherBeanIsReportedWhenItRuns(boolean lockFirst, String property, int expected) {
 		try (RedisServer redis = RedisServer.shared(); Warnings warnings = new Warnings(MissingFence.class)) {
 			this.empty.withBean(Facade.class)
+				.withUserConfiguration(LazyManagers.class)
 				.withPropertyValues("lock.nodes=redis://127.0.0.1:" + redis.port(), "lock.restart-guard=0", property)
 				.run((context) -> {
 					Facade facade = context.getBean(Facade.class);
-					var transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+					var transactions = new TransactionTemplate(
+							context.getBean("orders", PlatformTransactionManager.class));
 					transactions.setName("Orders.save");
 					Runnable call = lockFirst ? () -> facade.locked(() -> transactions.execute((status) -> 1))
 							: () -> transactions.execute((status) -> facade.locked(() -> 1));
@@ -143,6 +148,22 @@ class UnfencedMethodsTests {
 		@Transactional(propagation = Propagation.NOT_SUPPORTED)
 		@DistributedLock("account")
 		public void announce() {
+		}
+
+	}
+
+	static class LazyManagers {
+
+		@Bean
+		@Lazy
+		PlatformTransactionManager orders(DataSource dataSource) {
+			return new JdbcTransactionManager(dataSource);
+		}
+
+		@Bean
+		@Lazy
+		JdbcTransactionManager archive() {
+			throw new IllegalStateException("This environment has no archive");
 		}
 
 	}
