@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.junit.RealTime;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Prints what the refresh adds to a locked deposit on PostgreSQL, depending on how many
  * entities the caller has loaded. Calls with and without the refresh take turns.
  */
+@RealTime
 class RefreshMeasurement {
 
 	private static final int WARM_UP = 3000;
