@@ -84,7 +84,9 @@ public final class World {
 	 * @return the event
 	 */
 	public Event schedule(long delayNanos, Runnable action) {
-		Event event = new Event(this.now + Math.max(0, delayNanos), this.scheduled++, action);
+		// An overflow would turn the time back
+		long at = this.now + Math.min(Math.max(0, delayNanos), Long.MAX_VALUE - this.now);
+		Event event = new Event(at, this.scheduled++, action);
 		this.events.add(event, this.now);
 		return event;
 	}

@@ -18,6 +18,14 @@ class WorldTests {
 	private final List<String> happened = new ArrayList<>();
 
 	@Test
+	void eventBeyondTheEndOfTimeNeverRuns() {
+		this.world.runFor(SECOND);
+		this.world.schedule(Long.MAX_VALUE, () -> this.happened.add("too late"));
+		this.world.runFor(SECOND);
+		assertThat(this.happened).isEmpty();
+	}
+
+	@Test
 	void eventsHappenInOrderOfTheirInstantsAndThenAsScheduled() {
 		SplittableRandom random = new SplittableRandom(7);
 		List<Long> instants = new ArrayList<>();
