@@ -3,6 +3,7 @@ package io.quorumlock.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +16,17 @@ public final class Trace {
 	/** Notes nothing. */
 	static final Trace OFF = new Trace();
 
+	/**
+	 * A reply channel is shortened, because it would look like the secret id of a
+	 * session.
+	 */
+	private static final Pattern CHANNEL = Pattern.compile("([cC]hannel=[0-9a-f]{8})[0-9a-f]+");
+
 	private final List<String> lines = new ArrayList<>();
 
 	void note(long instant, Supplier<String> what) {
 		if (this != OFF) {
-			this.lines.add("%12.6f s  %s".formatted(instant / 1e9, what.get()));
+			this.lines.add("%12.6f s  %s".formatted(instant / 1e9, CHANNEL.matcher(what.get()).replaceAll("$1")));
 		}
 	}
 
