@@ -46,6 +46,9 @@ final class Backlog {
 
 	private final Queue<Entry> queries = new ArrayDeque<>();
 
+	/** The last save of each text in {@link #ofHeldLeases}. */
+	private final Map<TextKey, Entry> lastSaves = new HashMap<>();
+
 	private long lastPosition;
 
 	/**
@@ -56,7 +59,8 @@ final class Backlog {
 
 	/**
 	 * Creates an empty backlog.
-	 * @param queryNanos the time after which nobody waits for the answer to a query
+	 * @param queryNanos the time after which nobody waits for the answer to a query or
+	 * about a checkpoint
 	 */
 	Backlog(OverloadRules rules, Ticker ticker, long queryNanos) {
 		this.rules = rules;
@@ -78,6 +82,9 @@ final class Backlog {
 			// The release would overtake its acquire, whose grant would then never be
 			// released
 			withdraw(release.lease(), release.name());
+		}
+		if (request.operation() instanceof Operation.SaveText save) {
+			this.lastSaves.put(new TextKey(save.name(), save.key()), entry);
 		}
 		switch (this.rules.priority(request.operation())) {
 			case SESSION -> this.ofSessions.add(entry);
@@ -134,13 +141,13 @@ final class Backlog {
 	 * @param maxBatch the most operations that a batch may have
 	 */
 	List<Request> take(int room, int maxBatch) {
-		while (!this.queries.isEmpty() && this.ticker.nanos() - this.queries.element().addedAt >= this.queryNanos) {
+		while (!this.queries.isEmpty() && isAbandoned(this.queries.element())) {
 			this.queries.remove().drop();
 		}
 		List<Request> batch = new ArrayList<>();
 		int size = Math.min(room, maxBatch);
 		fill(batch, maxBatch, this.ofSessions);
-		fill(batch, size, this.ofHeldLeases);
+		fillForHeldLeases(batch, size);
 		int forQueries = Math.min(this.queries.size(), Math.max(0, size - batch.size()) / QUERY_SHARE);
 		while (batch.size() < size - forQueries && !this.acquires.isEmpty()) {
 			boolean newest = this.rules.servesNewestFirst(this.oldestGaveUp);
@@ -150,6 +157,32 @@ final class Backlog {
 		}
 		fill(batch, size, this.queries);
 		return batch;
+	}
+
+	/**
+	 * A holder uses its checkpoints at the pace of the fastest quorum. A slower node
+	 * would fall ever further behind if it had to run all of these operations. It still
+	 * gets the last save of each text, however late.
+	 */
+	private void fillForHeldLeases(List<Request> batch, int size) {
+		while (batch.size() < size && !this.ofHeldLeases.isEmpty()) {
+			Entry entry = this.ofHeldLeases.remove();
+			Operation operation = entry.request.operation();
+			boolean isDispensable = operation instanceof Operation.ReadText;
+			if (operation instanceof Operation.SaveText save) {
+				isDispensable = !this.lastSaves.remove(new TextKey(save.name(), save.key()), entry);
+			}
+			if (isDispensable && isAbandoned(entry)) {
+				entry.drop();
+			}
+			else {
+				batch.add(entry.leave());
+			}
+		}
+	}
+
+	private boolean isAbandoned(Entry entry) {
+		return this.ticker.nanos() - entry.addedAt >= this.queryNanos;
 	}
 
 	private static void fill(List<Request> batch, int size, Queue<Entry> from) {
@@ -195,6 +228,10 @@ final class Backlog {
 			leave().reply().accept(DROPPED);
 		}
 
+	}
+
+	/** Identifies one text of a name. */
+	private record TextKey(String name, String key) {
 	}
 
 	/** Identifies the acquire of one lease for one name. */

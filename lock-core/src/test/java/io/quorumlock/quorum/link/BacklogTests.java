@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
@@ -91,6 +92,20 @@ class BacklogTests {
 		this.world.runFor(QUERY_NANOS);
 		assertThat(take(10)).isEmpty();
 		assertThat(this.dropped).containsExactly(QUERY);
+	}
+
+	@Test
+	void onlyTheLastSaveOfATextIsSentOnceNobodyWaits() {
+		Operation read = new Operation.ReadText(SESSION, 1, "name", "step");
+		add(save("step", 1), read, save("other", 2));
+		this.world.runFor(QUERY_NANOS);
+		add(save("step", 3), read, save("step", 4), release(1));
+		assertThat(take(10)).containsExactly(save("other", 2), save("step", 3), read, save("step", 4), release(1));
+		assertThat(this.dropped).containsExactly(save("step", 1), read);
+	}
+
+	private static Operation save(String key, int revision) {
+		return new Operation.SaveText(SESSION, 1, "name", key, new SavedText(1, revision, "text"), 1000);
 	}
 
 	private void giveUp(long lease) {

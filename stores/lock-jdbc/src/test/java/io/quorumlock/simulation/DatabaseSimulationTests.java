@@ -54,6 +54,12 @@ class DatabaseSimulationTests {
 		}
 	}
 
+	@Test
+	void slowNodeCatchesUpWithAHolderThatHasSavedWithoutAPause() {
+		Simulation simulation = Simulation.run(new OnDatabases(null), 1798403177350L, 1);
+		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+	}
+
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")
