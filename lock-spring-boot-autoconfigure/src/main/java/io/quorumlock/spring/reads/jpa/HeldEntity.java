@@ -39,14 +39,18 @@ record HeldEntity(SessionImplementor session, Object entity, EntityEntry entry) 
 	}
 
 	static boolean hasLob(Type... types) {
-		return Stream.of(types)
-			.anyMatch((type) -> (type instanceof JdbcMapping column && column.getJdbcType().isLob())
-					|| (type instanceof CompositeType embedded && hasLob(embedded.getSubtypes())));
+		return flatten(types).anyMatch((type) -> type instanceof JdbcMapping column && column.getJdbcType().isLob());
 	}
 
 	static boolean hasCollection(Type type) {
-		return type.isCollectionType() || (type instanceof CompositeType embedded
-				&& Stream.of(embedded.getSubtypes()).anyMatch(HeldEntity::hasCollection));
+		return flatten(type).anyMatch(Type::isCollectionType);
+	}
+
+	/** Returns the types, together with the types that are embedded in them. */
+	private static Stream<Type> flatten(Type... types) {
+		return Stream.of(types)
+			.flatMap((type) -> (type instanceof CompositeType embedded)
+					? Stream.concat(Stream.of(type), flatten(embedded.getSubtypes())) : Stream.of(type));
 	}
 
 	private boolean isStored() {
