@@ -246,6 +246,7 @@ class EarlierReadsTests extends OpenView {
 	void contextBeyondTheLimitIsReportedOnceForEachMethod() {
 		change("insert into review (id, stars) select x, 0 from system_range(3, 100)");
 		this.entities.createQuery("from review", Review.class).getResultList();
+		this.service.locked(this::nothing);
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(100);
 		product();
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
@@ -268,6 +269,7 @@ class EarlierReadsTests extends OpenView {
 	void lobIsRefreshedOnlyInATransaction() {
 		change("insert into photo (id) values (1)");
 		this.entities.find(Shop.Photo.class, 1);
+		this.service.locked(this::nothing);
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
 		assertThat(statementsOf(() -> this.service.withoutTransaction(this::nothing))).isEmpty();
 		assertWarned("withoutTransaction", "has a LOB");
@@ -328,6 +330,7 @@ class EarlierReadsTests extends OpenView {
 	@Test
 	void refreshCostsOneStatementForEachEntityAndLoadedCollection() {
 		Hibernate.initialize(product().tags);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).as("with the trial of the type").hasSize(3);
 		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(this::nothing)))).hasSize(2);
 	}
 

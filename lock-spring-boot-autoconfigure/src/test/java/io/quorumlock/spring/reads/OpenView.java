@@ -1,8 +1,6 @@
 package io.quorumlock.spring.reads;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -129,9 +127,7 @@ abstract class OpenView {
 	static List<String> statementsOf(Runnable work) {
 		Shop.statements.clear();
 		work.run();
-		// ReadableTypes sends such a statement once for each type. Any repetition counts
-		Set<String> trials = new HashSet<>();
-		return Shop.statements.stream().filter((sql) -> !(sql.startsWith("select null") && trials.add(sql))).toList();
+		return List.copyOf(Shop.statements);
 	}
 
 }

@@ -41,7 +41,9 @@ class UnusualEntitiesTests extends OpenView {
 			this.service.locked(() -> product().sold++);
 		});
 		assertThat(sold()).isEqualTo(6);
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).satisfiesExactly(
+				(trial) -> assertThat(trial).contains("from total"),
+				(reload) -> assertThat(reload).contains("from product"));
 		assertWarned("locked", "Total cannot be read by its ID");
 	}
 
