@@ -18,7 +18,8 @@ import io.quorumlock.QuarantineCause;
  * passed since {@code startedAt}. By then, every forgotten lease has expired. A roll call
  * may end the quarantine sooner.</li>
  * <li>The node votes. A longer lease time that it learns now applies to the next
- * incarnation, and starts no further quarantine.</li>
+ * incarnation. In this one, it may {@linkplain #quarantineEndFor delay} the instances
+ * that have told it, but no others.</li>
  * </ol>
  * <p>
  * The node may also have forgotten its highest tokens. Tokens are clock readings in
@@ -88,6 +89,23 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 		return (this.longestLeaseMillis > 0)
 				? Math.min(this.votesFrom, this.startedAt + TimeUnit.MILLISECONDS.toMicros(this.longestLeaseMillis))
 				: this.votesFrom;
+	}
+
+	/**
+	 * Returns when the quarantine ends for an instance with the given restart guard. A
+	 * node that has lost its longest lease time takes it from whoever connects first. An
+	 * instance with a longer guard then waits by itself, while the others keep working.
+	 * <p>
+	 * Nobody waits longer than the node if a roll call has lifted the quarantine, if the
+	 * node has kept its lease time through a restart, or if it has voted from the start.
+	 * @return the time in microseconds of the node's clock
+	 */
+	public long quarantineEndFor(long guardMillis) {
+		boolean hasKeptLeaseTime = this.cause == QuarantineCause.RESTARTED || this.cause == QuarantineCause.CLOCK_SET;
+		if (hasKeptLeaseTime || this.seal == Seal.LIFTED || this.votesFrom <= this.startedAt) {
+			return quarantineEnd();
+		}
+		return Math.max(quarantineEnd(), this.startedAt + TimeUnit.MILLISECONDS.toMicros(guardMillis));
 	}
 
 	/**

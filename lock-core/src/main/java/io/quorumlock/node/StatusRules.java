@@ -63,7 +63,7 @@ public class StatusRules {
 
 	final Decision queryStatus(Operation.QueryStatus query, NodeState node) {
 		Told told = tell(query, node);
-		return decision(status(told.incarnation(), node), told.incarnation(), told.notes(), node);
+		return decision(status(told.incarnation(), query.guardMillis(), node), told.incarnation(), told.notes(), node);
 	}
 
 	/**
@@ -82,17 +82,19 @@ public class StatusRules {
 		Incarnation incarnation = told.incarnation();
 		boolean isSealed = incarnation.seal() != Seal.NONE;
 		List<RollEntry> entries = node.entries().stream().filter((entry) -> counts(entry, node)).toList();
-		Answer answer = new Answer.Roll(status(incarnation, node), isComplete(isSealed, hasStrangers),
-				Math.max(0, notes.sealableFrom() - now), entries);
+		Answer answer = new Answer.Roll(status(incarnation, beat.status().guardMillis(), node),
+				isComplete(isSealed, hasStrangers), Math.max(0, notes.sealableFrom() - now), entries);
 		boolean seals = !isSealed && maySeal(notes.sealableFrom() <= now, hasStrangers);
 		return decision(answer, seals ? incarnation.with(Seal.SEALED) : incarnation, notes, node);
 	}
 
 	final Decision lift(Operation.Lift lift, NodeState node) {
 		Incarnation incarnation = node.incarnation();
-		boolean lifts = incarnation.seal() == Seal.SEALED && !node.votes() && isMeant(lift, incarnation);
+		long longest = incarnation.longestLeaseMillis();
+		boolean isAwaited = quarantineEnd(incarnation, longest) > node.nowMicros();
+		boolean lifts = incarnation.seal() == Seal.SEALED && isAwaited && isMeant(lift, incarnation);
 		Incarnation next = lifts ? lifted(incarnation, node) : incarnation;
-		return Decision.of(status(next, node), next, null);
+		return Decision.of(status(next, longest, node), next, null);
 	}
 
 	private Told tell(Operation.QueryStatus query, NodeState node) {
@@ -152,15 +154,19 @@ public class StatusRules {
 		return Decision.of(answer, next, (notes != null && !notes.equals(node.notes())) ? notes : null);
 	}
 
-	private static Answer.VotingStatus status(Incarnation incarnation, NodeState node) {
+	private Answer.VotingStatus status(Incarnation incarnation, long guardMillis, NodeState node) {
 		long now = node.nowMicros();
-		long remaining = incarnation.votes(now) ? 0 : (incarnation.quarantineEnd() - now + 999) / 1000;
+		long remaining = Math.max(0, (quarantineEnd(incarnation, guardMillis) - now + 999) / 1000);
 		return new Answer.VotingStatus(incarnation.startedAt(), now, remaining, incarnation.longestLeaseMillis(),
 				incarnation.cause());
 	}
 
 	private static boolean counts(RollEntry entry, NodeState node) {
 		return entry.incarnation() == node.incarnation().startedAt() && entry.expiresAt() > node.nowMillis();
+	}
+
+	protected long quarantineEnd(Incarnation incarnation, long guardMillis) {
+		return incarnation.quarantineEndFor(guardMillis);
 	}
 
 	protected long unsealedMillis() {

@@ -83,6 +83,23 @@ public final class NodeMutants {
 
 	};
 
+	/** The guard that an emptied node hears first applies to all instances. */
+	public static final NodeRules APPLYING_THE_FIRST_GUARD = new NodeRules() {
+
+		@Override
+		public StatusRules statusRules() {
+			return new StatusRules() {
+
+				@Override
+				protected long quarantineEnd(Incarnation incarnation, long guardMillis) {
+					return incarnation.quarantineEnd();
+				}
+
+			};
+		}
+
+	};
+
 	/** The mark lies in one table, and others are emptied without it. */
 	public static final NodeRules MISSING_EMPTIED_TABLES = new NodeRules() {
 

@@ -2,16 +2,29 @@
  * A deterministic simulation that runs the production classes on virtual time. Each
  * {@link Fault} names the situations of real servers for which it stands.
  * <p>
- * It does not cover:
+ * The following kinds of history are left out, or are not checked for two holders. The
+ * guarantees page states the condition of each.
  * <ul>
- * <li>a replica that is promoted while its former master still serves somebody</li>
- * <li>what no store can notice: single rows that are deleted, a copy that takes the name
- * of the original, a virtual machine that is set back with its memory</li>
- * <li>a clock that was more than {@code lock.max-clock-skew} ahead on one of several
- * nodes, or on a single one that has also lost its data: what has tokens of that time
- * waits until the clocks have reached them</li>
- * <li>the locks of a holder that dies just before a node's clock is set back: they stay
- * taken until the former time</li>
+ * <li>A replica is promoted, or the address moves, while the former server still serves
+ * somebody. A simulated node is one server, and two of them can grant the same lock. What
+ * Redis does to narrow this is not part of the common rules, and is tested on real
+ * servers.</li>
+ * <li>Single rows are deleted, a copy takes the name of the original, or a virtual
+ * machine is set back with its memory. No store can notice that.</li>
+ * <li>Clocks drift beyond the bound, a node's clock jumps, or a session expires early
+ * (see {@link Fault#isCovered()}). Leases then end too soon on the node.</li>
+ * <li>Clients with different guards share a lock, and a node is emptied. The client with
+ * the short guard cannot know of the longer lease.</li>
+ * <li>A restarted node has kept a guard that is too short, because it was emptied just
+ * before, or because its saved data is older than the longest guard. Clients trust a kept
+ * guard, so that they do not wait needlessly.</li>
+ * <li>One client has a guard of zero and others do not. Zero lets an emptied node vote
+ * for everybody.</li>
+ * <li>A clock was more than {@code lock.max-clock-skew} ahead on one of several nodes, or
+ * on a single one that has also lost its data. What has tokens of that time waits until
+ * the clocks have reached them.</li>
+ * <li>A holder dies just before a node's clock is set back. Its locks stay taken until
+ * the former time.</li>
  * </ul>
  */
 @NullMarked

@@ -74,6 +74,25 @@ public abstract class RestartGuardContract extends NodeContract {
 	}
 
 	@Test
+	void shorterGuardThatCameFirstDoesNotShortenTheQuarantineOfOthers() {
+		empty();
+		queryStatus(GUARD);
+		advance(Duration.ofMillis(GUARD));
+		assertThat(queryStatus(LONG).remainingMillis()).isBetween(LONG / 2, LONG);
+		assertThat(queryStatus(GUARD).voting()).isTrue();
+	}
+
+	@Test
+	void guardThatWasKeptThroughARestartAppliesToAll() {
+		queryStatus(GUARD);
+		advance(Duration.ofMillis(5));
+		restart();
+		queryStatus(GUARD);
+		advance(Duration.ofMillis(GUARD));
+		assertThat(queryStatus(LONG).voting()).isTrue();
+	}
+
+	@Test
 	void votesAtOnceIfNothingMatters() {
 		empty();
 		assertThat(queryStatus(0).voting()).isTrue();

@@ -7,10 +7,25 @@ local function status_rules()
 	local unsealed_millis = noting.unsealed_millis
 	local guard_slack, seal_slack = 30, 1440
 
-	local function voting_status()
-		local remaining = votes() and 0 or math.ceil((status.votes - now) / 1000)
-		return status.began .. ' ' .. text(now) .. ' ' .. text(remaining) .. ' ' .. text(status.guard) .. ' '
-			.. (redis.call('HGET', key, 'cause') or 'restarted')
+	local function cause()
+		return redis.call('HGET', key, 'cause') or 'restarted'
+	end
+
+	-- When the quarantine ends for an instance with the given restart guard, as Incarnation.quarantineEndFor in Java.
+	local function quarantine_end(guard)
+		local began, why = tonumber(status.began), cause()
+		if status.seal == '+lifted' then
+			return began
+		end
+		if why == 'restarted' or why == 'clock_set' or status.votes <= began then
+			return status.votes
+		end
+		return math.max(status.votes, began + guard * 1000)
+	end
+
+	local function voting_status(guard)
+		local remaining = math.max(0, math.ceil((quarantine_end(guard) - now) / 1000))
+		return status.began .. ' ' .. text(now) .. ' ' .. text(remaining) .. ' ' .. text(status.guard) .. ' ' .. cause()
 	end
 
 	local function hold(guard, notes)
@@ -104,7 +119,7 @@ local function status_rules()
 		if notes then
 			noting.keep(notes)
 		end
-		return 'V ' .. voting_status()
+		return 'V ' .. voting_status(guard)
 	end
 
 	-- Like a renewal, and unlike a status query, a beat also works if memory is short.
@@ -135,17 +150,17 @@ local function status_rules()
 			end
 		end
 		noting.keep(notes)
-		return 'R ' .. voting_status() .. (is_complete and ' 1 ' or ' 0 ') .. text(math.max(0, notes.sealable - millis))
+		return 'R ' .. voting_status(guard) .. (is_complete and ' 1 ' or ' 0 ') .. text(math.max(0, notes.sealable - millis))
 			.. entries
 	end
 
 	-- The token floor stays where the quarantine would have ended.
 	local function lift(incarnation)
-		if node().seal == '+sealed' and not votes() and incarnation == status.began then
+		if node().seal == '+sealed' and quarantine_end(status.guard) > now and incarnation == status.began then
 			status.seal = '+lifted'
 			keep_status()
 		end
-		return 'V ' .. voting_status()
+		return 'V ' .. voting_status(status.guard)
 	end
 
 	return { h = query_status, b = beat, f = lift }
