@@ -59,6 +59,11 @@ public final class RedisSentinel implements AutoCloseable {
 				() -> answer("SENTINEL SET " + this.name + " quorum 1").equals("+OK"));
 	}
 
+	/** Orders a failover while the master is running, as an operator does. */
+	public void failOver() {
+		Await.until("the Sentinel begins a failover", () -> answer("SENTINEL FAILOVER " + this.name).equals("+OK"));
+	}
+
 	private String answer(String line) {
 		try {
 			return RedisServer.command(this.port, line);

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <li><em>Connected.</em> Batches go to {@code connection}.</li>
  * <li><em>Doubting.</em> The connection is slow to answer, so a replacement is opened
  * beside it. If the old connection answers before the replacement is open, the
- * replacement is discarded.</li>
+ * replacement is discarded, unless a Sentinel has announced another primary.</li>
  * <li><em>Disconnected.</em> Batches are reported as not sent, and {@link Reconnect}
  * schedules the next attempt.</li>
  * </ul>
@@ -84,6 +84,8 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Subscriptions subscriptions;
 
+	private final SentinelWatch sentinels;
+
 	/** Completes when the first attempt to connect has succeeded or failed. */
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
 
@@ -92,6 +94,9 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	/** The connection that carries the batches, or {@code null} if there is none. */
 	private @Nullable NodeConnection connection;
+
+	/** The last connection that was ready, even if it has ended. */
+	private @Nullable NodeConnection latest;
 
 	/** A new connection whose handshake is in progress, if any. */
 	private @Nullable NodeConnection candidate;
@@ -127,6 +132,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.reconnect = new Reconnect(timers, settings.reconnectPauses(), this::connect);
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
+		this.sentinels = new SentinelWatch(uris.get(0), client, settings, timers, this::followSwitch);
 	}
 
 	/**
@@ -140,6 +146,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 			if (!this.started && !this.closed) {
 				this.started = true;
 				this.status.connecting();
+				this.sentinels.start();
 				this.reconnect.now();
 			}
 		});
@@ -246,14 +253,15 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
 				this.thread, this.failures, this::doubt, this::lost);
 		this.candidate = next;
-		next.start(this.name, this.servers, this.login.limit()).whenComplete((done, failure) -> whileConnecting(() -> {
-			if (failure != null) {
-				lost(next, ConnectionFailure.problem(failure), failure);
-			}
-			else if (this.candidate == next) {
-				ready(next);
-			}
-		}));
+		next.start(this.name, this.servers, this.login.limit(), this.latest, this.login.hasSentinels())
+			.whenComplete((done, failure) -> whileConnecting(() -> {
+				if (failure != null) {
+					lost(next, ConnectionFailure.problem(failure), failure);
+				}
+				else if (this.candidate == next) {
+					ready(next);
+				}
+			}));
 	}
 
 	/**
@@ -269,6 +277,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.candidate = null;
 		this.connecting = false;
 		this.connection = next;
+		this.latest = next;
 		this.status.connected();
 		this.reconnect.succeeded();
 		this.login.succeeded();
@@ -278,6 +287,13 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		this.onConnected.run();
 		this.subscriptions.serverFound(next.run(), next.forMessages());
+	}
+
+	private void followSwitch() {
+		NodeConnection current = this.connection;
+		if (current != null) {
+			current.supersede(() -> doubt(current));
+		}
 	}
 
 	private void doubt(NodeConnection doubtful) {
@@ -363,6 +379,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.status.closed();
 		this.reconnect.stop();
 		this.subscriptions.close();
+		this.sentinels.close();
 		this.servers.leave(this.name);
 		for (NodeConnection each : new NodeConnection[] { this.candidate, this.connection }) {
 			if (each != null) {

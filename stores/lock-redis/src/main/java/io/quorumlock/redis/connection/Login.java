@@ -70,6 +70,10 @@ final class Login {
 		return (this.target != null) ? this.target : this.uris.get(this.place);
 	}
 
+	boolean hasSentinels() {
+		return !uri().getSentinels().isEmpty();
+	}
+
 	boolean isEncrypted() {
 		return uri().isSsl();
 	}

@@ -26,6 +26,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.nodeset.ServerConnection;
@@ -54,6 +55,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeConnection implements ServerConnection {
 
 	private static final byte[] DIGEST = bytes(LeaseScript.DIGEST);
+
+	/** How long a former primary has to show that it is still running. */
+	private static final Duration PING_LIMIT = Duration.ofSeconds(1);
 
 	private final StatefulRedisPubSubConnection<String, String> connection;
 
@@ -93,6 +97,11 @@ final class NodeConnection implements ServerConnection {
 
 	private boolean ended;
 
+	/** Whether a Sentinel has announced another primary. */
+	private boolean superseded;
+
+	private final Stay stay = new Stay();
+
 	private String run = "";
 
 	private @Nullable Runnable onEnd;
@@ -122,8 +131,10 @@ final class NodeConnection implements ServerConnection {
 	/**
 	 * Performs the handshake and the check for conflicts with other instances. Ends the
 	 * connection if they take longer than the limit.
+	 * @param former the last connection that was ready, if any
 	 */
-	CompletionStage<Void> start(String node, RedisServers servers, Duration limit) {
+	CompletionStage<Void> start(String node, RedisServers servers, Duration limit, @Nullable NodeConnection former,
+			boolean hasSentinels) {
 		this.connection.addListener(new RedisConnectionStateListener() {
 
 			@Override
@@ -136,8 +147,10 @@ final class NodeConnection implements ServerConnection {
 			.bring(Handshake.perform(this.connection.async(), this.key, node, this.settings, servers))
 			.thenCompose((id) -> {
 				this.run = id;
-				return this.ended ? CompletableFuture.completedFuture(null) : servers.use(node, id, this);
-			});
+				return arrive(former, hasSentinels);
+			})
+			.thenCompose(
+					(done) -> this.ended ? CompletableFuture.completedFuture(null) : servers.use(node, this.run, this));
 		if (!this.connection.isOpen()) {
 			// The connection was lost before the listener was added
 			this.thread.later(() -> end("connection lost"));
@@ -145,6 +158,50 @@ final class NodeConnection implements ServerConnection {
 		Timers.Timer timeout = this.thread.schedule(limit.toNanos(),
 				() -> end(NodeProblem.silent("no answer in time")));
 		return handshake.whenComplete((done, failure) -> timeout.cancel());
+	}
+
+	/**
+	 * Tells the server where this instance comes from, if that bears on its quarantine.
+	 */
+	private CompletionStage<Void> arrive(@Nullable NodeConnection former, boolean hasSentinels) {
+		Stay left = (former != null && !former.run.equals(this.run)) ? former.stay : null;
+		if (this.ended || (left == null && !hasSentinels)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		List<String> arguments = new ArrayList<>(List.of(this.codec.encode(this.number, this.run, List.of())));
+		arguments.add("w");
+		arguments.addAll((left != null) ? left.arguments() : Stay.NONE);
+		arguments.add(hasSentinels ? "1" : "0");
+		CompletionStage<List<Object>> reply = this.connection.async()
+			.evalsha(LeaseScript.DIGEST, ScriptOutputType.MULTI, new String[] { this.key },
+					arguments.toArray(new String[0]));
+		return this.thread.bring(reply).thenAccept((answers) -> {
+			if (!answers.equals(List.of("O"))) {
+				throw new UnfitServerException(NodeProblem.Kind.OTHER,
+						"it has refused to record a change of the server " + answers);
+			}
+		});
+	}
+
+	/**
+	 * Finds out whether the server is still running, now that a Sentinel has announced
+	 * another primary. Then lets the caller replace this connection.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void supersede(Runnable replace) {
+		Runnable once = () -> {
+			if (!this.superseded) {
+				this.superseded = true;
+				replace.run();
+			}
+		};
+		this.thread.schedule(PING_LIMIT.toNanos(), once);
+		this.thread.bring(this.connection.async().ping()).whenComplete((pong, failure) -> {
+			if (!this.ended) {
+				this.stay.outlivedSwitch();
+			}
+			once.run();
+		});
 	}
 
 	@Override
@@ -189,6 +246,7 @@ final class NodeConnection implements ServerConnection {
 		}
 		this.confirming = this.settings.replicas() > 0;
 		batch.sentAs(++this.sequence);
+		batch.sentAt = this.stay.now();
 		this.watch.sent();
 		// If Lettuce rejects a command, it completes the future within this call
 		this.sending = true;
@@ -308,6 +366,9 @@ final class NodeConnection implements ServerConnection {
 				// reaches the new master
 				end(ServerError.REPLICA);
 			}
+			else {
+				this.stay.served(batch.sentAt);
+			}
 		}
 	}
 
@@ -353,9 +414,12 @@ final class NodeConnection implements ServerConnection {
 		return this.run;
 	}
 
-	/** Returns whether an answer has arrived since the connection was doubted. */
+	/**
+	 * Returns whether an answer has arrived since the connection was doubted, from a
+	 * server that is still the primary.
+	 */
 	boolean isAnswering() {
-		return this.watch.hasAnswered();
+		return this.watch.hasAnswered() && !this.superseded;
 	}
 
 	/** Ends the connection. Pending batches are reported as unanswered. */
@@ -363,6 +427,7 @@ final class NodeConnection implements ServerConnection {
 	void close() {
 		if (!this.ended) {
 			this.ended = true;
+			this.stay.ended();
 			this.watch.stop();
 			if (this.onEnd != null) {
 				this.onEnd.run();

@@ -19,6 +19,9 @@ final class PendingBatch {
 
 	final String[] arguments;
 
+	/** When the batch was last sent, on the monotonic clock. */
+	long sentAt;
+
 	private final Consumer<BatchResult> result;
 
 	private long sequence;

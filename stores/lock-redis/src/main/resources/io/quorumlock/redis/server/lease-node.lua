@@ -15,6 +15,7 @@
 --                 swept, where to sweep next, id of the data, run, and directly behind it the seal: nothing, +sealed or
 --                 +lifted. Versions 0.2 and 0.3 read the seal as a part of the run, and so take it for a restart
 -- cause           why that incarnation began
+-- failover        what follows from the promotion of this server by a Sentinel; see arrival-rules.lua
 -- notes           what the node has noted about the instances that use it; see node-notes.lua
 -- roll            the entries of the roll call; see status-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
@@ -682,16 +683,19 @@ end
 
 -- include status-rules.lua
 
+-- include arrival-rules.lua
+
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
 local arguments = { h = 2, b = 8, f = 1, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
-	t = 2, m = 4, p = 2 }
+	t = 2, m = 4, p = 2, w = 4 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.
 local function answer(operation, at, last)
 	local is_status = operation == 'h' or operation == 'b' or operation == 'f'
-	local rule = operations[operation] or (is_status and status_rules or rare_operations)()[operation]
+	local rule = operations[operation]
+		or (is_status and status_rules or operation == 'w' and arrival_rules or rare_operations)()[operation]
 	local ok, result = pcall(rule, unpack(ARGV, at, last))
 	if ok then
 		return result

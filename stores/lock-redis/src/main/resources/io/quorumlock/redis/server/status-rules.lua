@@ -17,10 +17,20 @@ local function status_rules()
 		if status.seal == '+lifted' then
 			return began
 		end
+		-- A former primary may grant and renew any lease until it is demoted
+		local last = (guard > 0 and status.demoted > 0) and status.demoted + status.guard * 1000 or 0
 		if why == 'restarted' or why == 'clock_set' or status.votes <= began then
-			return status.votes
+			return math.max(status.votes, last)
 		end
-		return math.max(status.votes, began + guard * 1000)
+		return math.max(status.votes, last, began + guard * 1000)
+	end
+
+	-- Adds to the status by when a former primary is demoted, and the time before which there must be no lift.
+	local function read_failover()
+		local demoted, lift_from = match(redis.call('HGET', key, 'failover') or '', '^%x+ (%d+) (%d+)$')
+		-- A time that is further ahead stems from a clock that has been set back
+		local counts = demoted and tonumber(demoted) <= tonumber(status.began) + 60000000
+		status.demoted, status.lift_from = counts and tonumber(demoted) or 0, counts and tonumber(lift_from) or 0
 	end
 
 	local function voting_status(guard)
@@ -41,6 +51,7 @@ local function status_rules()
 	-- Tells the node a restart guard. Returns the notes, which the caller has to keep, or nil if the node knows no lease
 	-- time.
 	local function tell(guard, heard)
+		read_failover()
 		local told = votes() and guard or math.max(guard, heard)
 		if told == 0 and status.guard == 0 and not votes() then
 			status.votes = 0
@@ -156,7 +167,10 @@ local function status_rules()
 
 	-- The token floor stays where the quarantine would have ended.
 	local function lift(incarnation)
-		if node().seal == '+sealed' and quarantine_end(status.guard) > now and incarnation == status.began then
+		node()
+		read_failover()
+		if status.seal == '+sealed' and quarantine_end(status.guard) > now and incarnation == status.began
+			and status.lift_from <= now then
 			status.seal = '+lifted'
 			keep_status()
 		end

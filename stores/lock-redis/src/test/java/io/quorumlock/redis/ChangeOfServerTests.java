@@ -1,0 +1,106 @@
+package io.quorumlock.redis;
+
+import java.time.Duration;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisSentinel;
+import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for an address that leads to another server while the former one is running.
+ */
+class ChangeOfServerTests {
+
+	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(Patience.LIMIT);
+
+	private static final String HASH = "lock:{0}:v1";
+
+	@Test
+	@Tag("slow")
+	void quarantineOfAnEmptyServerCountsFromTheMove() throws Exception {
+		try (RedisServer next = RedisServer.start();
+				RedisServer former = RedisServer.start();
+				FaultProxy address = FaultProxy.start(former.port())) {
+			// The test kit has written a status, which a new server does not have
+			next.execute("DEL " + HASH);
+			Await.until("the next server has run for a while", () -> uptime(next) >= 3);
+			try (QuorumLockManager locks = connect("one", address.redisUri())) {
+				locks.acquire(ORDERS).close();
+				long movedAt = micros(next);
+				address.redirect(next.port());
+				address.reset();
+				Await.until("the instance has moved", () -> hasRoll(next));
+				assertThat(began(next)).isGreaterThanOrEqualTo(movedAt);
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	@RealTime
+	void instancesFollowAnOrderlyFailoverAndWaitForTheDemotion() throws Exception {
+		try (RedisServer primary = RedisServer.start("--repl-diskless-sync-delay", "0");
+				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(primary.port()));
+				RedisSentinel sentinel = RedisSentinel.watch("shop", primary)) {
+			primary.letVoteWithRollCall();
+			String uri = "redis-sentinel://" + sentinel.address() + "#shop";
+			try (QuorumLockManager one = connect("one", uri); QuorumLockManager other = connect("other", uri)) {
+				Lease lease = one.acquire(ORDERS);
+				// Without the announcement, nothing would make the instances move
+				primary.execute("ACL SETUSER default -slaveof -replicaof -client");
+				sentinel.failOver();
+				Await.until("an instance has moved",
+						() -> replica.execute("HEXISTS " + HASH + " failover").equals(":1"));
+				long began = began(replica);
+				other.acquire(LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT)).close();
+				assertThat(Duration.ofNanos(1000 * (micros(replica) - began))).isGreaterThan(Duration.ofSeconds(17));
+				assertThat(lease.isHeld()).isTrue();
+			}
+		}
+	}
+
+	private static QuorumLockManager connect(String instance, String uri) {
+		Duration guard = Patience.LEASE_TIME;
+		QuorumSettings usual = PatientSettings.of("shop", instance, 1);
+		return RedisLocks.builder()
+			.nodes(uri)
+			.nodeSettings(PatientNodes.settings().withFailover(true, 0))
+			.settings(new QuorumSettings("shop", instance, 1, guard, usual.waitTime(), null, usual.nodeTimeout(),
+					usual.drift(), usual.retry(), guard))
+			.connect();
+	}
+
+	private static boolean hasRoll(RedisServer server) {
+		return server.execute("HEXISTS " + HASH + " roll").equals(":1");
+	}
+
+	private static long uptime(RedisServer server) {
+		return evaluate(server, "string.match(redis.call('INFO', 'server'), 'uptime_in_seconds:(%d+)')");
+	}
+
+	private static long micros(RedisServer server) {
+		return evaluate(server, "(function(t) return t[1] * 1000000 + t[2] end)(redis.call('TIME'))");
+	}
+
+	/** Returns when the present incarnation of a server began. */
+	private static long began(RedisServer server) {
+		return evaluate(server, "string.match(redis.call('HGET', '" + HASH + "', 'node'), '%d+')");
+	}
+
+	private static long evaluate(RedisServer server, String expression) {
+		return Long.parseLong(server.execute("EVAL \"return tonumber((" + expression + "))\" 0").substring(1));
+	}
+
+}
