@@ -121,7 +121,7 @@ final class SimulatedRecords extends SimulatedNode {
 
 	/** No instance grants anything before it has noted that the quarantine is over. */
 	@Override
-	long votesFromMicros(Duration leaseTime) {
+	long votesFromMicros(Duration leaseTime, Duration ownGuard) {
 		return (this.voting != null) ? 0 : nowMicros() + 2 * leaseTime.toNanos() / 1000;
 	}
 
