@@ -2,6 +2,7 @@ package io.quorumlock.testing;
 
 import java.time.Duration;
 
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import org.junit.jupiter.api.Test;
@@ -82,14 +83,15 @@ public abstract class RestartGuardContract extends NodeContract {
 		assertThat(queryStatus(GUARD).voting()).isTrue();
 	}
 
+	/** Some stores only lose data in a restore, whose guard may be out of date. */
 	@Test
-	void guardThatWasKeptThroughARestartAppliesToAll() {
+	void keptGuardAppliesToAllOnlyAfterARestart() {
 		queryStatus(GUARD);
 		advance(Duration.ofMillis(5));
 		restart();
-		queryStatus(GUARD);
+		QuarantineCause cause = queryStatus(GUARD).cause();
 		advance(Duration.ofMillis(GUARD));
-		assertThat(queryStatus(LONG).voting()).isTrue();
+		assertThat(queryStatus(LONG).voting()).as(cause.phrase()).isEqualTo(cause == QuarantineCause.RESTARTED);
 	}
 
 	@Test

@@ -47,7 +47,7 @@ class H2MarkTests extends MarkContract {
 	protected List<Situation> situations() {
 		return List.of(sql("truncate table lock_name", QuarantineCause.EMPTIED),
 				sql("delete from lock_session", QuarantineCause.EMPTIED),
-				sql("drop all objects", QuarantineCause.RESTARTED), sql("analyze"));
+				sql("drop all objects", QuarantineCause.EMPTIED), sql("analyze"));
 	}
 
 	@Test

@@ -316,11 +316,13 @@ public class LeaseStore {
 
 	/**
 	 * Returns why the tables are empty. Some databases empty them in a crash, so a server
-	 * that started within the last minute counts as restarted.
+	 * that started within the last minute counts as restarted. A crash keeps the longest
+	 * lease time, and instances rely on that after a restart.
 	 */
 	private QuarantineCause emptied(long nowMicros) throws SQLException {
 		boolean restarted = nowMicros - this.tables.restartedAt(nowMicros) < TimeUnit.MINUTES.toMicros(1);
-		return restarted ? QuarantineCause.RESTARTED : QuarantineCause.EMPTIED;
+		boolean hasKeptLeaseTime = restarted && Objects.requireNonNullElse(this.tables.longestLeaseMillis(), 0L) > 0;
+		return hasKeptLeaseTime ? QuarantineCause.RESTARTED : QuarantineCause.EMPTIED;
 	}
 
 	/**
