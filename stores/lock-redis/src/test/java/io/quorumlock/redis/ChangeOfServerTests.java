@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.NodeHealth;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.PatientSettings;
@@ -61,8 +62,7 @@ class ChangeOfServerTests {
 				// Without the announcement, nothing would make the instances move
 				primary.execute("ACL SETUSER default -slaveof -replicaof -client");
 				sentinel.failOver();
-				Await.until("an instance has moved",
-						() -> replica.execute("HEXISTS " + HASH + " failover").equals(":1"));
+				Await.until("both instances have moved", () -> isQuarantined(one) && isQuarantined(other));
 				long began = began(replica);
 				other.acquire(LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT)).close();
 				assertThat(Duration.ofNanos(1000 * (micros(replica) - began))).isGreaterThan(Duration.ofSeconds(17));
@@ -80,6 +80,11 @@ class ChangeOfServerTests {
 			.settings(new QuorumSettings("shop", instance, 1, guard, usual.waitTime(), null, usual.nodeTimeout(),
 					usual.drift(), usual.retry(), guard))
 			.connect();
+	}
+
+	private static boolean isQuarantined(QuorumLockManager locks) {
+		NodeHealth node = locks.health().toCompletableFuture().join().nodes().get(0);
+		return node.up() && !node.voting();
 	}
 
 	private static boolean hasRoll(RedisServer server) {

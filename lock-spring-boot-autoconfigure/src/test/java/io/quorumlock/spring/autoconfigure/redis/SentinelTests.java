@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
@@ -39,6 +40,9 @@ class SentinelTests {
 	/** Short, because the test waits for the end of a lease and of the restart guard. */
 	private static final Duration LEASE_TIME = Duration.ofSeconds(2);
 
+	/** How long the quarantine allows for Sentinel to demote the former master. */
+	private static final Duration DEMOTION = Duration.ofSeconds(15);
+
 	private final List<LockEvent> events = new CopyOnWriteArrayList<>();
 
 	@Test
@@ -63,7 +67,15 @@ class SentinelTests {
 				Await.until("the new master grants", () -> token.updateAndGet((none) -> tokenOf(locks)),
 						(seen) -> seen > 0);
 				assertThat(token).hasValueGreaterThan(lease.fencingToken().value());
-				assertThat(this.events).contains(new NodeEvent.Restarted("shop", LEASE_TIME));
+				assertThat(this.events).filteredOn(NodeEvent.Restarted.class::isInstance)
+					.map(NodeEvent.Restarted.class::cast)
+					.singleElement()
+					.satisfies((restarted) -> {
+						assertThat(restarted.node()).isEqualTo("shop");
+						assertThat(restarted.cause()).isEqualTo(QuarantineCause.RESTARTED);
+						assertThat(restarted.guard()).isGreaterThan(LEASE_TIME)
+							.isLessThanOrEqualTo(LEASE_TIME.plus(DEMOTION));
+					});
 			});
 		}
 	}
