@@ -67,8 +67,7 @@ public final class AcquisitionRegistry {
 		this.settings = settings;
 		this.messages = messages;
 		this.leaseNumbers = leaseNumbers;
-		this.tokens = new TokenClock(thread.ticker(),
-				(wall) -> nodes.guard().floors().tokenMicros(wall, nodes.quorum()));
+		this.tokens = new TokenClock(thread.ticker());
 		this.backoff = new Backoff(settings.retry(), entropy);
 		this.finder = new FreeLockFinder(nodes, settings, entropy);
 	}

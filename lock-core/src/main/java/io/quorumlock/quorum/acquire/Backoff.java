@@ -70,6 +70,11 @@ final class Backoff {
 		}
 	}
 
+	/** Returns a random number from 0 to 1. */
+	double chance() {
+		return this.entropy.fraction();
+	}
+
 	private int level(LockName lock) {
 		return this.levels.getOrDefault(lock, 0);
 	}

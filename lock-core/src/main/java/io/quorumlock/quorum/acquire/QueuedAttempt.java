@@ -26,6 +26,12 @@ final class QueuedAttempt extends Attempt {
 
 	private long outrunAt;
 
+	/** The highest token that the former round found, if it was too low, or else 0. */
+	private long formerHighestToken;
+
+	/** How long the last round took whose token was too low. */
+	private long roundTripMicros;
+
 	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessages messages) {
 		super(acquisition, lease, group);
 		this.messages = messages;
@@ -38,16 +44,28 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	@Override
+	void proposeAgain() {
+		boolean isFirst = this.formerHighestToken == 0;
+		long distance = distanceAfterRound();
+		if (!isFirst) {
+			// The lock looked free before, but others were quicker
+			this.acquisition.sawToken(this.votes.highestToken() + distance);
+		}
+		proposeToken();
+	}
+
+	@Override
 	void contended() {
 		if (this.votes.highestToken() >= this.lease.token() && this.roundsLeft > 0) {
 			// The proposed token was too low for the lease to enter the queues
-			this.acquisition.sawToken(this.votes.highestToken() + lead());
+			this.acquisition.sawToken(this.votes.highestToken() + Math.max(lead(), distanceAfterRound()));
 			this.outrun = true;
 			this.outrunAt = this.group.thread().nanos();
 			proposeToken();
 		}
 		else {
 			this.outrun = false;
+			this.formerHighestToken = 0;
 			this.acquisition.inLine(this, this.votes);
 		}
 	}
@@ -66,6 +84,21 @@ final class QueuedAttempt extends Attempt {
 		return this.acquisition.tokens().lead(this.votes.highestToken(), 2 * roundTrip);
 	}
 
+	/**
+	 * Notes that the round's token was too low, and returns the distance for the next.
+	 */
+	private long distanceAfterRound() {
+		long highestToken = this.votes.highestToken();
+		long rise = (this.formerHighestToken != 0) ? Math.max(0, highestToken - this.formerHighestToken) : 0;
+		this.formerHighestToken = highestToken;
+		this.roundTripMicros = this.acquisition.roundMicros();
+		return distance(highestToken, rise);
+	}
+
+	private long distance(long highestToken, long rise) {
+		return this.acquisition.tokens().distance(highestToken, rise, this.roundTripMicros, this.acquisition::chance);
+	}
+
 	/** Counts the vote of a node that has granted the lock from its queue. */
 	void grantedLater(int node, NodeMessage.Granted message) {
 		Session session = this.lease.heldUnder(node);
@@ -82,7 +115,7 @@ final class QueuedAttempt extends Attempt {
 	void passedOver(NodeMessage.Refused message) {
 		if (this.state == State.ASKING && message.token() == this.lease.token() && this.roundsLeft > 0
 				&& Votes.isCredible(message.highestToken())) {
-			this.acquisition.sawToken(message.highestToken());
+			this.acquisition.sawToken(message.highestToken() + distance(message.highestToken(), 0));
 			proposeToken();
 		}
 	}

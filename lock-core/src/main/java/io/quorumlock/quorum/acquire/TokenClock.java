@@ -1,16 +1,14 @@
 package io.quorumlock.quorum.acquire;
 
-import java.util.function.LongUnaryOperator;
+import java.util.function.DoubleSupplier;
 
-import io.quorumlock.quorum.link.LiftedFloors;
 import io.quorumlock.time.Ticker;
 
 /**
  * Proposes fencing tokens. A proposal is this instance's wall clock in microseconds, or
  * the next number above the tokens that were already used. The clock only makes it likely
  * that the first proposal is high enough. The nodes ensure that tokens rise, by refusing
- * a proposal that is too low. After a roll call, a {@linkplain LiftedFloors slower clock}
- * stands in for the wall clock, and all distances shrink with it.
+ * a proposal that is too low.
  */
 final class TokenClock {
 
@@ -18,34 +16,29 @@ final class TokenClock {
 	 * How far tokens and their blocks may lie ahead of the clock. This is small compared
 	 * with the clock skew that the nodes accept, however many blocks stay unused.
 	 */
-	private static final long HORIZON_MICROS = 1_000_000;
+	static final long HORIZON_MICROS = 1_000_000;
 
 	/** How far a token may lie ahead of the clock so that it enters the queues. */
 	private static final long MAX_LEAD_MICROS = 500_000;
 
-	private final Ticker ticker;
+	/** Over how many tokens the waiters spread while the clock cannot order them. */
+	private static final long LINE_LENGTH = 256;
 
-	private final LongUnaryOperator tokenMicros;
+	private final Ticker ticker;
 
 	private long last;
 
-	/**
-	 * Creates a clock.
-	 * @param tokenMicros turns the wall clock into the time for tokens
-	 */
-	TokenClock(Ticker ticker, LongUnaryOperator tokenMicros) {
+	TokenClock(Ticker ticker) {
 		this.ticker = ticker;
-		this.tokenMicros = tokenMicros;
 	}
 
 	/**
 	 * Returns a token above {@code seen}, which is the lock's highest known token or 0.
 	 */
 	long propose(long seen) {
-		long wall = this.ticker.wallMicros();
-		long now = this.tokenMicros.applyAsLong(wall);
+		long now = this.ticker.wallMicros();
 		// If the last token is beyond the horizon, the clock has been set back since
-		long own = (this.last - now < scale(HORIZON_MICROS, wall, now)) ? Math.max(now, this.last + 1) : now;
+		long own = (this.last - now < HORIZON_MICROS) ? Math.max(now, this.last + 1) : now;
 		if (own <= seen) {
 			// Do not remember this token. One lock whose highest token ran ahead must not
 			// drag the tokens of all other locks ahead of the nodes' clocks.
@@ -60,9 +53,8 @@ final class TokenClock {
 	 * least one token, and otherwise ends within the horizon.
 	 */
 	int block(long token, int requested) {
-		long wall = this.ticker.wallMicros();
-		long now = this.tokenMicros.applyAsLong(wall);
-		long room = now + scale(HORIZON_MICROS, wall, now) - token;
+		long now = this.ticker.wallMicros();
+		long room = now + HORIZON_MICROS - token;
 		return (int) Math.max(1, Math.min(requested, room));
 	}
 
@@ -71,14 +63,25 @@ final class TokenClock {
 	 * some time, as far as that is allowed.
 	 */
 	long lead(long highestToken, long micros) {
-		long wall = this.ticker.wallMicros();
-		long now = this.tokenMicros.applyAsLong(wall);
-		long room = now + scale(MAX_LEAD_MICROS, wall, now) - highestToken;
-		return Math.max(0, Math.min(scale(micros, wall, now), room));
+		long now = this.ticker.wallMicros();
+		long room = now + MAX_LEAD_MICROS - highestToken;
+		return Math.max(0, Math.min(micros, room));
 	}
 
-	private static long scale(long micros, long wall, long now) {
-		return (now > wall) ? micros / LiftedFloors.SLOWDOWN : micros;
+	/**
+	 * Returns how far above a lock's highest token a waiter takes its place in line, or 0
+	 * if the clock is above that token and thus gives the place. The package
+	 * documentation explains the rule.
+	 * @param rise how far the highest token has risen during the last round trip
+	 * @param chance supplies a random number from 0 to 1
+	 */
+	long distance(long highestToken, long rise, long roundTripMicros, DoubleSupplier chance) {
+		if (highestToken < this.ticker.wallMicros()) {
+			return 0;
+		}
+		long limit = Math.min(roundTripMicros / 2, MAX_LEAD_MICROS);
+		long line = Math.min(limit, LINE_LENGTH);
+		return Math.min(limit, line + 2 * rise) - (long) (chance.getAsDouble() * line * 3 / 4);
 	}
 
 }

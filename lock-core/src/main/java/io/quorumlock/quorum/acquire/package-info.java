@@ -26,6 +26,21 @@
  * over         finish          nothing
  * </pre>
  * <p>
+ * The nodes order waiters by token, so that all of them pick the same one. Tokens usually
+ * come from the clock, and then show who came first. Two rules keep the order fair when a
+ * highest token is ahead of the clock, as it is after a roll call has lifted a
+ * quarantine. Both only choose proposals. The nodes alone ensure that tokens rise.
+ * <ul>
+ * <li>{@code Votes} leaves out a node whose highest token is far above what a quorum
+ * needs. The floor of a minority thus raises no tokens while the other nodes vote.
+ * <li>A waiter whose clock is below the highest token proposes a token at some distance
+ * above it. The highest token rises with each grant, so later waiters land further back,
+ * and each waiter's turn comes. Chance varies the distance, because waiters with equal
+ * tokens would always be served in the same order. The distance is at most half the round
+ * trip in microseconds. Tokens therefore rise more slowly than the clock, which catches
+ * up, and they stay below the floor of a later incarnation.
+ * </ul>
+ * <p>
  * The query classes of this package only read from the nodes.
  */
 @NullMarked

@@ -14,7 +14,7 @@ class TokenClockTests {
 
 	private final SimulatedClock clock = new SimulatedClock(this.world, 1, 0);
 
-	private final TokenClock tokens = new TokenClock(this.clock, (wall) -> wall);
+	private final TokenClock tokens = new TokenClock(this.clock);
 
 	@Test
 	void proposesTheClock() {

@@ -246,7 +246,7 @@ class RollCallTests {
 	}
 
 	@Test
-	void callAfterALiftTakesOneRoundTripAndItsTokenStaysBelowTheNextFloor() {
+	void callAfterALiftTakesTwoRoundTripsAndItsTokenStaysBelowTheNextFloor() {
 		Client ann = start();
 		this.cluster.host(0).restart(false);
 		pass(2500);
@@ -254,7 +254,7 @@ class RollCallTests {
 		pass(10);
 		long before = roundTrips(ann);
 		Lease lease = acquire(ann, "second");
-		assertThat(roundTrips(ann) - before).isOne();
+		assertThat(roundTrips(ann) - before).isEqualTo(2);
 		assertThat(lease.fencingToken().value() - ann.process().clock().wallMicros()).isBetween(27_000_000L,
 				28_000_000L);
 		pass(32_000);
