@@ -52,6 +52,32 @@ class FairnessTests {
 		assertEvenShares(cluster, clients);
 	}
 
+	@Test
+	void callThatFollowedAFloorBeyondTheAllowedSkewSucceedsOnceTheOtherNodesVote() {
+		Cluster cluster = cluster(3);
+		List<Client> clients = start(cluster, 2, 7200);
+		restart(cluster, 0);
+		cluster.host(1).stop();
+		Call call = new Call(clients.get(0), BUSY, Duration.ofSeconds(20));
+		cluster.pass(Duration.ofSeconds(3));
+		cluster.host(1).go();
+		call.after(cluster, Duration.ofSeconds(15));
+		assertThat(call.lease().fencingToken().value()).isLessThan(clients.get(0).process().clock().wallMicros());
+	}
+
+	@Test
+	void tokensOfABusyLockRiseAcrossSeveralLifts() {
+		Cluster cluster = cluster(1);
+		List<Client> clients = start(cluster, 12, 30);
+		takeTurns(clients, Duration.ofSeconds(10));
+		for (int i = 0; i < 3; i++) {
+			int before = this.tokens.size();
+			restart(cluster, 0);
+			assertThat(this.tokens).hasSizeGreaterThan(before + 50);
+		}
+		assertThat(this.tokens).isSorted().doesNotHaveDuplicates();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "2, 30", "2, 7200", "6, 30" })
 	void instancesThatStartAfterALiftGetTheirShare(int half, long leaseSeconds) {
@@ -106,10 +132,7 @@ class FairnessTests {
 	}
 
 	private void assertEvenShares(Cluster cluster, List<Client> clients) {
-		int[] grants = new int[clients.size()];
-		for (int i = 0; i < grants.length; i++) {
-			takeAgainAndAgain(clients.get(i), grants, i);
-		}
+		int[] grants = takeTurns(clients, Duration.ofSeconds(1));
 		cluster.pass(Duration.ofSeconds(8));
 		assertThat(this.failures).isEmpty();
 		assertThat(this.tokens).hasSizeGreaterThan(400).isSorted().doesNotHaveDuplicates();
@@ -117,8 +140,17 @@ class FairnessTests {
 		assertThat(IntStream.of(grants)).allSatisfy((share) -> assertThat(share).isBetween(even * 4 / 5, even * 6 / 5));
 	}
 
-	private void takeAgainAndAgain(Client client, int[] grants, int index) {
-		client.manager().engine().acquire(BUSY, List.of(), Duration.ofSeconds(1), (result) -> {
+	/** Returns the number of grants of each client, which grows as time passes. */
+	private int[] takeTurns(List<Client> clients, Duration waitTime) {
+		int[] grants = new int[clients.size()];
+		for (int i = 0; i < grants.length; i++) {
+			takeAgainAndAgain(clients.get(i), waitTime, grants, i);
+		}
+		return grants;
+	}
+
+	private void takeAgainAndAgain(Client client, Duration waitTime, int[] grants, int index) {
+		client.manager().engine().acquire(BUSY, List.of(), waitTime, (result) -> {
 			if (!(result instanceof AcquireResult.Acquired acquired)) {
 				this.failures.add(result);
 				return;
@@ -128,7 +160,7 @@ class FairnessTests {
 			grants[index]++;
 			client.process().schedule(10_000_000, () -> {
 				lease.release();
-				takeAgainAndAgain(client, grants, index);
+				takeAgainAndAgain(client, waitTime, grants, index);
 			});
 		});
 	}
