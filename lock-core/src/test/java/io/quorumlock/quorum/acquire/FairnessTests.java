@@ -13,6 +13,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.SimulatedClock;
+import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,19 @@ class FairnessTests {
 		restart(cluster, 0);
 		clients.addAll(start(cluster, half, leaseSeconds));
 		assertEvenShares(cluster, clients);
+	}
+
+	@Test
+	void distantInstanceIsNotOutrunAfterALift() {
+		Cluster cluster = cluster(1);
+		List<Client> clients = new ArrayList<>(start(cluster, 2, 30));
+		restart(cluster, 0);
+		clients.add(cluster.client(new Distance(40_000_000)));
+		cluster.pass(Duration.ofSeconds(3));
+		int[] grants = takeTurns(clients, Duration.ofSeconds(1));
+		cluster.pass(Duration.ofSeconds(8));
+		assertThat(this.failures).isEmpty();
+		assertThat(grants[2]).isGreaterThan(10);
 	}
 
 	@ParameterizedTest
@@ -163,6 +177,15 @@ class FairnessTests {
 				takeAgainAndAgain(client, waitTime, grants, index);
 			});
 		});
+	}
+
+	private record Distance(long delayNanos) implements Weather {
+
+		@Override
+		public boolean loses(boolean request) {
+			return false;
+		}
+
 	}
 
 }
