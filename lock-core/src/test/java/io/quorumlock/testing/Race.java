@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,6 +94,9 @@ public final class Race {
 		// The listeners and the standing clocks have no part in a race
 		skip(options, "io.quorumlock.quorum.LockListeners", "onEvent");
 		skip(options, SimulatedClock.class.getName(), "nanos", "wallMicros");
+		// With two processors or fewer, this reads the common pool. Lincheck would copy
+		// all that it can reach from a worker that an earlier test has left there
+		skip(options, CompletableFuture.class.getName(), "screenExecutor");
 		options.check(Run.class);
 	}
 
