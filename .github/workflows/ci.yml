@@ -56,4 +56,5 @@ jobs:
           path: |
             target/deep
             **/target/surefire-reports
+            **/target/service
             **/target/*simulation-*.txt

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A JVM with {@link CounterApplication} on the present version or on a released one.
  */
 @RealTime
-final class VersionJvm implements AutoCloseable {
+public final class VersionJvm implements AutoCloseable {
 
 	/** What the script answers if the commit is not there. */
 	private static final int NO_HISTORY = 3;
@@ -50,7 +50,18 @@ final class VersionJvm implements AutoCloseable {
 	 */
 	static VersionJvm released(String version, Path number, Predicate<String> listener)
 			throws IOException, InterruptedException {
-		return new VersionJvm(version, jar(version) + ":" + dependencies(), number, listener);
+		return new VersionJvm(version, classPath(version), number, listener);
+	}
+
+	/**
+	 * Returns the class path of the tests, with a released version in place of this one.
+	 * @param version the version, such as {@code 0.4}
+	 * @return the class path
+	 * @throws IOException if the version cannot be compiled
+	 * @throws InterruptedException if the thread is interrupted meanwhile
+	 */
+	public static String classPath(String version) throws IOException, InterruptedException {
+		return jar(version) + ":" + dependencies();
 	}
 
 	/**

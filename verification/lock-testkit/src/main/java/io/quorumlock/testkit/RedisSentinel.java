@@ -64,6 +64,14 @@ public final class RedisSentinel implements AutoCloseable {
 		Await.until("the Sentinel begins a failover", () -> answer("SENTINEL FAILOVER " + this.name).equals("+OK"));
 	}
 
+	/**
+	 * Makes it wait for a second Sentinel again, so that it replaces no further master.
+	 */
+	public void forbidFailover() {
+		Await.until("the Sentinel no longer decides alone",
+				() -> answer("SENTINEL SET " + this.name + " quorum 2").equals("+OK"));
+	}
+
 	private String answer(String line) {
 		try {
 			return RedisServer.command(this.port, line);

@@ -1,0 +1,39 @@
+package io.quorumlock.spring.service;
+
+import java.util.List;
+import java.util.Set;
+
+import io.quorumlock.spring.service.Comparison.Figure;
+import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Shows that the histories find faults that are known to be there. */
+@RealTime
+class KnownFaultsTests {
+
+	@Test
+	void findsTwoHoldersWithoutARestartGuard() throws InterruptedException {
+		Plan plan = Plan.of(StoreKind.REDIS, "START 0, MEASURE, START 1, MEASURE, CUT_OFF 0, FLUSH, WAIT 12000")
+			.withoutRestartGuard();
+		assertThat(Run.sideBySide("no-guard", plan, Run.PRESENT).get(0).violations())
+			.anyMatch((violation) -> violation.startsWith(Safety.TWO_HOLDERS));
+	}
+
+	@Test
+	void findsThatVersion04StarvesInstancesAfterALift() throws InterruptedException {
+		assertThat(worseIn04("known-starvation", FixedPlans.ONE_OF_THREE_RESTARTS)).contains(Figure.EVENNESS);
+	}
+
+	@Test
+	void findsThatVersion04HoldsBackAnInstanceAfterAKill() throws InterruptedException {
+		assertThat(worseIn04("known-newcomer", FixedPlans.LONE_INSTANCE_IS_KILLED)).contains(Figure.WARM_UP);
+	}
+
+	private static Set<Figure> worseIn04(String title, Plan plan) throws InterruptedException {
+		List<Run.Outcome> outcomes = Run.sideBySide(title, plan, "0.4", "0.3");
+		return Comparison.worse(outcomes.get(0).service(), outcomes.get(1).service(), Allowance.of(plan, false));
+	}
+
+}
