@@ -21,6 +21,9 @@ enum Action {
 	/** Waits until every instance is served, and starts the measurement afresh. */
 	MEASURE,
 
+	/** Starts the measurement afresh at once. */
+	COUNT,
+
 	/** Ends all faults. */
 	HEAL,
 

@@ -1,7 +1,10 @@
 package io.quorumlock.spring.service;
 
-/** Histories with the default times, in which a released version has a known fault. */
+/** Histories with the default times that several tests use. */
 final class FixedPlans {
+
+	/** The first steps of a history, after which three instances have taken a roll. */
+	static final String THREE_INSTANCES = "START 0, START 1, START 2, MEASURE, WAIT 4000, ";
 
 	static final Plan ONE_OF_THREE_RESTARTS = Plan.of(StoreKind.THREE_REDIS,
 			"START 0, START 1, START 2, START 3, MEASURE, WAIT 3000, LOSE_DATA 0, HEAL, "

@@ -15,8 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class PromisedServiceTests {
 
-	private static final String THREE_INSTANCES = "START 0, START 1, START 2, MEASURE, WAIT 4000, ";
-
 	@Test
 	void nobodyStarvesAfterOneOfThreeServersIsRestarted() throws InterruptedException {
 		Judge.requireNoWorse("one-of-three", FixedPlans.ONE_OF_THREE_RESTARTS, Run.PRESENT, "0.3", Allowance.NONE);
@@ -40,13 +38,13 @@ class PromisedServiceTests {
 	@CsvSource({ "REDIS, LOSE_DATA", "REDIS, FLUSH", "SENTINEL, FAILOVER", "POSTGRESQL, CRASH",
 			"POSTGRESQL, FAILOVER" })
 	void locksAreBackSoonAfterALoss(StoreKind store, Action loss) throws InterruptedException {
-		Plan plan = Plan.of(store, THREE_INSTANCES + loss + ", HEAL, WAIT 15000");
+		Plan plan = Plan.of(store, FixedPlans.THREE_INSTANCES + loss + ", HEAL, WAIT 15000");
 		Judge.requireNoWorse("loss-" + store + "-" + loss, plan, Run.PRESENT, "0.4", Allowance.NONE);
 	}
 
 	@Test
 	void instanceThatShutsDownDuringTheRollCallDoesNotDelayIt() throws InterruptedException {
-		Plan plan = Plan.of(StoreKind.REDIS, THREE_INSTANCES + "FLUSH, WAIT 1000, STOP 2, WAIT 20000");
+		Plan plan = Plan.of(StoreKind.REDIS, FixedPlans.THREE_INSTANCES + "FLUSH, WAIT 1000, STOP 2, WAIT 20000");
 		requireNoQuarantine(plan, Judge.requireSafe("stop-in-roll-call", plan, Run.PRESENT));
 	}
 

@@ -177,6 +177,7 @@ final class Run {
 				awaitService();
 				this.measuredFrom = System.nanoTime();
 			}
+			case COUNT -> this.measuredFrom = System.nanoTime();
 			case HEAL -> heal();
 			default -> this.remedies.add(
 					action.disturbsInstance() ? this.seats.get(number).strike(action) : servers.strike(action, number));

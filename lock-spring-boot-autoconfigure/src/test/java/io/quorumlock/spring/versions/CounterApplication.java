@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockException;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.election.LeaderElection;
@@ -62,8 +61,6 @@ class CounterApplication {
 	static final String RELEASED = "released";
 
 	static final String HELD = "held";
-
-	static final String FAILED = "failed";
 
 	static final String PACKAGE = "io/quorumlock/";
 
@@ -197,7 +194,6 @@ class CounterApplication {
 	private void run(String[] command, RandomAccessFile number) throws IOException, InterruptedException {
 		switch (command[0]) {
 			case "add" -> add(number, Integer.parseInt(command[1]));
-			case "work" -> work(number, Duration.ofSeconds(Long.parseLong(command[1])));
 			case "try" -> this.locks.acquire(LeaseRequest.of(LOCK).withWaitTime(Duration.ofMillis(100))).close();
 			case "take" -> this.locks.acquire(LeaseRequest.of(LOCK)).close();
 			case "lead" -> lead();
@@ -218,20 +214,6 @@ class CounterApplication {
 				return null;
 			});
 			observeTerm();
-		}
-	}
-
-	/** Adds for some time, and reports each call that fails. */
-	@RealTime
-	private void work(RandomAccessFile number, Duration time) throws IOException, InterruptedException {
-		for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() - end < 0;) {
-			try {
-				add(number, 1);
-			}
-			catch (LockException ex) {
-				reports.println(FAILED);
-			}
-			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
 		}
 	}
 

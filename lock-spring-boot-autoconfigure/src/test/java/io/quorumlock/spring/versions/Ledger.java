@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -42,8 +41,7 @@ final class Ledger {
 	}
 
 	private boolean isReport(String line) {
-		return (Hold.isReport(line) || line.equals(CounterApplication.Job.RUN)
-				|| line.equals(CounterApplication.FAILED)) && this.reports.add(line);
+		return (Hold.isReport(line) || line.equals(CounterApplication.Job.RUN)) && this.reports.add(line);
 	}
 
 	void reset() throws IOException {
@@ -79,30 +77,6 @@ final class Ledger {
 		assertThat(Hold.faults(terms)).isEmpty();
 		assertThat(terms).isNotEmpty();
 		assertThat(this.reports).containsOnlyOnce(CounterApplication.Job.RUN);
-	}
-
-	/**
-	 * Requires that no addition was lost and that nobody has held or led beside another,
-	 * although calls may have failed.
-	 * @return the number of calls that have failed
-	 */
-	long checkDespiteFailures() throws IOException {
-		List<Hold> locks = holds(CounterApplication.LOCK);
-		assertThat(Hold.faults(locks)).isEmpty();
-		assertThat(ByteBuffer.wrap(Files.readAllBytes(this.number)).getLong()).isPositive().isEqualTo(locks.size());
-		assertThat(Hold.faults(holds(CounterApplication.ROLE))).isEmpty();
-		return this.reports.stream().filter(CounterApplication.FAILED::equals).count();
-	}
-
-	/** Returns the longest time without an addition between two moments. */
-	Duration longestGap(long from, long to) {
-		long longest = 0;
-		long last = from;
-		for (long next : holds(CounterApplication.LOCK).stream().mapToLong(Hold::from).sorted().toArray()) {
-			longest = Math.max(longest, next - last);
-			last = Math.max(last, next);
-		}
-		return Duration.ofNanos(Math.max(longest, to - last));
 	}
 
 	private List<Hold> holds(String name) {

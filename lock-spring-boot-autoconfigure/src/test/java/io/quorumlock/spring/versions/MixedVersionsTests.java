@@ -329,7 +329,7 @@ class MixedVersionsTests {
 
 	/**
 	 * Leaves the store as after an update, so that the rollback comes within a day. A new
-	 * store would be sealed, which {@link RecoveryMeasurement} covers.
+	 * store would be sealed, which {@code RecoveryMeasurement} covers.
 	 */
 	private void useReleasedEarlier() {
 		start(this.released);
