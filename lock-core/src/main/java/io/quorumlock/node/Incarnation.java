@@ -45,6 +45,9 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	/** The channel on which a node announces a new incarnation. */
 	public static final String CHANNEL = "births";
 
+	/** The message that announces a new incarnation, or a change of its seal. */
+	public static final String BORN = "born";
+
 	/**
 	 * The message on the same channel that says that a session has expired. If the node's
 	 * clock has jumped, the session's instance would not otherwise expect that.
@@ -83,7 +86,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 * @return the time in microseconds of the node's clock
 	 */
 	public long quarantineEnd() {
-		if (this.seal == Seal.LIFTED) {
+		if (this.seal.isLifted()) {
 			return this.startedAt;
 		}
 		return (this.longestLeaseMillis > 0)
@@ -102,7 +105,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 */
 	public long quarantineEndFor(long guardMillis) {
 		boolean hasKeptLeaseTime = this.cause == QuarantineCause.RESTARTED || this.cause == QuarantineCause.CLOCK_SET;
-		if (hasKeptLeaseTime || this.seal == Seal.LIFTED || this.votesFrom <= this.startedAt) {
+		if (hasKeptLeaseTime || this.seal.isLifted() || this.votesFrom <= this.startedAt) {
 			return quarantineEnd();
 		}
 		return Math.max(quarantineEnd(), this.startedAt + TimeUnit.MILLISECONDS.toMicros(guardMillis));

@@ -113,9 +113,6 @@ public class NodeRules {
 		if (operation instanceof Operation.Beat beat) {
 			return statusRules().beat(beat, node);
 		}
-		if (operation instanceof Operation.Lift lift) {
-			return statusRules().lift(lift, node);
-		}
 		return statusRules().queryStatus((Operation.QueryStatus) operation, node);
 	}
 

@@ -1,6 +1,5 @@
 package io.quorumlock.node;
 
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -44,9 +43,36 @@ public interface NodeState {
 		return null;
 	}
 
-	/** Returns the entries of the roll call, of which some may no longer count. */
-	default List<RollEntry> entries() {
-		return List.of();
+	/**
+	 * Returns the record of the roll, which may be of a former incarnation, or
+	 * {@code null} if there is none. Only a beat asks for it, and for the entries.
+	 */
+	default @Nullable RollRecord roll() {
+		return null;
+	}
+
+	/**
+	 * Returns the entry of the beating instance, which may no longer count, or
+	 * {@code null} if there is none.
+	 */
+	default @Nullable RollEntry entry(String id) {
+		return null;
+	}
+
+	/**
+	 * Counts the entries of the present incarnation. The store first removes those that
+	 * have expired, so that no late renewal brings back an entry that was left out.
+	 */
+	default Attendance attendance() {
+		throw new UnsupportedOperationException();
+	}
+
+	/**
+	 * Returns whether an instance of version 0.4 has an entry in its own roll call, and
+	 * has not left.
+	 */
+	default boolean hasFormerEntries() {
+		return false;
 	}
 
 	/**

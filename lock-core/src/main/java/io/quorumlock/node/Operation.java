@@ -41,33 +41,46 @@ public sealed interface Operation {
 	}
 
 	/**
-	 * Writes the instance's {@link RollEntry}, and then does what a status query does and
-	 * reads all entries. The node also {@linkplain Seal seals} itself if it may. The
-	 * answer is {@link Answer.Roll}. If the connection does not take part in the roll
-	 * call, only the status query is run, and answered.
+	 * Does what a status query does, and takes the instance's turn in the roll call, as
+	 * {@link RollRules} describes. The node also {@linkplain Seal seals} itself if it
+	 * may. The answer is {@link Answer.Called}. If the connection does not take part in
+	 * the roll call, only the status query is run, and answered.
 	 *
-	 * @param id the id of the entry, which has only letters and digits
-	 * @param number a number that rises with each beat. The node keeps the entry of the
-	 * highest number
-	 * @param lifeMillis how long the entry lasts
-	 * @param text the text of the entry, of at most {@link #MAX_TEXT} characters and
-	 * without line breaks
+	 * @param status its restart guard must be positive, and is how long the entry lasts
+	 * @param id the id of the instance's entry, which has only letters and digits
+	 * @param givenUp the name of a roll that the instance has given up, or zero
 	 * @param unsealedMillis how long the node should stay unsealed, as far as the
 	 * instance remembers. The node may have forgotten that
 	 */
-	record Beat(QueryStatus status, String id, long number, long lifeMillis, String text,
+	record Beat(QueryStatus status, String id, Intent intent, long givenUp, Report report,
 			long unsealedMillis) implements Operation {
 
-		/** The longest text of an entry. */
-		public static final int MAX_TEXT = 255;
+	}
+
+	/** Whether the instance that sends a {@link Beat} is shutting down. */
+	enum Intent {
+
+		/** The instance goes on running. */
+		STAYS,
+
+		/** The instance shuts down, but leaves locks taken, so its entry stays. */
+		KEEPS_LOCKS,
+
+		/** The instance shuts down, and holds no lock. */
+		LEAVES
 
 	}
 
 	/**
-	 * Ends the quarantine of a sealed node, if the given incarnation is the present one.
-	 * The token floor stays. The answer is the resulting {@link Answer.VotingStatus}.
+	 * An instance's statement that it counts no vote from before the present incarnation,
+	 * and that its roll was good when the incarnation began.
+	 *
+	 * @param enteredAt identifies the instance's first entry in that incarnation
 	 */
-	record Lift(long incarnation) implements Operation {
+	record Report(Roll roll, long enteredAt) {
+
+		/** Stands in for a missing report. */
+		public static final Report NONE = new Report(Roll.NONE, 0);
 
 	}
 

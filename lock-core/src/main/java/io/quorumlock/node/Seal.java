@@ -22,6 +22,31 @@ public enum Seal {
 	 * The node is sealed, and a roll call has ended its quarantine early. The lift is
 	 * part of the seal, so an instance that does not take part never profits from it.
 	 */
-	LIFTED
+	LIFTED,
+
+	/**
+	 * Version 0.4 has sealed the node for its own roll call. The present version uses
+	 * such a node, but its rolls are not good. It leaves the seal in place, because
+	 * version 0.3 could otherwise come in unnoticed.
+	 */
+	FORMERLY_SEALED,
+
+	/** Version 0.4 has sealed the node, and has ended its quarantine early. */
+	FORMERLY_LIFTED;
+
+	/** Returns whether version 0.4 has set the seal. */
+	public boolean isFormer() {
+		return this == FORMERLY_SEALED || this == FORMERLY_LIFTED;
+	}
+
+	/** Returns whether the seal keeps all released versions out. */
+	public boolean isPresent() {
+		return this == SEALED || this == LIFTED;
+	}
+
+	/** Returns whether a roll call has ended the quarantine early. */
+	public boolean isLifted() {
+		return this == LIFTED || this == FORMERLY_LIFTED;
+	}
 
 }

@@ -9,8 +9,11 @@ import java.util.Objects;
  */
 public final class SessionId {
 
-	/** The beginning of the ids of sessions that are subject to the roll call. */
-	public static final String ON_ROLL = "r.";
+	/**
+	 * The beginning of the ids of sessions that are subject to the roll call. Version 0.4
+	 * uses {@code r.} for its own roll call, whose instances are not on our rolls.
+	 */
+	public static final String ON_ROLL = "m.";
 
 	private final String value;
 

@@ -1,5 +1,6 @@
 package io.quorumlock.node;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -7,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the {@link NodeRules} that concerns the node as a whole: how long its
- * quarantine lasts, and its share in the roll call. The decisions of the roll call are
- * made by the instances. A node only keeps their entries, the {@link Seal} and the lift.
+ * quarantine lasts, and when it gets its {@link Seal}. The rest of a beat is left to the
+ * {@link RollRules}.
  * <p>
  * The longest lease time falls when no instance can still hold such a lease. Each
  * instance tells its restart guard with every renewal. The node notes until when the
@@ -30,6 +31,8 @@ public class StatusRules {
 	/** The time for sealing is only moved by more than this fraction of the wait. */
 	private static final int SEAL_SLACK = 1440;
 
+	private static final RollRules ROLL_RULES = new RollRules();
+
 	/**
 	 * Returns the notes with which an incarnation begins.
 	 * @param former the notes of the former incarnation, if it has any
@@ -45,20 +48,9 @@ public class StatusRules {
 		return new NodeNotes(0, 0, (former != null) ? former.sealableFrom() : 0);
 	}
 
-	/**
-	 * Returns the entry that a beat leaves. A store must write it, and make it visible to
-	 * all other instances, before it reads the state on which the beat is decided.
-	 * @param stored the entry with the same id, which may have expired
-	 */
-	public final RollEntry entry(Operation.Beat beat, @Nullable RollEntry stored, NodeState node) {
-		RollEntry present = (stored != null && counts(stored, node)) ? stored : null;
-		if (present != null && present.number() >= beat.number()) {
-			// A later beat has overtaken this one
-			return present;
-		}
-		return new RollEntry(beat.id(), node.incarnation().startedAt(),
-				(present != null) ? present.stamp() : newStamp(node), beat.number(),
-				node.nowMillis() + beat.lifeMillis(), beat.text());
+	/** Returns the rules for the roll. */
+	public RollRules rollRules() {
+		return ROLL_RULES;
 	}
 
 	final Decision queryStatus(Operation.QueryStatus query, NodeState node) {
@@ -67,34 +59,59 @@ public class StatusRules {
 	}
 
 	/**
-	 * Reports the entries, and seals the node if it may be sealed. The answer shows the
-	 * seal as it was read, because a session may be opened while a database stores it.
+	 * Runs a beat, and seals the node if it may be sealed. The beat counts the seal as it
+	 * was read, because a session may be opened while a database stores the seal.
 	 */
 	final Decision beat(Operation.Beat beat, NodeState node) {
 		Told told = tell(beat.status(), node);
-		long now = node.nowMillis();
-		boolean hasStrangers = node.hasSessionsOffTheRoll();
-		long wait = hasStrangers ? unsealedMillis() : Math.min(beat.unsealedMillis(), unsealedMillis());
-		NodeNotes notes = (told.notes() != null) ? told.notes() : notesOf(node);
-		if (now + wait > Math.max(now, notes.sealableFrom()) + unsealedMillis() / SEAL_SLACK) {
-			notes = notes.withSealableFrom(now + wait);
-		}
 		Incarnation incarnation = told.incarnation();
-		boolean isSealed = incarnation.seal() != Seal.NONE;
-		List<RollEntry> entries = node.entries().stream().filter((entry) -> counts(entry, node)).toList();
-		Answer answer = new Answer.Roll(status(incarnation, beat.status().guardMillis(), node),
-				isComplete(isSealed, hasStrangers), Math.max(0, notes.sealableFrom() - now), entries);
-		boolean seals = !isSealed && maySeal(notes.sealableFrom() <= now, hasStrangers);
-		return decision(answer, seals ? incarnation.with(Seal.SEALED) : incarnation, notes, node);
+		long guardMillis = beat.status().guardMillis();
+		Seal seal = incarnation.seal();
+		boolean hasStrangers = node.hasSessionsOffTheRoll();
+		boolean hasOthers = hasStrangers || (!seal.isPresent() && node.hasFormerEntries());
+		NodeNotes notes = postponeSeal((told.notes() != null) ? told.notes() : notesOf(node), beat, hasOthers, node);
+		// The seal comes one entry's life early, so that version 0.4, which reads the
+		// same
+		// notes, cannot seal the node first while the entry lasts. Half of the wait
+		// always
+		// remains, or an older instance would break one seal after the other
+		long untilSeal = notes.sealableFrom() - node.nowMillis();
+		boolean isDue = untilSeal <= Math.min(RollRules.heldMillis(guardMillis), unsealedMillis() / 2);
+		boolean isComplete = isComplete(seal, hasStrangers);
+		boolean votesForInstance = quarantineEnd(incarnation, guardMillis) <= node.nowMicros();
+		RollRules.Outcome outcome = rollRules().beat(beat, incarnation, isComplete, votesForInstance, node);
+		Incarnation next = incarnation;
+		if (outcome.lifts()) {
+			next = lifted(incarnation, node);
+		}
+		else if (!seal.isPresent() && maySeal(seal, isDue, hasOthers)) {
+			next = incarnation.with(seal.isLifted() ? Seal.LIFTED : Seal.SEALED);
+		}
+		RollRecord record = outcome.change().record();
+		Answer answer = new Answer.Called(status(next, guardMillis, node), outcome.offer(), record.roll(),
+				record.takers(), outcome.enteredAt(), Math.max(0, node.nowMillis() - record.calledAt()), isComplete,
+				isDue ? 0 : untilSeal);
+		List<Decision.Message> messages = new ArrayList<>(outcome.messages());
+		if (next.seal() != seal) {
+			messages.add(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN));
+		}
+		return new Decision(answer, null, null, next, notes.equals(node.notes()) ? null : notes, outcome.change(),
+				List.copyOf(messages));
 	}
 
-	final Decision lift(Operation.Lift lift, NodeState node) {
-		Incarnation incarnation = node.incarnation();
-		long longest = incarnation.longestLeaseMillis();
-		boolean isAwaited = quarantineEnd(incarnation, longest) > node.nowMicros();
-		boolean lifts = incarnation.seal() == Seal.SEALED && isAwaited && isMeant(lift, incarnation);
-		Incarnation next = lifts ? lifted(incarnation, node) : incarnation;
-		return Decision.of(status(next, longest, node), next, null);
+	/**
+	 * Keeps the node unsealed for a day after a released version has used it. The seal of
+	 * version 0.4 counts as such a use, at the time when this version first found it.
+	 */
+	private NodeNotes postponeSeal(NodeNotes notes, Operation.Beat beat, boolean hasOthers, NodeState node) {
+		long now = node.nowMillis();
+		long until = now + (hasOthers ? unsealedMillis() : Math.min(beat.unsealedMillis(), unsealedMillis()));
+		RollRecord record = node.roll();
+		if (record != null && node.incarnation().seal().isFormer()) {
+			until = Math.max(until, record.calledAt() + unsealedMillis());
+		}
+		return (until > Math.max(now, notes.sealableFrom()) + unsealedMillis() / SEAL_SLACK)
+				? notes.withSealableFrom(until) : notes;
 	}
 
 	private Told tell(Operation.QueryStatus query, NodeState node) {
@@ -161,10 +178,6 @@ public class StatusRules {
 				incarnation.cause());
 	}
 
-	private static boolean counts(RollEntry entry, NodeState node) {
-		return entry.incarnation() == node.incarnation().startedAt() && entry.expiresAt() > node.nowMillis();
-	}
-
 	protected long quarantineEnd(Incarnation incarnation, long guardMillis) {
 		return incarnation.quarantineEndFor(guardMillis);
 	}
@@ -173,20 +186,12 @@ public class StatusRules {
 		return UNSEALED_MILLIS;
 	}
 
-	protected long newStamp(NodeState node) {
-		return node.nowMicros();
+	protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
+		return isDue && !hasOthers;
 	}
 
-	protected boolean maySeal(boolean isDue, boolean hasStrangers) {
-		return isDue && !hasStrangers;
-	}
-
-	protected boolean isComplete(boolean isSealed, boolean hasStrangers) {
-		return isSealed && !hasStrangers;
-	}
-
-	protected boolean isMeant(Operation.Lift lift, Incarnation incarnation) {
-		return lift.incarnation() == incarnation.startedAt();
+	protected boolean isComplete(Seal seal, boolean hasStrangers) {
+		return seal.isPresent() && !hasStrangers;
 	}
 
 	/**

@@ -15,8 +15,9 @@
  * {@link Mark} lets the node detect that it may have lost data.</li>
  * </ul>
  * <p>
- * For the roll call, it also stores a {@link RollEntry} for each instance, and a few
- * {@link NodeNotes}. {@link StatusRules} has their rules.
+ * For the roll call, it also stores one {@link RollRecord}, a {@link RollEntry} for each
+ * instance, and a few {@link NodeNotes}. {@link RollRules} and {@link StatusRules} have
+ * their rules.
  * <p>
  * {@link NodeRules} maintains these invariants on each node:
  * <ul>

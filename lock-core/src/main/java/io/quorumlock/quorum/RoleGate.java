@@ -15,9 +15,9 @@ import io.quorumlock.quorum.rollcall.RollCall;
 
 /**
  * Acquires the lease of a role, but not while this instance is a newcomer in the roll
- * call, whose leases are too short for long work. A newcomer waits briefly for its
- * confirmation, and otherwise reports the store as unavailable. Only the engine thread
- * uses this class, unless a method says otherwise.
+ * call, whose leases are too short for long work. A newcomer waits briefly to be
+ * admitted, and otherwise reports the store as unavailable. Only the engine thread uses
+ * this class, unless a method says otherwise.
  */
 final class RoleGate {
 
@@ -62,7 +62,7 @@ final class RoleGate {
 
 	private void acquire() {
 		if (this.rollCall.isNewcomer() && wouldBeShortened()) {
-			awaitConfirmation();
+			awaitAdmission();
 		}
 		else {
 			this.cancel = this.acquisitions.acquire(this.request, this::won, this.refused);
@@ -73,7 +73,7 @@ final class RoleGate {
 	private void won(QuorumLease lease) {
 		if (wouldBeShortened()) {
 			lease.release(0);
-			awaitConfirmation();
+			awaitAdmission();
 		}
 		else {
 			this.granted.accept(lease);
@@ -81,10 +81,10 @@ final class RoleGate {
 	}
 
 	private boolean wouldBeShortened() {
-		return !this.rollCall.isKnown() && this.request.leaseTime().toNanos() > this.rollCall.shortNanos();
+		return this.rollCall.shortens(this.request.leaseTime());
 	}
 
-	private void awaitConfirmation() {
+	private void awaitAdmission() {
 		this.rollCall.whenKnown(this.rollCall.shortNanos(), () -> {
 			if (this.isCancelled) {
 				return;

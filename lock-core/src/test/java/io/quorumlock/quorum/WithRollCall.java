@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
+import io.quorumlock.quorum.rollcall.QuickNodeRules;
 import io.quorumlock.quorum.rollcall.QuickRules;
 import io.quorumlock.quorum.rollcall.RollCallRules;
 import io.quorumlock.simulation.Participation;
@@ -39,7 +41,15 @@ public class WithRollCall extends Production {
 
 	/** Returns the rules for one node as a whole. */
 	protected StatusRules statusRules() {
-		return new StatusRules();
+		RollRules rules = new QuickNodeRules();
+		return new StatusRules() {
+
+			@Override
+			public RollRules rollRules() {
+				return rules;
+			}
+
+		};
 	}
 
 	@Override

@@ -9,7 +9,13 @@ public enum Participation {
 	/** It is of the present version, but the roll call is switched off. */
 	SWITCHED_OFF,
 
-	/** It is of an older version, which also writes no notes. */
+	/**
+	 * It is of version 0.4, which sets and accepts only its own seal. The instance never
+	 * lifts a quarantine; see {@link FormerLifter} for that.
+	 */
+	VERSION_0_4,
+
+	/** It is of version 0.3 or older, which also writes no notes. */
 	OLDER_VERSION
 
 }

@@ -4,13 +4,21 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 
+import io.quorumlock.node.RollRules;
+import io.quorumlock.node.Seal;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.quorum.WithRollCall;
+import io.quorumlock.quorum.rollcall.QuickNodeRules;
 
 /**
  * The variant that runs a {@link RollCallHistory} for each seed. These histories have few
  * calls and many changes of the instances and nodes, so that a million of them can be
  * run.
+ * <p>
+ * Two kinds of history are left out, and the page on the guarantees names both. No node
+ * is emptied while the restart guards differ, because it may then learn the longer guard
+ * too late for any roll call. No node's clock is stepped, because the roll call measures
+ * the short time and the life of a roll by that clock.
  */
 public class RollCallHistories extends WithRollCall {
 
@@ -44,8 +52,28 @@ public class RollCallHistories extends WithRollCall {
 	}
 
 	@Override
+	public Participation participation(Plan plan, SplittableRandom random) {
+		return (version04(plan) == Version04.HOLDS_LOCKS && random.nextInt(3) == 0) ? Participation.VERSION_0_4
+				: super.participation(plan, random);
+	}
+
+	/** Returns what instances of version 0.4 do in a history. */
+	protected Version04 version04(Plan plan) {
+		long kind = Math.floorMod(plan.seed(), 16);
+		return (kind == 2 || kind == 5) ? Version04.LIFTS
+				: (kind == 9 || kind == 10) ? Version04.HOLDS_LOCKS : Version04.ABSENT;
+	}
+
+	@Override
 	protected StatusRules statusRules() {
-		return new SealingEagerly();
+		return new SealingEagerly(new QuickNodeRules());
+	}
+
+	/** The two ways in which version 0.4 could break the present roll call. */
+	public enum Version04 {
+
+		ABSENT, HOLDS_LOCKS, LIFTS
+
 	}
 
 	/**
@@ -55,7 +83,18 @@ public class RollCallHistories extends WithRollCall {
 	 */
 	public static class SealingEagerly extends StatusRules {
 
+		private final RollRules rollRules;
+
 		private int refusals;
+
+		public SealingEagerly(RollRules rollRules) {
+			this.rollRules = rollRules;
+		}
+
+		@Override
+		public RollRules rollRules() {
+			return this.rollRules;
+		}
 
 		@Override
 		protected long unsealedMillis() {
@@ -63,8 +102,8 @@ public class RollCallHistories extends WithRollCall {
 		}
 
 		@Override
-		protected boolean maySeal(boolean isDue, boolean hasStrangers) {
-			return super.maySeal(isDue, hasStrangers) || ++this.refusals % 24 == 0;
+		protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
+			return super.maySeal(seal, isDue, hasOthers) || (seal == Seal.NONE && ++this.refusals % 24 == 0);
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import io.quorumlock.node.Roll;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallAccess;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -23,7 +24,7 @@ final class RollCallHistory {
 
 	private final Plan plan;
 
-	private final Variant variant;
+	private final RollCallHistories variant;
 
 	private final World world;
 
@@ -33,13 +34,15 @@ final class RollCallHistory {
 
 	private final List<Attendant> instances = new ArrayList<>();
 
+	private final List<FormerLifter> lifters = new ArrayList<>();
+
 	private final Oracle oracle;
 
 	private final List<Fault> faults;
 
 	private int started;
 
-	RollCallHistory(Plan plan, Variant variant, Trace trace) {
+	RollCallHistory(Plan plan, RollCallHistories variant, Trace trace) {
 		this.plan = plan;
 		this.variant = variant;
 		this.world = new World(plan.seed(), trace);
@@ -55,12 +58,22 @@ final class RollCallHistory {
 
 	History.Result run() {
 		this.world.beforeEach(this.oracle::timePassed);
+		if (this.variant.version04(this.plan) == RollCallHistories.Version04.LIFTS) {
+			this.hosts.forEach((host) -> this.lifters.add(new FormerLifter(this.world, host)));
+		}
 		join();
 		for (int i = 0; i < this.plan.strikes(); i++) {
 			this.world.runFor(anyTime());
 			this.instances.removeIf((instance) -> instance.process().isDead());
 			List<Attendant> active = this.instances.stream().filter(Attendant::isActive).toList();
 			if (active.isEmpty() || (active.size() < this.plan.clients() && this.random.nextInt(3) == 0)) {
+				join();
+			}
+			else if (active.size() <= this.plan.clients() && this.random.nextInt(10) == 0) {
+				// As when a whole zone fails, and an instance is started elsewhere
+				Fault fault = any(this.faults);
+				SimulatedHost host = any(this.hosts);
+				active.forEach((instance) -> strike(fault, instance, host));
 				join();
 			}
 			else {
@@ -87,7 +100,7 @@ final class RollCallHistory {
 		Attendant instance = new Attendant(this.world, process, this.hosts, this.variant, this.plan, part, guard);
 		process.afterEach(() -> {
 			this.oracle.ran(process);
-			requireCompleteRolls(instance);
+			requireCompleteRolls();
 		});
 		this.instances.add(instance);
 		instance.work(this.oracle);
@@ -120,40 +133,59 @@ final class RollCallHistory {
 		}
 	}
 
-	/** Checks the rolls of one instance against all others, and the other way round. */
-	private void requireCompleteRolls(Attendant changed) {
-		for (Attendant other : this.instances) {
-			if (other != changed && !other.process().isDead()) {
-				for (int node = 0; node < this.hosts.size(); node++) {
-					requireComplete(changed, other, node);
-					requireComplete(other, changed, node);
+	/** A roll that could end a quarantine must have everybody who relies on it. */
+	private void requireCompleteRolls() {
+		for (int node = 0; node < this.hosts.size(); node++) {
+			if (!this.lifters.isEmpty() && this.lifters.get(node).hasGoodList()) {
+				requireMembers(node, null);
+			}
+			for (Attendant instance : this.instances) {
+				Roll roll = goodRoll(instance, node);
+				if (roll != Roll.NONE && holders(roll, node) >= roll.members()) {
+					requireMembers(node, roll);
 				}
 			}
 		}
 	}
 
-	private void requireComplete(Attendant owner, Attendant other, int node) {
-		RollCall caller = owner.engine().rollCall();
-		if (!RollCallAccess.hasGoodRoll(caller, node)) {
-			return;
+	private int holders(Roll roll, int node) {
+		int holders = 0;
+		for (Attendant instance : this.instances) {
+			holders += goodRoll(instance, node).equals(roll) ? 1 : 0;
 		}
-		RollCall called = other.engine().rollCall();
-		boolean isNeeded = (other.isActive() && RollCallAccess.isKnown(called, node))
-				|| (this.hosts.size() == 1 && other.holdsLongerThan(called.shortNanos()));
-		if (isNeeded && !RollCallAccess.names(caller, called, node)) {
-			throw new Violation("R1", "The good roll of %s on node-%d lacks %s, which relies on being on it"
-				.formatted(owner.process(), node, other.process()));
+		return holders;
+	}
+
+	/** Checks a roll, or a list of version 0.4 if the roll is {@code null}. */
+	private void requireMembers(int node, Roll roll) {
+		for (Attendant instance : this.instances) {
+			boolean isMissing = !goodRoll(instance, node).equals(roll) || holders(roll, node) > roll.members();
+			if (isMissing && !instance.process().isDead() && reliesOnRolls(instance, node)) {
+				throw new Violation("R1", "%s could lift node-%d without %s"
+					.formatted((roll != null) ? roll : "Version 0.4", node, instance.process()));
+			}
 		}
 	}
 
+	private boolean reliesOnRolls(Attendant instance, int node) {
+		RollCall called = instance.engine().rollCall();
+		return (instance.isActive() && RollCallAccess.isKnown(called, node))
+				|| (this.hosts.size() == 1 && instance.holdsLongerThan(called.shortNanos()));
+	}
+
+	private static Roll goodRoll(Attendant instance, int node) {
+		return instance.isActive() ? RollCallAccess.goodRoll(instance.engine().rollCall(), node) : Roll.NONE;
+	}
+
 	/**
-	 * When all faults are over and only instances of the roll call are left, a restarted
-	 * node votes again soon after the short time.
+	 * When all faults are over and two or more instances of the roll call are left, a
+	 * restarted node votes again soon after the short time.
 	 */
 	private void requireLift() {
 		this.instances.stream().filter((each) -> !each.takesPart()).forEach((each) -> each.process().kill());
+		this.lifters.forEach(FormerLifter::stop);
 		this.world.runFor(Plan.LEASE.multipliedBy(6).toNanos());
-		if (this.instances.stream().noneMatch(Attendant::isActive) || this.plan.has(Fault.CLIENT_STEP)) {
+		if (this.instances.stream().filter(Attendant::isActive).count() < 2 || this.plan.has(Fault.CLIENT_STEP)) {
 			return;
 		}
 		SimulatedHost host = any(this.hosts);

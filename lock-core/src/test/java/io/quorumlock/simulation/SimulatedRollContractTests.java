@@ -115,7 +115,7 @@ class SimulatedRollContractTests {
 	}
 
 	@Nested
-	class Roll extends RollCallContract {
+	class RollCall extends RollCallContract {
 
 		@Override
 		protected BatchResult submit(List<Operation> operations) {

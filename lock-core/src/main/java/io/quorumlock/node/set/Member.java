@@ -18,6 +18,9 @@ public record Member(String namespace, String id, Duration lifetime) {
 	/** The suffix of the ids of version 0.3, which leaves no notes on a node. */
 	public static final String SUFFIX_OF_0_3 = "03";
 
+	/** The suffix of the ids of version 0.4, which has a roll call of its own. */
+	public static final String SUFFIX_OF_0_4 = "04";
+
 	private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(1);
 
 	private static final String THIS_PROCESS = "/" + digits();
@@ -26,7 +29,7 @@ public record Member(String namespace, String id, Duration lifetime) {
 	 * The suffix of an id. Ids from version 0.2 have only 32 digits, which is how they
 	 * are recognized.
 	 */
-	private static final String VERSION = "04";
+	private static final String VERSION = "05";
 
 	/**
 	 * Replaces the digits of the process in the id of a lock manager that code has

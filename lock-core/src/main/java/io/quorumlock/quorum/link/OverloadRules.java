@@ -26,8 +26,7 @@ public class OverloadRules {
 			return Priority.QUERY;
 		}
 		boolean concernsSession = operation instanceof Operation.Renew || operation instanceof Operation.Open
-				|| operation instanceof Operation.Close || operation instanceof Operation.Lift
-				|| asksForStatus(operation);
+				|| operation instanceof Operation.Close || asksForStatus(operation);
 		return concernsSession ? Priority.SESSION : Priority.HELD_LEASE;
 	}
 

@@ -1,7 +1,12 @@
 package io.quorumlock.quorum.rollcall;
 
+import java.util.concurrent.TimeUnit;
+
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Operation.Intent;
+import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.Words;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
@@ -15,12 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Sends this instance's beats to one node, and acts on what its {@link Standing}
  * concludes from the answers. A beat takes the place of every status query, so it
  * accompanies each renewal. Between renewals, one timer sends the next beat when it is
- * needed. Messages of other instances only make that sooner, so they may be lost.
+ * needed. The node's announcements only make that sooner, so they may be lost.
  */
 final class NodeRollCall {
-
-	/** The channel on which an instance says that it has changed its entry. */
-	static final String CHANNEL = "roll";
 
 	/**
 	 * After this many failures in a row, a beat is only repeated at the usual interval.
@@ -47,21 +49,16 @@ final class NodeRollCall {
 
 	private long dueAt;
 
-	private long lastNumber;
-
-	/** The number of the latest beat that was answered or has failed. */
-	private long lastEnded;
-
-	/** Whether there was news while a beat was under way, which that beat may lack. */
-	private boolean hasNews;
-
 	private int failures;
 
-	/** The pause of a newcomer, which grows while it waits for confirmations. */
+	/** The pause of a newcomer, which grows while it waits for a roll. */
 	private long newcomerNanos;
 
-	/** The confirmation that the other instances have been told of. */
-	private long announced = -1;
+	/** The latest announcement that no beat has answered yet. */
+	private @Nullable News news;
+
+	/** From when a beat may answer another announcement. */
+	private long attentiveAt;
 
 	private final SealMemory seal;
 
@@ -71,8 +68,8 @@ final class NodeRollCall {
 
 	private boolean isOver;
 
-	/** Whether only confirmations are missing, as far as this instance knows. */
-	private volatile boolean isUnconfirmed = true;
+	/** Whether only a roll is missing, as far as this instance knows. */
+	private volatile boolean awaitsRoll = true;
 
 	NodeRollCall(int node, NodeLink link, RestartGuard guard, RollCall all, RollCallSettings settings,
 			EngineThread thread) {
@@ -82,6 +79,7 @@ final class NodeRollCall {
 		this.all = all;
 		this.settings = settings;
 		this.thread = thread;
+		this.attentiveAt = thread.nanos();
 		this.standing = new Standing(settings, thread.ticker());
 		this.seal = new SealMemory(settings.rules(), thread.ticker());
 		this.log = new RollCallLog(link.name(), this.standing, settings, thread.ticker());
@@ -101,15 +99,13 @@ final class NodeRollCall {
 		return !this.settings.guard().isZero() && this.link.callsRoll();
 	}
 
-	/**
-	 * Returns whether only confirmations are missing. Any thread may call this method.
-	 */
-	boolean isUnconfirmed() {
-		return this.isUnconfirmed && this.link.isConnected();
+	/** Returns whether only a roll is missing. Any thread may call this method. */
+	boolean awaitsRoll() {
+		return this.awaitsRoll && this.link.isConnected();
 	}
 
 	void start() {
-		if (isCalled() && this.lastNumber == 0) {
+		if (isCalled() && this.standing.lastSent() == 0) {
 			beatWithin(0);
 		}
 	}
@@ -123,106 +119,100 @@ final class NodeRollCall {
 		if (this.isOver || !isCalled()) {
 			return false;
 		}
-		long number = ++this.lastNumber;
+		answerNews();
+		long number = this.standing.nextBeat();
 		Moment sentAt = Moment.now(this.thread.ticker());
-		Presence presence = presence(this.settings.guard().toMillis(), this.settings.rollTime().toMillis(), false);
-		this.hasNews = false;
-		this.link.send(operation(number, presence), (answer) -> answered(answer, number, sentAt, presence));
-		if (presence.confirms() != this.announced) {
-			announce(presence.confirms());
-		}
+		Operation.Beat beat = operation(Intent.STAYS, isReady());
+		this.link.send(beat, (answer) -> answered(answer, number, sentAt, beat.report()));
 		beatWithin(this.settings.beatNanos());
 		return true;
 	}
 
 	/**
-	 * Tells the other instances not to wait for this instance's confirmations. Unless it
-	 * keeps locks, they also take it off their rolls.
+	 * Gives up the roll. Unless this instance keeps locks, the node also removes its
+	 * entry. If the node turns out to be in a quarantine, a second beat reports the roll.
 	 * @param done runs at least once, when the node has answered or timed out
 	 */
 	void leave(boolean keepsLocks, Runnable done) {
-		boolean hasBeaten = this.lastNumber > 0 && isCalled() && !this.isOver;
+		boolean hasBeaten = this.standing.lastSent() > 0 && isCalled() && !this.isOver;
 		this.isOver = true;
-		this.isUnconfirmed = false;
-		this.standing.resign();
+		this.awaitsRoll = false;
 		cancelTimer();
 		if (!hasBeaten) {
 			done.run();
 			return;
 		}
 		boolean leaves = this.settings.rules().leaves(keepsLocks);
-		// The entry stays for a while, for a roll call that has already begun
-		long lifeMillis = (leaves ? this.settings.rollTime() : this.settings.guard()).toMillis();
-		this.link.send(operation(++this.lastNumber, presence(lifeMillis, 0, leaves)), (answer) -> done.run());
-		announce(0);
+		long number = this.standing.nextBeat();
+		Moment sentAt = Moment.now(this.thread.ticker());
+		Operation.Beat beat = operation(leaves ? Intent.LEAVES : Intent.KEEPS_LOCKS, leaves || isReady());
+		this.link.send(beat, (answer) -> {
+			if (leaves && answer instanceof Answer.Called called && !called.status().voting()
+					&& this.standing.hear(called, number, sentAt) && !this.standing.report().equals(beat.report())) {
+				this.link.send(operation(Intent.LEAVES, true), (second) -> done.run());
+			}
+			else {
+				done.run();
+			}
+		});
 	}
 
-	private Presence presence(long lifeMillis, long rollMillis, boolean hasLeft) {
-		return new Presence(lifeMillis, rollMillis, this.standing.roll().digest(),
-				isReady() ? this.standing.incarnation() : 0, hasLeft, this.settings.instance());
-	}
-
-	private Operation operation(long number, Presence presence) {
-		return new Operation.Beat(this.guard.statusQuery(), this.all.id(), number, presence.lifeMillis(),
-				presence.text(), this.seal.unsealedMillis());
+	private Operation.Beat operation(Intent intent, boolean isReady) {
+		return new Operation.Beat(this.guard.statusQuery(), this.all.id(), intent, this.standing.givenUp(),
+				isReady ? this.standing.report() : Report.NONE, this.seal.unsealedMillis());
 	}
 
 	private boolean isReady() {
 		return this.settings.rules().isReady(this.all.holdings(), this.node, this.standing.epoch());
 	}
 
-	private void answered(Answer answer, long number, Moment sentAt, Presence sent) {
+	private void answered(Answer answer, long number, Moment sentAt, Report sent) {
 		if (answer instanceof Answer.Overdue || this.isOver) {
 			return;
 		}
-		this.lastEnded = Math.max(this.lastEnded, number);
-		if (answer instanceof Answer.Roll roll) {
+		if (answer instanceof Answer.Called called) {
 			this.failures = 0;
-			this.announced = sent.confirms();
 			listen();
-			heard(roll, number, sentAt, sent);
-			this.guard.heard(this.node, roll.status());
-			this.log.heard(roll.status());
+			heard(called, number, sentAt, sent);
+			this.guard.heard(this.node, called.status());
+			this.log.heard(called.status());
 		}
 		else if (answer instanceof Answer.VotingStatus status) {
 			// The connection has turned out not to take part
 			this.guard.heard(this.node, status);
 		}
 		else {
-			this.isUnconfirmed = false;
+			this.awaitsRoll = false;
 			if (++this.failures <= QUICK_RETRIES) {
 				beatWithin(this.settings.shortNanos(4));
 			}
 		}
-		if (this.hasNews) {
-			beatSoon();
-		}
 		this.all.changed();
 	}
 
-	private void heard(Answer.Roll answer, long number, Moment sentAt, Presence sent) {
+	private void heard(Answer.Called answer, long number, Moment sentAt, Report sent) {
 		long epoch = this.standing.epoch();
 		boolean wasKnown = this.standing.isKnown();
-		if (!this.standing.hear(answer, this.all.id(), number, sentAt)) {
+		if (!this.standing.hear(answer, number, sentAt)) {
 			return;
 		}
 		this.seal.heard(answer);
-		Outlook outlook = this.standing.outlook();
-		this.isUnconfirmed = outlook == Outlook.UNCONFIRMED;
-		this.newcomerNanos = this.isUnconfirmed ? nextNewcomerPause() : 0;
+		this.awaitsRoll = this.standing.outlook() == Outlook.NEWCOMER;
+		this.newcomerNanos = this.awaitsRoll ? nextNewcomerPause() : 0;
 		if (epoch != this.standing.epoch() || (!wasKnown && this.standing.isKnown())) {
 			// This finds the sessions that were lost, and gives the others their full
 			// time
 			this.all.holdings().renew(this.node);
 		}
 		if (!answer.status().voting()) {
-			inQuarantine(answer.status(), sent);
+			inQuarantine(answer, sent);
 		}
-		else if (this.standing.roll().digest() != sent.confirms()) {
-			beatSoon();
-		}
-		else if (this.isUnconfirmed) {
+		else if (answer.offer() == Answer.Offer.WAIT) {
 			beatWithin(this.newcomerNanos);
+		}
+		else if (!this.standing.roll().equals(answer.roll()) && number == this.standing.lastSent()) {
+			// The roll was given up, and no beat is under way that says so
+			beatWithin(this.settings.shortNanos(200));
 		}
 	}
 
@@ -230,21 +220,19 @@ final class NodeRollCall {
 		return Math.min(Math.max(2 * this.newcomerNanos, this.settings.shortNanos(40)), this.settings.shortNanos(2));
 	}
 
-	private void inQuarantine(Answer.VotingStatus status, Presence sent) {
-		if (sent.readyFor() != status.incarnation() && !this.isWatchingHoldings) {
+	private void inQuarantine(Answer.Called answer, Report sent) {
+		Outlook outlook = this.standing.outlook();
+		if (!this.standing.report().equals(sent) && !this.isWatchingHoldings) {
 			this.isWatchingHoldings = true;
 			this.thread.schedule(this.settings.shortNanos(100), this::watchHoldings);
 		}
-		Outlook outlook = this.standing.outlook();
-		long earlyNanos = this.settings.rules().earliestLift().minus(Standing.age(status)).toNanos();
-		if (outlook == Outlook.MAY_LIFT) {
-			lift(status.incarnation());
-		}
-		else if (outlook == Outlook.CALLING && earlyNanos > 0) {
+		long earlyNanos = this.settings.shortNanos(1) - TimeUnit.MILLISECONDS.toNanos(answer.calledForMillis());
+		if (outlook == Outlook.CALLING && earlyNanos > 0) {
 			beatWithin(earlyNanos + this.settings.shortNanos(100));
 		}
-		else if (outlook != Outlook.NOT_SEALED && -earlyNanos < this.settings.rollTime().toNanos()) {
-			// The first moments matter most. Without a roll, another instance may lift it
+		else if ((outlook == Outlook.CALLING || outlook == Outlook.NO_ROLL)
+				&& -earlyNanos < this.settings.rollTime().toNanos()) {
+			// The first moments matter most. Without a roll, other instances may report
 			boolean isUrgent = outlook == Outlook.CALLING && -earlyNanos < this.settings.shortNanos(1);
 			beatWithin(this.settings.shortNanos(isUrgent ? 10 : 2));
 		}
@@ -262,49 +250,48 @@ final class NodeRollCall {
 		}
 	}
 
-	private void lift(long incarnation) {
-		int members = this.standing.roll().members().size();
-		this.link.send(new Operation.Lift(incarnation), (answer) -> {
-			if (answer instanceof Answer.VotingStatus status && status.voting() && !this.isOver) {
-				if (this.guard.isQuarantined(this.node)) {
-					this.log.lifted(status, members);
-				}
-				this.guard.heard(this.node, status);
-				beatWithin(0);
-			}
-		});
-		announce(0);
-		beatWithin(this.settings.shortNanos(10));
-	}
-
-	private void announce(long digest) {
-		this.link.send(new Operation.Announce(CHANNEL, Words.join(this.all.id(), digest)), (answer) -> {
-		});
-	}
-
 	private void listen() {
 		if (!this.isListening) {
 			this.isListening = true;
-			this.link.subscribe(CHANNEL, this::received);
+			this.link.subscribe(RollRules.CHANNEL, this::received);
 			this.all.listen();
+			// The roll may change before the subscription is in place
+			beatWithin(this.settings.shortNanos(10));
 		}
 	}
 
 	/**
-	 * Beats, unless the sender has only confirmed the roll that this instance has too.
+	 * Beats after a moment, unless this instance has the announced roll. A newcomer does
+	 * not wait for its turn, and has nothing to give up.
 	 */
 	private void received(String text) {
-		Long digest = Words.read(text, (words) -> words.next().equals(this.all.id()) ? null : words.number());
-		if (digest != null && (digest != this.standing.roll().digest() || this.isUnconfirmed || digest == 0)) {
-			beatSoon();
+		News announced = Words.read(text, (words) -> new News(words.number(), words.next().equals(RollRules.OUTDATED)));
+		if (announced == null
+				|| (announced.isOutdated() ? this.awaitsRoll : announced.roll() == this.standing.roll().name())) {
+			return;
 		}
+		this.news = announced;
+		long pause = this.awaitsRoll ? 0 : this.attentiveAt - this.thread.nanos();
+		beatWithin(Math.max(pause, this.settings.shortNanos(200)));
 	}
 
-	/** Beats after a moment, so that one beat answers the news of many instances. */
-	private void beatSoon() {
-		this.hasNews = true;
-		if (this.lastEnded == this.lastNumber) {
-			beatWithin(this.settings.shortNanos(200));
+	/**
+	 * Gives up a roll that was announced as outdated. That happens only just before a
+	 * beat, because the roll can still end a quarantine until then. The larger a fleet
+	 * is, the longer the next announcement has to wait, so that one beat answers many
+	 * starts.
+	 */
+	private void answerNews() {
+		News announced = this.news;
+		if (announced == null) {
+			return;
+		}
+		this.news = null;
+		long pause = this.standing.roll().members() * this.settings.shortNanos(200);
+		this.attentiveAt = this.thread.nanos() + Math.min(pause, this.settings.shortNanos(2));
+		if (announced.isOutdated() && announced.roll() == this.standing.roll().name() && this.link.isConnected()
+				&& !this.standing.outlook().isQuarantined()) {
+			this.standing.giveUp(announced.roll());
 		}
 	}
 
@@ -322,6 +309,10 @@ final class NodeRollCall {
 			this.timer.cancel();
 			this.timer = null;
 		}
+	}
+
+	/** An announcement that a roll is new or outdated. */
+	private record News(long roll, boolean isOutdated) {
 	}
 
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollCall implements RestartGuard.Beats {
 
-	/** How many round trips the confirmation of a newcomer may take on a slow store. */
+	/** How many round trips the admission of a newcomer may take on a slow store. */
 	private static final int ROUND_TRIPS = 10;
 
 	private final VotingNodes nodes;
@@ -116,12 +116,20 @@ public final class RollCall implements RestartGuard.Beats {
 	}
 
 	/**
-	 * Returns whether leases would be granted but be short, because other instances have
-	 * yet to confirm this one. That lasts for at most 30 seconds. The result is
+	 * Returns whether leases would be granted but be short, because this instance has not
+	 * received a roll yet. That lasts for about 30 seconds at most. The result is
 	 * {@code false} while the store cannot grant locks. Any thread may call this method.
 	 */
 	public boolean isNewcomer() {
-		return !isKnown() && isQuorum((call) -> trusts(call) || call.isUnconfirmed());
+		return !isKnown() && isQuorum((call) -> trusts(call) || call.awaitsRoll());
+	}
+
+	/**
+	 * Returns whether a lease would get less than its time. Any thread may call this
+	 * method.
+	 */
+	public boolean shortens(Duration leaseTime) {
+		return !isKnown() && leaseTime.toNanos() > shortNanos();
 	}
 
 	private static boolean trusts(NodeRollCall call) {
@@ -137,10 +145,9 @@ public final class RollCall implements RestartGuard.Beats {
 	}
 
 	/**
-	 * Waits for the confirmations that running instances give, so that an application can
-	 * finish starting with leases of the full time. The wait is short if an instance does
-	 * not answer, but grows with the latency of the store. Any thread may call this
-	 * method.
+	 * Waits until a running instance has admitted this one, so that an application can
+	 * finish starting with leases of the full time. The wait is short if no instance
+	 * answers, but grows with the latency of the store. Any thread may call this method.
 	 * @return a future that completes on the engine thread, and never exceptionally
 	 */
 	public CompletableFuture<Void> introduction() {

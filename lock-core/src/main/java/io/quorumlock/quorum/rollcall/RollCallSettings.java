@@ -2,26 +2,26 @@ package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
 
+import io.quorumlock.node.RollRules;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.time.Moment;
 
 /**
  * The times of the roll call for one instance.
  *
- * @param instance the public id of this instance
- * @param guard its restart guard, for which its entries last. With zero, the instance
- * does not take part
+ * @param guard the instance's restart guard, for which its entries last. With zero, the
+ * instance does not take part
  * @param drift how far the clocks may drift apart
  * @param rules the decisions, and the times that all instances share
  */
-public record RollCallSettings(String instance, Duration guard, ClockDrift drift, RollCallRules rules) {
+public record RollCallSettings(Duration guard, ClockDrift drift, RollCallRules rules) {
 
 	/**
 	 * Returns how long a roll stays good. It must run out within a whole quarantine,
 	 * after which newcomers become known without the instances that have not come back.
 	 */
 	Duration rollTime() {
-		return (this.guard.compareTo(this.rules.rollTime()) < 0) ? this.guard : this.rules.rollTime();
+		return Duration.ofMillis(RollRules.rollMillis(this.guard.toMillis()));
 	}
 
 	/** Returns the time between the beats of an idle instance. */

@@ -36,7 +36,7 @@ final class SealMemory {
 				: TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.unsealedUntil - this.ticker.nanos()));
 	}
 
-	void heard(Answer.Roll answer) {
+	void heard(Answer.Called answer) {
 		this.unsealedUntil = this.ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(answer.unsealedMillis());
 		boolean waits = answer.unsealedMillis() > 0;
 		this.state = switch (this.state) {

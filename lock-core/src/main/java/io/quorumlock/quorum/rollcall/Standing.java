@@ -1,20 +1,18 @@
 package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.Answer.Offer;
+import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.Roll;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What this instance has concluded from the answers to its beats on one node: whether it
- * is known, which roll it has, and whether it may lift a quarantine. This class sends
+ * is known, which roll it has, and whether it may report that roll. This class sends
  * nothing and has no timers.
  */
 final class Standing {
@@ -30,30 +28,38 @@ final class Standing {
 
 	private long epoch;
 
-	private long lastHeard;
-
-	/** The stamp of this instance's entry, and when the node first reported it. */
-	private long stamp;
-
+	/** When the node created this instance's first entry of that incarnation. */
 	private long enteredAt;
+
+	/** The numbers of the latest beat that was sent, and of the latest that counted. */
+	private long lastSent;
+
+	private long lastHeard;
 
 	private volatile @Nullable Moment knownUntil;
 
 	private Roll roll = Roll.NONE;
 
+	/** Until when the roll is good, or {@code null} if it is not. */
+	private @Nullable Moment goodUntil;
+
+	/** The name of the roll that was last given up, and the last beat sent before. */
+	private long givenUp;
+
+	private long givenUpAfter;
+
+	/** Whether the node was sealed when it last voted. */
+	private boolean wasSealed = true;
+
 	private Outlook outlook = Outlook.KNOWN;
 
-	/** The public ids of the instances for which this instance waits. */
-	private List<String> awaited = List.of();
+	/** How many members of this instance's roll have not reported it. */
+	private int awaited;
 
 	Standing(RollCallSettings settings, Ticker ticker) {
 		this.settings = settings;
 		this.rules = settings.rules();
 		this.ticker = ticker;
-	}
-
-	long incarnation() {
-		return this.incarnation;
 	}
 
 	long epoch() {
@@ -64,12 +70,26 @@ final class Standing {
 		return this.roll;
 	}
 
+	long givenUp() {
+		return this.givenUp;
+	}
+
 	Outlook outlook() {
 		return this.outlook;
 	}
 
-	List<String> awaited() {
+	int awaited() {
 		return this.awaited;
+	}
+
+	/** Returns the number of the latest beat, or zero if none was sent. */
+	long lastSent() {
+		return this.lastSent;
+	}
+
+	/** Returns the number for a beat that is about to be sent. */
+	long nextBeat() {
+		return ++this.lastSent;
 	}
 
 	/** Returns whether this instance is known. Any thread may call this method. */
@@ -78,10 +98,9 @@ final class Standing {
 		return until != null && until.isAhead(this.ticker);
 	}
 
-	/** Returns whether the roll could end a quarantine that begins now. */
+	/** Returns whether this instance would report its roll after a loss right now. */
 	boolean hasGoodRoll() {
-		Moment until = this.roll.goodUntil();
-		return until != null && until.isAhead(this.ticker);
+		return this.goodUntil != null && this.rules.wasGoodAtBeginning(this.goodUntil.remainingNanos(this.ticker), 0);
 	}
 
 	/** Returns until when the votes under a session count at most. */
@@ -90,99 +109,71 @@ final class Standing {
 		return this.rules.trustedUntil(brief, this.knownUntil, askedIn == this.epoch);
 	}
 
-	/** Gives up the roll for good, because this instance shuts down. */
-	void resign() {
-		this.roll = Roll.NONE;
+	/** Returns what this instance reports once it is ready. */
+	Report report() {
+		return (this.outlook == Outlook.CALLING && this.goodUntil != null) ? new Report(this.roll, this.enteredAt)
+				: Report.NONE;
+	}
+
+	/** Gives up a roll for good. The next beats tell the node. */
+	void giveUp(long name) {
+		if (name != 0 && name != this.givenUp) {
+			this.givenUp = name;
+			this.givenUpAfter = this.lastSent;
+		}
+		if (this.rules.forgetsWhatIsGivenUp()) {
+			this.roll = Roll.NONE;
+			this.goodUntil = null;
+		}
 	}
 
 	/**
 	 * Draws the conclusions from the answer to a beat.
-	 * @param id the id of this instance's entry
-	 * @return whether the answer counts
+	 * @return whether the answer counts, which one that was overtaken does not
 	 */
-	boolean hear(Answer.Roll answer, String id, long number, Moment sentAt) {
-		RollEntry own = answer.entries().stream().filter((entry) -> entry.id().equals(id)).findAny().orElse(null);
-		if (own == null || !this.rules.isLatest(number, this.lastHeard, own.number())) {
+	boolean hear(Answer.Called answer, long number, Moment sentAt) {
+		if (number <= this.lastHeard) {
 			return false;
 		}
 		this.lastHeard = number;
-		Answer.VotingStatus status = answer.status();
-		long rollMillis = this.rules.rollTime().toMillis();
-		Map<String, Attendee> present = new HashMap<>();
-		answer.entries()
-			.forEach((entry) -> present.put(entry.id(), Attendee.of(entry, status.nodeMicros() / 1000, rollMillis)));
-		noteEntry(status, own.stamp());
+		if (answer.status().incarnation() != this.incarnation) {
+			this.incarnation = answer.status().incarnation();
+			this.enteredAt = answer.enteredAt();
+			this.epoch++;
+		}
 		Moment from = this.rules.countsFrom(sentAt, Moment.now(this.ticker));
-		List<Attendee> members = present.values().stream().filter((each) -> !each.presence().hasLeft()).toList();
-		long digest = Roll.digest(this.incarnation, members);
-		boolean isKnown = isKnown();
-		this.awaited = List.of();
-		if (!isKnown && this.rules.mayBecomeKnown(status.voting())) {
-			isKnown = isConfirmed(members, id, digest, sentAt);
-		}
+		Offer offer = answer.offer();
+		boolean isHandedOut = offer == Offer.ROLL || offer == Offer.GOOD_ROLL;
+		boolean isKnown = isHandedOut || (isKnown() && offer != Offer.WAIT);
 		this.knownUntil = isKnown ? this.settings.until(from, this.settings.guard()) : null;
-		if (this.rules.mayTakeRoll(status.voting())) {
-			boolean isGood = this.rules.isGood(isKnown, answer.isComplete());
-			this.roll = new Roll(members, digest, isGood ? this.settings.until(from, this.settings.rollTime()) : null,
-					answer.isComplete());
+		if (isHandedOut && this.rules.mayTake(number, this.givenUpAfter)) {
+			this.roll = answer.roll();
+			this.goodUntil = (offer == Offer.GOOD_ROLL) ? this.settings.until(from, this.settings.rollTime()) : null;
 		}
-		this.outlook = status.voting() ? (isKnown ? Outlook.KNOWN : Outlook.UNCONFIRMED) : call(answer, present);
+		else if (offer == Offer.GIVE_UP || offer == Offer.WAIT) {
+			giveUp(((offer == Offer.GIVE_UP) ? answer.roll() : this.roll).name());
+		}
+		if (answer.status().voting()) {
+			this.wasSealed = answer.isComplete();
+			this.outlook = isKnown ? Outlook.KNOWN : Outlook.NEWCOMER;
+		}
+		else {
+			this.outlook = inQuarantine(answer);
+			this.awaited = this.roll.members() - (this.roll.equals(answer.roll()) ? answer.takers() : 0);
+		}
 		return true;
 	}
 
-	/**
-	 * Notes a new incarnation or a new stamp. A node that votes with an entry of which
-	 * this instance has not heard may have given others a roll without it.
-	 */
-	private void noteEntry(Answer.VotingStatus status, long presentStamp) {
-		if (status.incarnation() == this.incarnation && presentStamp == this.stamp) {
-			return;
-		}
-		if (status.incarnation() != this.incarnation) {
-			this.incarnation = status.incarnation();
-			this.epoch++;
-		}
-		this.stamp = presentStamp;
-		this.enteredAt = this.ticker.nanos();
-		if (status.voting()) {
-			this.knownUntil = null;
-		}
-	}
-
-	private boolean isConfirmed(List<Attendee> members, String id, long digest, Moment sentAt) {
-		Duration present = this.settings.atLeast(Duration.ofNanos(sentAt.nanos() - this.enteredAt));
-		this.awaited = names(members.stream()
-			.filter((other) -> !other.id().equals(id) && this.rules.mayLackUs(other, digest, present.toMillis()))
-			.toList());
-		return this.rules.isConfirmed(this.awaited.size(), members.size() - 1);
-	}
-
-	/** Compares the roll with the entries of a node in quarantine. */
-	private Outlook call(Answer.Roll answer, Map<String, Attendee> present) {
-		Duration age = age(answer.status());
-		Moment goodUntil = this.roll.goodUntil();
-		if (answer.unsealedMillis() > 0 || (goodUntil == null && !this.roll.isSealed())) {
+	private Outlook inQuarantine(Answer.Called answer) {
+		if (answer.unsealedMillis() > 0 || (this.goodUntil == null && !this.wasSealed && this.roll.members() > 1)) {
 			return Outlook.NOT_SEALED;
 		}
-		if (goodUntil == null || !this.rules.wasGoodAtBeginning(goodUntil.remainingNanos(this.ticker),
-				this.settings.atLeast(age).toNanos())) {
-			return Outlook.NO_ROLL;
+		if (this.goodUntil == null) {
+			return (this.roll.members() == 1) ? Outlook.ALONE : Outlook.NO_ROLL;
 		}
-		this.awaited = names(this.roll.members().stream().filter((member) -> {
-			Attendee now = present.get(member.id());
-			return now == null || !this.rules.hasReportedBack(now.presence(), this.incarnation);
-		}).toList());
-		boolean isOver = this.rules.isOver(this.awaited) && age.compareTo(this.rules.earliestLift()) >= 0;
-		return (isOver && answer.isComplete()) ? Outlook.MAY_LIFT : Outlook.CALLING;
-	}
-
-	/** Returns how old an incarnation was by the node's clock. */
-	static Duration age(Answer.VotingStatus status) {
-		return Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(status.nodeMicros() - status.incarnation()));
-	}
-
-	private static List<String> names(List<Attendee> attendees) {
-		return attendees.stream().map((each) -> each.presence().instance()).sorted().toList();
+		Duration age = this.settings.atLeast(Duration.ofMillis(answer.calledForMillis()));
+		return this.rules.wasGoodAtBeginning(this.goodUntil.remainingNanos(this.ticker), age.toNanos())
+				? Outlook.CALLING : Outlook.NO_ROLL;
 	}
 
 	/** Where this instance stood after the latest answer. */
@@ -191,25 +182,23 @@ final class Standing {
 		/** The node votes, and this instance is known. */
 		KNOWN,
 
-		/** The node votes, and this instance waits for confirmations. */
-		UNCONFIRMED,
+		/** The node votes, and this instance waits for a roll. */
+		NEWCOMER,
 
 		/** The node is quarantined, and has users that do not take part. */
 		NOT_SEALED,
 
+		/** The node is quarantined, and this instance was its only user. */
+		ALONE,
+
 		/** The node is quarantined, and this instance had no good roll. */
 		NO_ROLL,
 
-		/**
-		 * The node is quarantined, and this instance waits for others or for the time.
-		 */
-		CALLING,
-
-		/** The node is quarantined, and this instance may end that. */
-		MAY_LIFT;
+		/** The node is quarantined, and this instance reports its roll. */
+		CALLING;
 
 		boolean isQuarantined() {
-			return this != KNOWN && this != UNCONFIRMED;
+			return this != KNOWN && this != NEWCOMER;
 		}
 
 	}

@@ -5,36 +5,57 @@
  * that the node has forgotten. The wait can therefore end as soon as every such instance
  * has registered its locks again. NFSv4.1 (RFC 8881, section 8.4.2) and Chubby (Burrows,
  * 2006) do the same, with a list of clients on storage that never goes back. A node can
- * lose that list too, so here the instances carry it. Each node has its own roll call.
+ * lose that list too, so here the instances remember how many they are. Each node has its
+ * own roll call.
  * <p>
  * The comments use these words:
  * <ul>
- * <li>An instance <em>beats</em> on a node: it writes its <em>entry</em>, and then reads
- * all entries. An entry lasts for one restart guard, and only in its incarnation.
- * <li>The entries that an instance has last read from a voting node are its {@link Roll}.
- * Its next beat <em>confirms</em> that roll, by a digest.
- * <li>A <em>newcomer</em> may be missing on the rolls of others. It gets locks, but
- * counts each vote only for the <em>short time</em>, which is two seconds.
- * <li>A newcomer becomes <em>known</em> when the node votes, and every other instance has
- * confirmed a roll with its entry or cannot have a good roll without it. It stays known
- * while it renews its entry without a gap, also through a quarantine.
- * <li>A roll is <em>good</em> for 30 seconds, at most for one restart guard, if its owner
- * was known and the node was {@linkplain io.quorumlock.node.Seal sealed}.
+ * <li>An instance <em>beats</em> on a node, which creates or renews its <em>entry</em>.
+ * An entry lasts for one restart guard, and only in its incarnation.
+ * <li>A node has one <em>roll</em>: a name, and the number of entries when the roll
+ * began. The instances of those entries are its <em>members</em>. A voting node answers
+ * each beat with its roll, which the instance then has <em>taken</em>.
+ * <li>A roll is <em>outdated</em> when an entry is created or removed, or expires. The
+ * node announces that, and no longer hands the roll out.
+ * <li>A member that hears of this, or that leaves, <em>gives up</em> the roll, and names
+ * it in its next beat. It never takes or reports that roll again.
+ * <li>The node replaces an outdated roll as soon as it is <em>void</em>: a member has
+ * given it up, a member never took it, or it is no longer good for anybody.
+ * <li>An instance is <em>known</em> once it has received a roll. It stays known while it
+ * renews its entry without a gap, also through a quarantine.
+ * <li>A <em>newcomer</em> is not known. It gets locks, but counts each vote only for the
+ * <em>short time</em>, which is two seconds.
+ * <li>A roll is <em>good</em> for 30 seconds, at most for one restart guard, if it has at
+ * least two members and the node is {@linkplain io.quorumlock.node.Seal sealed}.
  * <li>An instance is <em>ready</em> for an incarnation when it counts no vote from an
- * earlier one, usually because it has registered all its leases again.
- * <li>An instance <em>lifts</em> a quarantine if its roll was good when the incarnation
- * began, everybody on that roll is ready, and the short time has passed.
+ * earlier one, usually because it has registered all its leases again. In a quarantine,
+ * it then <em>reports</em> its roll, if that was good when the incarnation began.
+ * <li>The node <em>lifts</em> the quarantine when all members have reported one roll, and
+ * the short time has passed since the first beat. It then keeps that roll as outdated.
  * </ul>
  * <p>
- * <b>Why it is safe.</b> Every good roll names every known instance, because the roll's
- * owner has either confirmed that instance or read the entries after that instance wrote
- * its own. At a lift, each known instance has therefore registered what it holds, and
- * each earlier vote of a newcomer has run out. All times count from the moment at which a
- * request was sent. If a lift does not come, the quarantine ends after one restart guard.
+ * <b>Why it is safe.</b> A node hands out a new roll only when the former roll can never
+ * lift again. So only one roll can lift, and every known instance is a member of it. At a
+ * lift, each known instance has therefore registered what it holds, and each earlier vote
+ * of a newcomer has run out. All times count from the moment at which a request was sent.
+ * If a lift does not come, the quarantine ends after one restart guard.
  * <p>
- * {@link RollCallRules} has the decisions, {@link NodeRollCall} the state and the timing
- * for one node, and {@link RollCall} is what the rest of the engine sees. Only the engine
- * thread uses these classes, unless a method says otherwise.
+ * <b>Why a start is quick.</b> A lift needs every member, so one member is enough to
+ * cancel a roll. A killed instance thus delays nobody while another member runs. The roll
+ * of a lone instance is never good, so that its successor needs nobody. Only if all of
+ * two or more members are killed or paused does a newcomer wait for their roll to run
+ * out, because they look like disconnected instances that will report after a loss.
+ * <p>
+ * <b>Version 0.4</b> has a roll call in which each instance lifts with a list of its own.
+ * It takes the present seal for a loss, and an entry of this version for a session of
+ * version 0.3, so that it gets no further good list. Under its seal, no roll is handed
+ * out until its lists have run out.
+ * <p>
+ * {@link io.quorumlock.node.RollRules} has the node's decisions, and
+ * {@link RollCallRules} those of an instance. {@link Standing} has an instance's state
+ * for one node, {@link NodeRollCall} the timing, and {@link RollCall} is what the rest of
+ * the engine sees. Only the engine thread uses these classes, unless a method says
+ * otherwise.
  * <p>
  * This package is internal and may change in any version.
  */

@@ -122,8 +122,7 @@ class QuorumLeaseTests {
 				}), thread, 0);
 		QuorumSettings settings = QuorumSettings.defaults("test", "client", nodes.quorum());
 		RollCall rollCall = new RollCall(nodes,
-				new RollCallSettings("client", Duration.ZERO, settings.drift(), new RollCallRules()), null, null,
-				process);
+				new RollCallSettings(Duration.ZERO, settings.drift(), new RollCallRules()), null, null, process);
 		return new LeaseGroup(Duration.ofSeconds(30), nodes, thread, settings, (event) -> {
 		}, (listener) -> new Sessions(links, new SessionTimes(Duration.ofSeconds(30), 0),
 				new Instance("client", "replies", rollCall), listener,

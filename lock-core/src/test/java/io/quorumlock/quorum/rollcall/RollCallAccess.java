@@ -1,27 +1,21 @@
 package io.quorumlock.quorum.rollcall;
 
+import io.quorumlock.node.Roll;
+
 /** Lets the simulation look into the roll call. */
 public final class RollCallAccess {
 
 	private RollCallAccess() {
 	}
 
-	public static boolean hasGoodRoll(RollCall owner, int node) {
-		return owner.standing(node).hasGoodRoll();
+	/** Returns the roll that an instance would report after a loss right now. */
+	public static Roll goodRoll(RollCall instance, int node) {
+		Standing standing = instance.standing(node);
+		return standing.hasGoodRoll() ? standing.roll() : Roll.NONE;
 	}
 
 	public static boolean isKnown(RollCall instance, int node) {
 		return instance.standing(node).isKnown();
-	}
-
-	/** Returns whether the roll of one instance names another instance. */
-	public static boolean names(RollCall owner, RollCall other, int node) {
-		for (Attendee member : owner.standing(node).roll().members()) {
-			if (member.id().equals(other.id())) {
-				return true;
-			}
-		}
-		return false;
 	}
 
 }

@@ -1,15 +1,21 @@
 package io.quorumlock.quorum.rollcall;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
+import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Roll;
+import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.RollRecord;
+import io.quorumlock.node.RollRecord.State;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.simulation.Fault;
@@ -31,6 +37,8 @@ public final class RollCallMutant extends RollCallHistories {
 
 	private boolean hasOlder;
 
+	private Version04 version04 = Version04.ABSENT;
+
 	private long likelySeed;
 
 	private RollCallMutant(String name) {
@@ -38,131 +46,223 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	public static List<RollCallMutant> all() {
-		return List.of(of("a quarantine that just ends sooner", new QuickRules() {
-			@Override
-			boolean isOver(List<String> awaited) {
-				return true;
-			}
-		}).caughtBy(12), of("newcomer trusts its whole lease", new QuickRules() {
+		return Stream.of(ofInstances(), ofJoining(), ofLifting(), ofMixedVersions()).flatMap(List::stream).toList();
+	}
+
+	private static List<RollCallMutant> ofInstances() {
+		return List.of(of("newcomer trusts its whole lease", new QuickRules() {
 			@Override
 			Moment trustedUntil(Moment brief, Moment knownUntil, boolean isOfPresentEpoch) {
 				return brief.plus(Plan.LEASE.toNanos());
 			}
-		}), of("lift before the short time", new QuickRules() {
-			@Override
-			Duration earliestLift() {
-				return Duration.ZERO;
-			}
-		}).caughtBy(99), of("roll that never runs out", new QuickRules() {
+		}).caughtBy(42), of("roll that never runs out", new QuickRules() {
 			@Override
 			boolean wasGoodAtBeginning(long leftNanos, long ageNanos) {
 				return true;
 			}
-		}).on(Fault.CUT, Fault.PAUSE, Fault.FLUSH).caughtBy(88), of("no confirmation needed", new QuickRules() {
-			@Override
-			boolean isConfirmed(int lacking, int others) {
-				return true;
-			}
-		}), of("one confirmation suffices", new QuickRules() {
-			@Override
-			boolean isConfirmed(int lacking, int others) {
-				return lacking == 0 || lacking < others;
-			}
-		}), of("confirmed as soon as the other has beaten", new QuickRules() {
-			@Override
-			boolean mayLackUs(Attendee other, long digest, long presentMillis) {
-				return super.mayLackUs(other, digest, presentMillis) && other.ageMillis() >= presentMillis;
-			}
-		}), of("silent instance ignored too soon", new QuickRules() {
-			@Override
-			boolean mayLackUs(Attendee other, long digest, long presentMillis) {
-				return super.mayLackUs(other, digest, presentMillis) && other.ageMillis() < 2000;
-			}
-		}), of("newcomer may lift", new QuickRules() {
-			@Override
-			boolean isGood(boolean isKnown, boolean isSealed) {
-				return isSealed;
-			}
-		}).on(Fault.DEAFNESS, Fault.CUT, Fault.KILL, Fault.FLUSH).caughtBy(2322),
-				of("roll taken in a quarantine", new QuickRules() {
-					@Override
-					boolean mayTakeRoll(boolean votes) {
-						return true;
-					}
-				}), of("known in a quarantine", new QuickRules() {
-					@Override
-					boolean mayBecomeKnown(boolean votes) {
-						return true;
-					}
-				}), of("ready before the leases are registered again", new QuickRules() {
+		}).on(Fault.CUT, Fault.PAUSE, Fault.FLUSH).caughtBy(191),
+				of("ready before the leases are registered again", new QuickRules() {
 					@Override
 					boolean isReady(Holdings holdings, int node, long epoch) {
 						return holdings.areSessionsOf(node, epoch);
 					}
-				}).on(Fault.DELAY, Fault.CUT, Fault.FLUSH).caughtBy(50),
+				}).on(Fault.DELAY, Fault.CUT, Fault.FLUSH).caughtBy(33),
 				of("ready with a session from before the loss", new QuickRules() {
 					@Override
 					boolean isReady(Holdings holdings, int node, long epoch) {
 						return !holdings.countsFormerVote(node);
 					}
-				}).on(Fault.DELAY, Fault.FLUSH), of("any entry counts as ready", new QuickRules() {
-					@Override
-					boolean hasReportedBack(Presence presence, long incarnation) {
-						return true;
-					}
-				}).caughtBy(26), of("overtaken answer counts", new QuickRules() {
-					@Override
-					boolean isLatest(long number, long lastHeard, long written) {
-						return true;
-					}
-				}).on(Fault.DELAY, Fault.CLOSE), of("times count from the answer", new QuickRules() {
+				}).on(Fault.DELAY, Fault.FLUSH), of("times count from the answer", new QuickRules() {
 					@Override
 					Moment countsFrom(Moment sentAt, Moment answeredAt) {
 						return answeredAt;
 					}
-				}).on(Fault.DELAY, Fault.PAUSE, Fault.CUT).caughtBy(45),
+				}).on(Fault.DELAY, Fault.PAUSE, Fault.CUT).caughtBy(66),
 				of("leaves while it holds a lock", new QuickRules() {
 					@Override
 					boolean leaves(boolean keepsLocks) {
 						return true;
 					}
-				}).on(Fault.CLOSE, Fault.FLUSH), ofNodes("entries without stamps", () -> new SealingEagerly() {
+				}).on(Fault.CLOSE, Fault.FLUSH), of("roll that was given up is reported", new QuickRules() {
 					@Override
-					protected long newStamp(NodeState node) {
-						return 1;
+					boolean forgetsWhatIsGivenUp() {
+						return false;
 					}
-				}).on(Fault.CUT, Fault.ONE_WAY_CUT, Fault.PAUSE),
-				ofNodes("lift for any incarnation", () -> new SealingEagerly() {
+				}).on(Fault.DELAY, Fault.CUT, Fault.CLOSE).caughtBy(24),
+				of("roll that was given up is taken again", new QuickRules() {
 					@Override
-					protected boolean isMeant(Operation.Lift lift, Incarnation incarnation) {
+					boolean mayTake(long number, long givenUpAfter) {
 						return true;
 					}
-				}).on(Fault.DELAY, Fault.FLUSH).caughtBy(52),
-				ofNodes("roll of a node that is not sealed", () -> new SealingEagerly() {
+				}).on(Fault.DELAY, Fault.CLOSE, Fault.DEAFNESS).caughtBy(497));
+	}
+
+	private static List<RollCallMutant> ofJoining() {
+		return List.of(of("join does not outdate the roll", new QuickNodeRules() {
+			@Override
+			protected RollRecord joined(RollRecord record) {
+				return record;
+			}
+		}), of("join replaces the roll at once", new QuickNodeRules() {
+			@Override
+			protected RollRecord joined(RollRecord record) {
+				return givenUp(record);
+			}
+		}), of("non-member gives the roll up", new QuickNodeRules() {
+			@Override
+			protected boolean mayGiveUp(RollRecord record, RollEntry entry) {
+				return true;
+			}
+		}), of("non-member voids the roll by leaving", new QuickNodeRules() {
+			@Override
+			protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
+				return super.givesUp(beat, record, entry) || beat.intent() != Operation.Intent.STAYS;
+			}
+		}).on(Fault.CLOSE, Fault.DEAFNESS, Fault.CUT).caughtBy(341),
+				of("asking counts as giving up", new QuickNodeRules() {
 					@Override
-					protected boolean isComplete(boolean isSealed, boolean hasStrangers) {
+					protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
+						return super.givesUp(beat, record, entry)
+								|| (record.state() == State.OUTDATED && mayGiveUp(record, entry));
+					}
+				}).on(Fault.DEAFNESS, Fault.ONE_WAY_CUT, Fault.CLOSE).caughtBy(186),
+				of("giving up names no roll", new QuickNodeRules() {
+					@Override
+					protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
+						return super.givesUp(beat, record, entry)
+								|| (record.state() == State.OUTDATED && beat.givenUp() != 0);
+					}
+				}).on(Fault.DEAFNESS, Fault.ONE_WAY_CUT, Fault.CLOSE),
+				of("taker is counted late", new QuickNodeRules() {
+					@Override
+					protected boolean isVoid(RollRecord record, long nowMillis) {
+						return super.isVoid(record, nowMillis)
+								|| record.goodUntil() - nowMillis > Plan.LEASE.toMillis() - 20;
+					}
+				}), of("roll's end is early", new QuickNodeRules() {
+					@Override
+					protected long goodUntil(RollRecord record, long rollMillis, NodeState node) {
+						return super.goodUntil(record, rollMillis / 2, node);
+					}
+				}).on(Fault.CUT, Fault.PAUSE, Fault.CLOSE).caughtBy(182),
+				of("roll's end is not renewed", new QuickNodeRules() {
+					@Override
+					protected long goodUntil(RollRecord record, long rollMillis, NodeState node) {
+						return (record.goodUntil() > 0) ? record.goodUntil()
+								: super.goodUntil(record, rollMillis, node);
+					}
+				}), of("lone roll lifts", new QuickNodeRules() {
+					@Override
+					protected boolean isGood(Roll roll, boolean isComplete) {
+						return isComplete;
+					}
+
+					@Override
+					protected boolean isVoid(RollRecord record, long nowMillis) {
+						return super.isVoid(record, nowMillis) || record.roll().members() == 1;
+					}
+				}), of("roll handed out in a quarantine", new QuickNodeRules() {
+					@Override
+					protected boolean handsOut(boolean votes) {
 						return true;
 					}
-				}).withOlder().on(Fault.FLUSH, Fault.CUT),
-				ofNodes("seal ignores an older session", () -> new SealingEagerly() {
+				}));
+	}
+
+	private static List<RollCallMutant> ofLifting() {
+		return List.of(of("lift before the short time", new QuickNodeRules() {
+			@Override
+			protected long earliestLiftMillis() {
+				return 0;
+			}
+		}).on(Fault.DEAFNESS, Fault.FLUSH, Fault.CLOSE).caughtBy(117),
+				of("reports of different rolls", new QuickNodeRules() {
 					@Override
-					protected boolean isComplete(boolean isSealed, boolean hasStrangers) {
-						return isSealed;
+					protected boolean isReportOf(Roll counted, Roll reported) {
+						return true;
 					}
-				}).withOlder().on(Fault.FLUSH, Fault.CUT).caughtBy(20),
-				ofNodes("lift that lowers the token floor", () -> new SealingEagerly() {
+				}).on(Fault.DEAFNESS, Fault.CUT, Fault.FLUSH, Fault.CLOSE).caughtBy(590),
+				of("report for any incarnation", new QuickNodeRules() {
+					@Override
+					protected boolean counts(Operation.Report report, RollEntry entry) {
+						return true;
+					}
+				}).on(Fault.DELAY, Fault.ONE_WAY_CUT, Fault.FLUSH),
+				of("one report may be missing", new QuickNodeRules() {
+					@Override
+					protected boolean isBack(RollRecord record) {
+						return record.takers() > 0 && record.takers() >= record.roll().members() - 1;
+					}
+				}), of("lift adopts no roll", new QuickNodeRules() {
+					@Override
+					protected RollRecord adopted(RollRecord reported) {
+						return givenUp(reported);
+					}
+				}), ofNodes("lift that lowers the token floor", () -> new SealingEagerly(new QuickNodeRules()) {
 					@Override
 					protected Incarnation lifted(Incarnation incarnation, NodeState node) {
 						return new Incarnation(incarnation.startedAt(), node.nowMicros(),
 								incarnation.longestLeaseMillis(), incarnation.cause(), Seal.LIFTED);
 					}
-				}).caughtBy(225), ofNodes("guard that falls at once", () -> new SealingEagerly() {
+				}).on(Fault.FLUSH, Fault.CLOSE),
+				ofNodes("guard that falls at once", () -> new SealingEagerly(new QuickNodeRules()) {
 					@Override
 					protected boolean mayFall(Incarnation incarnation, NodeNotes notes, long nextMillis,
 							NodeState node) {
 						return node.votes();
 					}
 				}).on(Fault.SHORT_GUARDS, Fault.NODE_CRASH, Fault.CUT));
+	}
+
+	private static List<RollCallMutant> ofMixedVersions() {
+		return List.of(ofNodes("roll of a node that is not sealed", () -> new SealingEagerly(new QuickNodeRules()) {
+			@Override
+			protected boolean isComplete(Seal seal, boolean hasStrangers) {
+				return true;
+			}
+		}).withOlder().on(Fault.FLUSH, Fault.CUT),
+				ofNodes("seal ignores an older session", () -> new SealingEagerly(new QuickNodeRules()) {
+					@Override
+					protected boolean isComplete(Seal seal, boolean hasStrangers) {
+						return seal.isPresent();
+					}
+				}).withOlder().on(Fault.FLUSH, Fault.CUT).caughtBy(231),
+				ofNodes("good roll under the seal of 0.4", () -> new SealingEagerly(new QuickNodeRules()) {
+					@Override
+					protected boolean isComplete(Seal seal, boolean hasStrangers) {
+						return seal != Seal.NONE && !hasStrangers;
+					}
+
+					@Override
+					protected long unsealedMillis() {
+						return UNSEALED_MILLIS;
+					}
+				}).beside(Version04.HOLDS_LOCKS).on(Fault.CLOSE, Fault.CUT),
+				ofNodes("seal of 0.4 is replaced at once", () -> new SealingEagerly(new QuickNodeRules()) {
+					@Override
+					protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
+						return seal.isFormer() || super.maySeal(seal, isDue, hasOthers);
+					}
+				}).beside(Version04.LIFTS), of("lists of 0.4 are not waited for", new QuickNodeRules() {
+					@Override
+					protected boolean awaitsLists(Seal seal, Attendance present, NodeState node) {
+						return false;
+					}
+				}).beside(Version04.LIFTS), of("lists of 0.4 are waited for too briefly", new QuickNodeRules() {
+					@Override
+					protected long listMillis() {
+						return super.listMillis() / 2;
+					}
+				}).beside(Version04.LIFTS).caughtBy(28));
+	}
+
+	private static RollRecord givenUp(RollRecord record) {
+		return new RollRecord(record.incarnation(), record.calledAt(), record.roll(), State.GIVEN_UP, record.takers(),
+				record.goodUntil(), record.recountAt());
+	}
+
+	private static RollCallMutant of(String name, RollRules rules) {
+		return ofNodes(name, () -> new SealingEagerly(rules));
 	}
 
 	private static RollCallMutant of(String name, RollCallRules rules) {
@@ -188,6 +288,11 @@ public final class RollCallMutant extends RollCallHistories {
 		return this;
 	}
 
+	private RollCallMutant beside(Version04 behavior) {
+		this.version04 = behavior;
+		return this;
+	}
+
 	/** Names a history that has caught this mutant, which saves a long search. */
 	private RollCallMutant caughtBy(long seed) {
 		this.likelySeed = seed;
@@ -205,7 +310,14 @@ public final class RollCallMutant extends RollCallHistories {
 
 	@Override
 	public Participation participation(Plan plan, SplittableRandom random) {
-		return (this.hasOlder && random.nextInt(3) == 0) ? Participation.OLDER_VERSION : Participation.TAKES_PART;
+		Participation other = this.hasOlder ? Participation.OLDER_VERSION
+				: (this.version04 == Version04.HOLDS_LOCKS) ? Participation.VERSION_0_4 : Participation.TAKES_PART;
+		return (random.nextInt(3) == 0) ? other : Participation.TAKES_PART;
+	}
+
+	@Override
+	protected Version04 version04(Plan plan) {
+		return this.version04;
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumHealth;
+import io.quorumlock.node.Seal;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
@@ -46,11 +47,24 @@ class RollCallTests {
 	@Test
 	void leaseSurvivesLossesInQuickSuccession() {
 		Client ann = start();
+		start();
 		Lease held = acquire(ann, "held");
 		for (int i = 0; i < 30; i++) {
 			this.cluster.host(0).restart(false);
 			assertThat(millisUntilGrant(ann)).isBetween(2000L, 3000L);
+			pass(100);
 		}
+		assertThat(held.isHeld()).isTrue();
+	}
+
+	@Test
+	void loneInstanceWaitsAWholeGuardAfterALossAndKeepsWhatItHolds() {
+		Client ann = start();
+		Lease held = acquire(ann, "held");
+		this.cluster.host(0).restart(false);
+		pass(100);
+		assertThat(detail(ann)).contains("this instance was the only one");
+		assertThat(millisUntilGrant(ann)).isBetween(29_000L, 31_000L);
 		assertThat(held.isHeld()).isTrue();
 	}
 
@@ -72,7 +86,7 @@ class RollCallTests {
 
 	@ParameterizedTest
 	@EnumSource(Absence.class)
-	void absentInstanceIsWaitedForAndNamed(Absence absence) {
+	void absentInstanceIsWaitedFor(Absence absence) {
 		Client ann = start();
 		Client bob = start();
 		acquire(bob, "held");
@@ -86,9 +100,9 @@ class RollCallTests {
 		try (RecordedLog log = new RecordedLog(RollCallLog.class.getName())) {
 			this.cluster.host(0).restart(false);
 			pass(5000);
-			assertThat(detail(ann)).contains("at the latest; the roll call is waiting for client-2");
+			assertThat(detail(ann)).contains("at the latest; the roll call is waiting for 1 of 2 instances");
 			assertThat(millisUntilGrant(ann)).isBetween(24_900L, 26_000L);
-			assertThat(log.lines()).singleElement().asString().contains("waiting for client-2");
+			assertThat(log.lines()).singleElement().asString().contains("waiting for 1 of 2 instances");
 		}
 	}
 
@@ -99,6 +113,10 @@ class RollCallTests {
 		Client bob = start();
 		if (duringTheRollCall) {
 			this.cluster.host(0).restart(false);
+		}
+		else {
+			// Otherwise, the remaining instance would be alone
+			start();
 		}
 		bob.manager().engine().close(Duration.ZERO);
 		pass(100);
@@ -117,14 +135,32 @@ class RollCallTests {
 		start();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1, 5 })
+	void startAfterAKillHasFullLeasesAndRolesAtOnce(int survivors) {
+		for (int i = 0; i < survivors; i++) {
+			start();
+		}
+		for (int i = 0; i < 10; i++) {
+			Client client = start();
+			assertThat(acquire(client, "held" + i).remaining()).isGreaterThan(Duration.ofSeconds(20));
+			if (i == 9) {
+				assertThat(role(client)).isInstanceOf(AcquireResult.Acquired.class);
+			}
+			pass(i * 4000L);
+			client.process().kill();
+			pass(500);
+		}
+	}
+
 	@Test
-	void newcomerAfterAKillHasShortLeasesAndNoRoleUntilTheDeadRollHasRunOut() {
-		start().process().kill();
+	void newcomerAfterAllWereKilledHasShortLeasesAndNoRoleUntilTheirRollHasRunOut() {
+		List.of(start(), start()).forEach((client) -> client.process().kill());
 		Client ann = this.cluster.client();
 		CompletableFuture<Void> introduction = rollCall(ann).introduction();
 		pass(2100);
 		assertThat(introduction).isDone();
-		assertThat(detail(ann)).contains("waiting to be confirmed by client-1");
+		assertThat(detail(ann)).contains("waiting to be admitted by a running instance");
 		Lease held = acquire(ann, "held");
 		assertThat(role(ann)).isInstanceOf(AcquireResult.Unavailable.class);
 		pass(22_000);
@@ -169,8 +205,8 @@ class RollCallTests {
 	}
 
 	@Test
-	void newcomerIsConfirmedWithoutMessagesWithinOneBeat() {
-		start().connections().get(0).deafen();
+	void newcomerIsAdmittedWithoutMessagesWithinOneBeat() {
+		List.of(start(), start()).forEach((client) -> client.connections().get(0).deafen());
 		Client ann = this.cluster.client();
 		pass(11_100);
 		assertThat(rollCall(ann).isKnown()).isTrue();
@@ -198,6 +234,7 @@ class RollCallTests {
 	@EnumSource(names = { "OLDER_VERSION", "SWITCHED_OFF" })
 	void instanceWithoutTheRollCallCausesOneQuarantineAndADayWithoutLifts(Participation other) {
 		Client ann = start();
+		start();
 		Client older = this.cluster.with(other).client();
 		assertThat(millisUntilGrant(older)).isBetween(30_000L, 31_000L);
 		older.process().kill();
@@ -248,6 +285,7 @@ class RollCallTests {
 	@Test
 	void callAfterALiftTakesTwoRoundTripsAndItsTokenStaysBelowTheNextFloor() {
 		Client ann = start();
+		start();
 		this.cluster.host(0).restart(false);
 		pass(2500);
 		acquire(ann, "first").release();
@@ -264,11 +302,31 @@ class RollCallTests {
 	@Test
 	void frozenMinorityDoesNotProlongTheIntroduction() {
 		this.cluster = cluster(3);
-		start().process().kill();
+		List.of(start(), start()).forEach((client) -> client.process().kill());
 		this.cluster.host(0).stop();
 		CompletableFuture<Void> introduction = rollCall(this.cluster.client()).introduction();
 		pass(2100);
 		assertThat(introduction).isDone();
+	}
+
+	@Test
+	void updateFromVersion04CausesNoQuarantineAndGetsItsOwnSealAfterADay() {
+		Client former = this.cluster.with(Participation.VERSION_0_4).client();
+		acquire(former, "before").release();
+		assertThat(this.cluster.host(0).node().incarnation().seal()).isEqualTo(Seal.FORMERLY_SEALED);
+		Client ann = this.cluster.with(Participation.TAKES_PART).client();
+		assertThat(millisUntilGrant(ann)).isLessThan(100L);
+		assertThat(rollCall(ann).isKnown()).isFalse();
+		pass(31_000);
+		assertThat(rollCall(ann).isKnown()).isTrue();
+		start();
+		assertThat(millisUntilGrant(former)).isLessThan(100L);
+		former.process().kill();
+		this.cluster.pass(Duration.ofHours(23));
+		assertThat(this.cluster.host(0).node().incarnation().seal()).isEqualTo(Seal.FORMERLY_SEALED);
+		this.cluster.pass(Duration.ofMinutes(62));
+		this.cluster.host(0).restart(false);
+		assertThat(millisUntilGrant(ann)).isLessThan(3000L);
 	}
 
 	@Test

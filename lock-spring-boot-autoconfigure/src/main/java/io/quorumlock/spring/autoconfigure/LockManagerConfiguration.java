@@ -60,8 +60,8 @@ class LockManagerConfiguration {
 	}
 
 	/**
-	 * Lets the running instances confirm this one, so that even the first call gets a
-	 * lease of the full time. That takes a few round trips, and the wait is limited.
+	 * Lets a running instance admit this one, so that even the first call gets a lease of
+	 * the full time. That takes a few round trips, and the wait is limited.
 	 */
 	private static void introduce(RollCall rollCall) {
 		if (rollCall.isNewcomer()) {

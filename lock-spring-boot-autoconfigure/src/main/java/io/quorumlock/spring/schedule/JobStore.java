@@ -48,8 +48,8 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 	}
 
 	/**
-	 * Returns whether leases are short, because the other instances have not yet
-	 * confirmed this one in the roll call.
+	 * Returns whether leases are short, because this instance has not been admitted in
+	 * the roll call yet.
 	 */
 	boolean grantsShortLeases() {
 		LockEngine found = this.engine.get();

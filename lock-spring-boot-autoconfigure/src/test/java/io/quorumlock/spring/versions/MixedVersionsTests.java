@@ -21,6 +21,7 @@ import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,41 +200,56 @@ class MixedVersionsTests {
 		this.released.run("stop");
 	}
 
-	/**
-	 * The restart guard is an hour, so only a roll call can end the quarantine in time.
-	 */
+	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS, true", "0.4, REDIS, false", "0.4, POSTGRESQL, true", "0.4, POSTGRESQL, false" })
-	void rollCallWaitsForTheOtherVersionAndKeepsItsLock(String release, Product product, boolean releasedHolds)
-			throws Exception {
-		VersionJvm holder = releasedHolds ? jvmOf(release) : present;
-		VersionJvm other = releasedHolds ? present : jvmOf(release);
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL" })
+	void updateOfASealedStoreCausesNoQuarantine(String release, Product product) throws Exception {
+		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startSealable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
-			for (VersionJvm version : List.of(other, holder)) {
-				start(version);
-				version.run("vault await-known");
-			}
-			long token = Long.parseLong(holder.ask("vault acquire"));
-			holder.pauseDuring(() -> {
-				store.loseData();
-				assertQuarantineLasts(other, "the roll call is waiting for " + id(holder));
-			});
-			Await.sparinglyUntil("the quarantine is lifted", () -> other.ask("vault health"),
-					(seen) -> seen.equals(Vault.VOTING));
-			other.run("take");
-			assertThat(other.ask("vault try")).as("a second holder").isEqualTo("refused");
-			holder.run("vault ensure-held");
-			holder.run("vault release");
-			assertThat(Long.parseLong(other.ask("vault acquire"))).isGreaterThan(token);
-			other.run("vault release");
-			holder.run("stop");
-			other.run("stop");
+			start(former);
+			former.run("vault await-known");
+			long token = Long.parseLong(former.ask("vault acquire"));
+			start(present);
+			present.run("take");
+			assertThat(present.ask("vault try")).as("a second holder").isEqualTo("refused");
+			assertThat(former.ask("vault health")).isEqualTo(Vault.VOTING);
+			former.run("vault release");
+			former.run("stop");
+			present.run("vault await-known");
+			assertThat(Long.parseLong(present.ask("vault acquire"))).isGreaterThan(token);
+			present.run("vault release");
+			present.run("stop");
 		}
 	}
 
-	private static void assertQuarantineLasts(VersionJvm version, String reason) {
-		Await.sparinglyUntil(reason, () -> version.ask("vault health").endsWith(reason));
+	/** The present instance is known only after the lists of the release have run out. */
+	@ParameterizedTest
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL" })
+	@Tag("slow")
+	void releaseLiftsNoQuarantineBesideAKnownInstance(String release, Product product) throws Exception {
+		VersionJvm former = jvmOf(release);
+		try (Store store = Store.startSealable(product)) {
+			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
+			for (VersionJvm version : List.of(former, present)) {
+				start(version);
+				version.run("vault await-known");
+			}
+			present.ask("vault acquire");
+			present.pauseDuring(() -> {
+				store.loseData();
+				assertQuarantineLasts(former);
+			});
+			assertQuarantineLasts(present);
+			present.run("vault ensure-held");
+			present.run("vault release");
+			present.run("stop");
+			former.run("stop");
+		}
+	}
+
+	private static void assertQuarantineLasts(VersionJvm version) {
+		Await.sparinglyUntil("the quarantine is known", () -> version.ask("vault health").contains("roll"));
 		long begin = System.nanoTime();
 		Await.sparinglyUntil("a lift would have come", () -> {
 			assertThat(version.ask("vault health")).isNotEqualTo(Vault.VOTING);

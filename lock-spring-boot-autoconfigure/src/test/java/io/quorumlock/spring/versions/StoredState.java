@@ -204,6 +204,18 @@ final class StoredState {
 		}
 	}
 
+	/** Removes the entries of the roll call of version 0.4, as if they had expired. */
+	static void removeFormerEntries(Store store) throws SQLException {
+		if (store.product() == Product.REDIS) {
+			onRedis(store, (redis) -> redis.hdel("lock:{0}:v1", "roll"));
+			return;
+		}
+		try (Connection connection = DriverManager.getConnection(store.url());
+				Statement statement = connection.createStatement()) {
+			statement.execute("delete from lock_session where id like '@entry:%'");
+		}
+	}
+
 	private static void loadRows(Store store, String state) throws SQLException {
 		String script = RecordedMark.place(store)
 			.map((place) -> state.replace(RecordedMark.PLACE, place))

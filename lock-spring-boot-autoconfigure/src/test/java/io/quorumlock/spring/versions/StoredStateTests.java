@@ -2,6 +2,7 @@ package io.quorumlock.spring.versions;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +74,9 @@ class StoredStateTests {
 	void schedulesRoundsAndTheRollAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
+			if (product.hasRollCall()) {
+				assertEntryOfTheReleaseDelaysTheAdmission(store);
+			}
 			// This comes first, so that only the release has saved jobs under their ids
 			assertJobsSurviveARefactoring(store, release);
 			List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
@@ -84,7 +88,7 @@ class StoredStateTests {
 				assertScheduleCountsFromTheStartOfTheRelease(context);
 				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
 				if (product.hasRollCall()) {
-					assertRollCallWaitsForTheRelease(store, context);
+					assertReleaseKeepsTheRollCallOff(store, context);
 				}
 			}
 		}
@@ -161,15 +165,20 @@ class StoredStateTests {
 		assertThat(shipping.answer("work")).isEqualTo("[send piano]");
 	}
 
-	/**
-	 * There is a roll call only under a seal, and it knows the release only by its entry.
-	 */
-	private static void assertRollCallWaitsForTheRelease(Store store, ConfigurableApplicationContext context)
-			throws InterruptedException {
-		context.getBean(Vault.class).answer("await-known");
+	/** Afterwards the entry is removed, because jobs would wait 30 seconds for it. */
+	private static void assertEntryOfTheReleaseDelaysTheAdmission(Store store) throws SQLException {
+		List<String> arguments = store.arguments("--lock.namespace=other", "--lock.jdbc.initialize-schema=never");
+		try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
+			Await.until("the instance is a newcomer", () -> health(context).detail().contains("new on the roll"));
+		}
+		StoredState.removeFormerEntries(store);
+	}
+
+	/** The seal of the release is recognized, and keeps the present roll call off. */
+	private static void assertReleaseKeepsTheRollCallOff(Store store, ConfigurableApplicationContext context) {
 		store.loseData();
-		Await.until("the roll call waits for the release",
-				() -> health(context).detail().endsWith("the roll call is waiting for released"));
+		Await.until("there is no roll call",
+				() -> health(context).detail().endsWith("an instance without it has used the store within a day"));
 	}
 
 	/**

@@ -36,7 +36,7 @@ class Vault {
 	public String answer(String command) throws InterruptedException {
 		switch (command) {
 			case "await-known" -> {
-				// A newcomer takes no role until the other instances have confirmed it
+				// A newcomer takes no role until it has been admitted
 				Leadership own = this.election.campaign("known-" + this.election.instanceId());
 				Await.until("the instance is on the roll", own::isLeader);
 			}

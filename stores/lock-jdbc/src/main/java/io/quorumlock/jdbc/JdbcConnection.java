@@ -224,7 +224,7 @@ final class JdbcConnection implements WorkerConnection {
 			if (own != null) {
 				this.instances.register(self, own);
 			}
-			return new RegisteredPeers(stored, List.copyOf(this.instances.others(self, stored).values()));
+			return new RegisteredPeers(stored, this.instances.representatives(self, stored));
 		});
 	}
 

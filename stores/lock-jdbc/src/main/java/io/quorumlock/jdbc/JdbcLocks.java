@@ -73,8 +73,7 @@ public final class JdbcLocks {
 			// Use the tables at once: they count as new, and need no quarantine, only
 			// until other instances are connected
 			manager.health().toCompletableFuture().join();
-			// Until the other instances have confirmed this one, its leases would be
-			// short
+			// Until this instance has a roll, its leases would be short
 			manager.engine().rollCall().introduction().join();
 			return manager.onClose(close);
 		}

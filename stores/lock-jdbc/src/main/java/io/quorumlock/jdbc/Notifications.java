@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.Incarnation;
@@ -179,7 +178,7 @@ final class Notifications {
 		this.reconnect.succeeded();
 		Consumer<String> births = this.channels.get(Incarnation.CHANNEL);
 		if (this.callsRoll && births != null) {
-			births.accept(LeaseStore.BORN);
+			births.accept(Incarnation.BORN);
 		}
 	}
 

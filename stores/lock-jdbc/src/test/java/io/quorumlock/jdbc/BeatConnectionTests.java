@@ -37,8 +37,6 @@ class BeatConnectionTests {
 
 	private final AtomicLong rested = new AtomicLong();
 
-	private long beats;
-
 	@AfterEach
 	void stop() {
 		this.database.close();
@@ -48,13 +46,16 @@ class BeatConnectionTests {
 	@Test
 	void idleBeatTakesTwoStatementsInOneRoundTrip() {
 		try (DatabaseClient client = recordedClient()) {
-			client.answers(beat(), beat());
+			client.answers(beat(), beat("bob"), beat());
 			Scenario.repeatUntil("the database answers a beat within a second", () -> {
-				// The guard is no longer held for long enough, as after a pause
+				// Nothing is held for long enough any more, as after a pause
 				this.database.execute("update lock_session set connection_number = 1 where id = '@notes'");
+				this.database
+					.execute("update lock_session set connection_number = connection_number - 1000 where id = '@roll'");
+				this.database.execute("update lock_session set expires_at = expires_at - 10000 where id = 'e.ann'");
 				rest();
 				List<Answer> answers = client.answers(beat());
-				assertThat(((Answer.Roll) answers.get(0)).isComplete()).isTrue();
+				assertThat(((Answer.Called) answers.get(0)).offer()).isEqualTo(Answer.Offer.GOOD_ROLL);
 				return this.statements.executed().size() == 1 && this.statements.tests() == 0;
 			});
 			assertThat(this.statements.executed().get(0).split(";")).extracting((each) -> each.strip().split("\\s")[0])
@@ -71,8 +72,8 @@ class BeatConnectionTests {
 			client.answers(beat());
 			this.statements.clear();
 			assertThat(client.answers(IntStream.range(0, 100).mapToObj((i) -> beat()).toArray(Operation[]::new)))
-				.hasOnlyElementsOfType(Answer.Roll.class);
-			assertThat(this.statements.executed()).filteredOn((each) -> each.contains("@entry")).hasSizeLessThan(3);
+				.hasOnlyElementsOfType(Answer.Called.class);
+			assertThat(this.statements.executed()).filteredOn((each) -> each.startsWith("begin")).hasSizeLessThan(3);
 		}
 	}
 
@@ -82,7 +83,7 @@ class BeatConnectionTests {
 			client.answers(beat());
 			terminate("true");
 			rest();
-			assertThat(client.answers(beat())).hasOnlyElementsOfType(Answer.Roll.class);
+			assertThat(client.answers(beat())).hasOnlyElementsOfType(Answer.Called.class);
 		}
 	}
 
@@ -92,9 +93,12 @@ class BeatConnectionTests {
 				Connection other = this.database.dataSource().getConnection();
 				Statement statement = other.createStatement()) {
 			client.answers(beat());
-			statement.execute("alter table lock_session add check (holder <> 'refused')");
-			assertThat(client.answers(beat("refused"))).hasOnlyElementsOfType(Answer.Failed.class);
-			assertThat(client.answers(beat())).hasOnlyElementsOfType(Answer.Roll.class);
+			statement.execute("alter table lock_session add check (id <> 'e.ann' or expires_at < "
+					+ this.database.query("select expires_at from lock_session where id = 'e.ann'").get(0) + " + 1)");
+			Operation longer = new Operation.Beat(new Operation.QueryStatus(2 * GUARD), "ann", Operation.Intent.STAYS,
+					0, Operation.Report.NONE, 0);
+			assertThat(client.answers(longer)).hasOnlyElementsOfType(Answer.Failed.class);
+			assertThat(client.answers(beat("bob"))).hasOnlyElementsOfType(Answer.Called.class);
 		}
 	}
 
@@ -181,11 +185,12 @@ class BeatConnectionTests {
 	}
 
 	private Operation beat() {
-		return beat("text");
+		return beat("ann");
 	}
 
-	private Operation beat(String text) {
-		return new Operation.Beat(new Operation.QueryStatus(GUARD), "ann", ++this.beats, GUARD, text, 0);
+	private Operation beat(String id) {
+		return new Operation.Beat(new Operation.QueryStatus(GUARD), id, Operation.Intent.STAYS, 0,
+				Operation.Report.NONE, 0);
 	}
 
 }

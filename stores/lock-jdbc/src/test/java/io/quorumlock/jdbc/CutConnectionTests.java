@@ -103,9 +103,9 @@ class CutConnectionTests {
 			try (QuorumLockManager manager = Managers.connect(own.dataSource())) {
 				manager.acquire(LeaseRequest.of("report")).close();
 			}
-			// The entry of the roll call expires, and the notes belong to the store
-			assertThat(own.query("select split_part(id, ':', 1) from lock_session where id <> ''"))
-				.containsExactlyInAnyOrder("@entry", "@notes");
+			// The roll and the notes belong to the store
+			assertThat(own.query("select id from lock_session where id <> ''")).containsExactlyInAnyOrder("@roll",
+					"@notes");
 			assertThat(own.query("select name from lock_name where holder is not null")).isEmpty();
 			Await.until("the connections are closed",
 					() -> own.query("select pid from pg_stat_activity "

@@ -1,12 +1,16 @@
 package io.quorumlock.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StatusChange;
@@ -19,6 +23,8 @@ import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.testing.FallingGuardContract;
 import io.quorumlock.testing.LeaseNodeContract;
 import io.quorumlock.testkit.Cases;
@@ -67,6 +73,30 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 	@OpenEnded
 	void sequencesAreAnsweredAlike() {
 		new TableSequences(this.database).play(Integer.getInteger("sequences.percent", percentOfSequences()));
+	}
+
+	@Test
+	void registrationReadsOneInstanceForEachNodeSet() throws SQLException {
+		Connection connection = this.database.connection();
+		Instances instances = new Instances(connection, Dialect.of(connection), "lock_");
+		Member self = new Member("fleet", "ann/0a", Duration.ofMinutes(1));
+		PeerNodeSet alone = PeerNodeSet.of("any", "1", 1, Map.of("ab", Instances.NODE));
+		try {
+			for (String id : List.of(self.id(), "bob/0b", "cy/0c")) {
+				instances.register(new Member("fleet", id, self.lifetime()), alone);
+			}
+			instances.register(new Member("fleet", "di/0d", self.lifetime()),
+					PeerNodeSet.of("di", "1", 2, Map.of("ab", Instances.NODE, "cd", "redis")));
+			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
+				.containsExactly("bob", "di");
+			instances.registerElsewhere(new Member("fleet", "ed/0e", self.lifetime()),
+					PeerNodeSet.of("ed", "1", 1, Map.of("cd", "redis")));
+			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
+				.containsExactly("bob", "cy", "di", "ed");
+		}
+		finally {
+			this.database.execute("delete from lock_instance where namespace = 'fleet'");
+		}
 	}
 
 	/** All of them take minutes on a server: {@code -Dsequences.percent=100}. */

@@ -130,9 +130,10 @@ class PostgresRollCallTests {
 			PGSimpleDataSource pooled = new PGSimpleDataSource();
 			pooled.setUrl(pooler.url());
 			try (DatabaseClient idle = new DatabaseClient(pooled, settings()).connected();
-					QuorumLockManager direct = connect("direct")) {
+					QuorumLockManager direct = connect("direct");
+					QuorumLockManager second = connect("second")) {
 				assertThat(idle.node.callsRoll()).isFalse();
-				assertThat(health(direct).voting()).isTrue();
+				assertThat(health(second).voting()).isTrue();
 				requireQuarantineAfterLoss(direct);
 			}
 		}
@@ -146,21 +147,22 @@ class PostgresRollCallTests {
 			newStore();
 			long before;
 			try (DatabaseClient client = new DatabaseClient(server.dataSource(), settings()).connected()) {
-				before = beat(client, 1, guard).status().incarnation();
+				before = beat(client, guard).status().incarnation();
 			}
 			server.stop();
 			server.restart();
 			try (DatabaseClient client = new DatabaseClient(server.dataSource(), settings()).connected()) {
-				Answer.Roll roll = beat(client, 2, guard);
+				Answer.Called roll = beat(client, guard);
 				assertThat(roll.isComplete()).isEqualTo(roll.status().incarnation() == before);
 				return roll.isComplete();
 			}
 		});
 	}
 
-	private static Answer.Roll beat(DatabaseClient client, long number, long guard) {
-		return (Answer.Roll) client
-			.answers(new Operation.Beat(new Operation.QueryStatus(guard), "ann", number, guard, "a", 0))
+	private static Answer.Called beat(DatabaseClient client, long guard) {
+		return (Answer.Called) client
+			.answers(new Operation.Beat(new Operation.QueryStatus(guard), "ann", Operation.Intent.STAYS, 0,
+					Operation.Report.NONE, 0))
 			.get(0);
 	}
 

@@ -11,9 +11,12 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Roll;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.StatusRules;
+import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,8 +46,6 @@ class PostgresSealTests {
 	private static TimedDatabase database;
 
 	private SqlLeaseTables tables;
-
-	private long beats;
 
 	@BeforeAll
 	static void start() throws SQLException {
@@ -70,14 +72,15 @@ class PostgresSealTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "VERSION_0_2, SEALED", "VERSION_0_2, LIFTED", "VERSION_0_3, SEALED", "VERSION_0_3, LIFTED" })
+	@CsvSource({ "VERSION_0_2, SEALED", "VERSION_0_2, LIFTED", "VERSION_0_3, SEALED", "VERSION_0_3, LIFTED",
+			"VERSION_0_4, SEALED", "VERSION_0_4, LIFTED" })
 	void releasedVersionTakesTheSealForALoss(ReleasedStatements version, Seal seal) throws SQLException {
 		assertThat(version.beginsIncarnation(database.connection(), database.nowMicros(), GUARD)).isFalse();
 		seal(seal);
 		assertThat(ReleasedStatements.findIncarnation(database.connection())).isFalse();
 		database.advance(Duration.ofSeconds(3));
 		assertThat(version.beginsIncarnation(database.connection(), database.nowMicros(), GUARD)).isTrue();
-		Answer.Roll roll = beat(this.tables, "ann");
+		Answer.Called roll = beat(this.tables, "ann");
 		assertThat(roll.status().remainingMillis()).isEqualTo(GUARD);
 		assertThat(roll.unsealedMillis()).isEqualTo(StatusRules.UNSEALED_MILLIS);
 		assertThat(incarnation().seal()).isEqualTo(Seal.NONE);
@@ -136,31 +139,36 @@ class PostgresSealTests {
 		database.restart();
 		beat(this.tables, "ann");
 		this.tables.unusedRows().purgeSessions();
-		assertThat(server.query("select id from lock_session")).containsExactlyInAnyOrder("", "@notes", "@entry:ann");
+		assertThat(server.query("select id from lock_session")).containsExactlyInAnyOrder("", "@notes", "@roll",
+				"e.ann");
 	}
 
 	/** Its renewal may be under way, and must then get a new stamp. */
 	@Test
 	void beatRemovesAnEntryBeforeItLeavesItOut() throws SQLException {
 		beat(this.tables, "late");
-		database.advance(Duration.ofMillis(GUARD));
-		assertThat(beat(this.tables, "ann").entries()).hasSize(1);
-		assertThat(server.query("select id from lock_session")).doesNotContain("@entry:late");
+		database.advance(Duration.ofMillis(RollRules.heldMillis(GUARD)));
+		assertThat(beat(this.tables, "ann").roll().members()).isOne();
+		assertThat(server.query("select id from lock_session")).doesNotContain("e.late");
 	}
 
 	@Test
 	void rowsHaveTheirRecordedFormat() throws SQLException {
-		beat(this.tables, "ann");
 		long now = database.nowMicros();
+		database.advance(Duration.ofMillis(GUARD));
+		long name = beat(this.tables, "ann").roll().name();
+		long millis = name / 1000;
 		assertThat(server.query("select concat_ws('|', id, holder, reply_channel, incarnation, connection_number, "
 				+ "expires_at) from lock_session where id <> ''"))
-			.containsExactlyInAnyOrder(
-					"@notes|1 30000 0|0|%d|%d|%d".formatted(now, now / 1000 + 31_000, Long.MAX_VALUE),
-					"@entry:ann|text|1 %d ann|%d|1|%d".formatted(now, now, now / 1000 + GUARD));
+			.containsExactlyInAnyOrder("@notes|1 30000 0|0|%d|%d|%d".formatted(now, millis + 31_000, Long.MAX_VALUE),
+					"@roll|1 current %d 1 %d|1 %d 1|%d|0|%d".formatted(name, millis, millis + 30_100, now,
+							Long.MAX_VALUE),
+					"e.ann|1 %d|ann|%d|%d|%d".formatted(name, now, name, millis + 30_100));
 		String bits = "select written_by::text::int8 # xmin::text::int8 from lock_node where id = 1";
-		assertThat(server.query(bits)).containsExactly("1073741824");
+		assertThat(server.query(bits)).containsExactly("268435456");
+		restart();
 		seal(Seal.LIFTED);
-		assertThat(server.query(bits)).containsExactly("2147483648");
+		assertThat(server.query(bits)).containsExactly("536870912");
 	}
 
 	@Test
@@ -173,12 +181,13 @@ class PostgresSealTests {
 		assertThat(incarnation().seal()).isEqualTo(Seal.SEALED);
 	}
 
-	@Test
-	void afterASealOnlyTheRegistrationOfAnOlderVersionDelaysTheNextOne() throws SQLException {
+	@ParameterizedTest
+	@ValueSource(strings = { Member.SUFFIX_OF_0_3, Member.SUFFIX_OF_0_4 })
+	void afterASealOnlyTheRegistrationOfAnOlderVersionDelaysTheNextOne(String version) throws SQLException {
 		seal(Seal.SEALED);
 		beat(this.tables, "ann");
 		database.register("killed", Duration.ofMinutes(3));
-		database.register("old/0123456789abcdef0123456789abcdef03", Duration.ofSeconds(5));
+		database.register("old/0123456789abcdef0123456789abcdef" + version, Duration.ofSeconds(5));
 		database.advance(Duration.ofSeconds(1));
 		database.restart();
 		beat(this.tables, "ann");
@@ -188,10 +197,58 @@ class PostgresSealTests {
 		assertThat(incarnation().seal()).isEqualTo(Seal.SEALED);
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "FORMERLY_SEALED", "FORMERLY_LIFTED" })
+	void sealOfVersion04StaysInPlaceForADay(Seal seal) throws SQLException {
+		Incarnation before = incarnation();
+		ReleasedStatements.sealAsVersion04(database.connection(), seal.isLifted());
+		assertThat(beat(this.tables, "ann").status().voting()).isEqualTo(seal.isLifted());
+		run(this.tables, new Operation.Open(SESSION, GUARD, "ann", "replies"));
+		assertThat(this.tables
+			.acquireOrRelease(List.of(new Operation.Acquire(SESSION, 1, "n", before.votesFrom() + 5, 1, false)), 1))
+			.hasSize(seal.isLifted() ? 0 : 1);
+		run(this.tables, new Operation.QueryStatus(2 * GUARD));
+		assertThat(incarnation().seal()).isEqualTo(seal);
+		assertThat(ReleasedStatements.VERSION_0_4.beginsIncarnation(database.connection(), 0, GUARD)).isFalse();
+		database.advance(Duration.ofDays(1));
+		beat(this.tables, "ann");
+		assertThat(incarnation()).returns(seal.isLifted() ? Seal.LIFTED : Seal.SEALED, Incarnation::seal)
+			.returns(before.startedAt(), Incarnation::startedAt);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "here, WAIT", "left, ROLL" })
+	void entryOfVersion04DelaysTheFirstRollUntilItsListHasRunOut(String presence, Answer.Offer offer)
+			throws SQLException {
+		ReleasedStatements.sealAsVersion04(database.connection(), true);
+		database.execute("insert into lock_session (id, holder, reply_channel, incarnation, connection_number, "
+				+ "expires_at) select '@entry:old', '1 30000 30000 7 0 " + presence + " my instance', '1 5 old', "
+				+ "started_at, 1, started_at / 1000 + 60000 from lock_node where id = 1");
+		assertThat(ReleasedStatements.hasStrangersToVersion04(database.connection())).isFalse();
+		beat(this.tables, "ann");
+		assertThat(ReleasedStatements.hasStrangersToVersion04(database.connection())).isTrue();
+		database.advance(RollRules.ROLL_TIME.minusMillis(1));
+		assertThat(beat(this.tables, "ann").offer()).isEqualTo(offer);
+		database.advance(Duration.ofMillis(1));
+		assertThat(beat(this.tables, "ann").offer()).isEqualTo(Answer.Offer.ROLL);
+	}
+
+	/** An instance without a restart guard opens such a session. */
+	@Test
+	void sessionOffTheRollIsNoticedUnderAGoodRoll() throws SQLException {
+		database.advance(Duration.ofMillis(GUARD));
+		beat(this.tables, "ann");
+		assertThat(beat(this.tables, "bob").offer()).isEqualTo(Answer.Offer.GOOD_ROLL);
+		run(this.tables, new Operation.Open(new SessionId("unguarded"), GUARD, "cy", "replies"));
+		assertThat(beat(this.tables, "bob").offer()).isEqualTo(Answer.Offer.ROLL);
+	}
+
 	private void seal(Seal seal) throws SQLException {
-		long incarnation = beat(this.tables, "ann").status().incarnation();
+		Operation.Report report = new Operation.Report(new Roll(1, 1), beat(this.tables, "ann").enteredAt());
 		if (seal == Seal.LIFTED) {
-			run(this.tables, new Operation.Lift(incarnation));
+			database.advance(RollRules.SHORT_TIME);
+			run(this.tables,
+					new Operation.Beat(new Operation.QueryStatus(GUARD), "ann", Operation.Intent.STAYS, 0, report, 0));
 		}
 		assertThat(incarnation().seal()).isEqualTo(seal);
 	}
@@ -200,9 +257,9 @@ class PostgresSealTests {
 		return this.tables.read(null, null).incarnation();
 	}
 
-	private Answer.Roll beat(SqlLeaseTables connection, String id) throws SQLException {
-		return (Answer.Roll) run(connection,
-				new Operation.Beat(new Operation.QueryStatus(GUARD), id, ++this.beats, GUARD, "text", 0));
+	private Answer.Called beat(SqlLeaseTables connection, String id) throws SQLException {
+		return (Answer.Called) run(connection, new Operation.Beat(new Operation.QueryStatus(GUARD), id,
+				Operation.Intent.STAYS, 0, Operation.Report.NONE, 0));
 	}
 
 	private static SqlLeaseTables connect(String member, boolean takesPart) throws SQLException {

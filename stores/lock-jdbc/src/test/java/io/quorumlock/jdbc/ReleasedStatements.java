@@ -20,6 +20,11 @@ enum ReleasedStatements {
 	VERSION_0_3(
 			"select n.server = pg_postmaster_start_time() and n.written_by::text = n.xmin::text "
 					+ "from (select 1 as present) p left join lock_node n on n.id = 1",
+			"delete from lock_node where started_at = (select started_at from lock_node where id = 1)"),
+
+	VERSION_0_4(
+			"select n.server = pg_postmaster_start_time() and (n.written_by::text::int8 # n.xmin::text::int8) "
+					+ "in (0, 1073741824, 2147483648) from (select 1 as present) p left join lock_node n on n.id = 1",
 			"delete from lock_node where started_at = (select started_at from lock_node where id = 1)");
 
 	private static final String IS_PRESENT = "n.server = pg_postmaster_start_time() and n.written_by = n.xmin";
@@ -49,7 +54,7 @@ enum ReleasedStatements {
 				nowMicros, nowMicros + guardMillis * 1000, guardMillis, guardMillis);
 	}
 
-	/** Evaluates the condition under which both versions grant, open and renew. */
+	/** Evaluates the condition under which 0.2 and 0.3 grant, open and renew. */
 	static boolean findIncarnation(Connection connection) throws SQLException {
 		try (PreparedStatement statement = connection
 			.prepareStatement("select n.started_at from lock_node n where " + IS_PRESENT);
@@ -59,7 +64,7 @@ enum ReleasedStatements {
 	}
 
 	/**
-	 * Doubles the guard as both versions do, if the row is still as they have read it.
+	 * Doubles the guard as 0.2 and 0.3 do, if the row is still as they have read it.
 	 */
 	static boolean doubleGuard(Connection connection, long startedAt, long votesFrom, long guardMillis)
 			throws SQLException {
@@ -67,6 +72,24 @@ enum ReleasedStatements {
 				"update lock_node set votes_from = ?, longest_lease = ?, written_by = pg_current_xact_id()::xid"
 						+ " where started_at = ? and votes_from = ? and longest_lease = ?",
 				votesFrom, 2 * guardMillis, startedAt, votesFrom, guardMillis);
+	}
+
+	/** Seals an unsealed node as version 0.4 does. */
+	static void sealAsVersion04(Connection connection, boolean isLifted) throws SQLException {
+		update(connection,
+				"update lock_node set votes_from = votes_from + 1, "
+						+ "written_by = (pg_current_xact_id()::xid::text::int8 # ?)::text::xid where id = 1",
+				isLifted ? 1L << 31 : 1L << 30);
+	}
+
+	/** Evaluates the condition under which version 0.4 gets no good list. */
+	static boolean hasStrangersToVersion04(Connection connection) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement("select 1 from lock_session s, lock_node n "
+				+ "where n.id = 1 and s.id <> '' and s.id not like '@%' and s.id not like 'r.%' and s.incarnation = "
+				+ "n.started_at and s.expires_at > extract(epoch from clock_timestamp()) * 1000");
+				ResultSet row = statement.executeQuery()) {
+			return row.next();
+		}
 	}
 
 	private static boolean update(Connection connection, String sql, long... values) throws SQLException {

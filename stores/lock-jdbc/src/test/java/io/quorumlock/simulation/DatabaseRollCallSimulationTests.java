@@ -1,25 +1,21 @@
 package io.quorumlock.simulation;
 
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
 
 import io.quorumlock.jdbc.store.LeaseStore;
-import io.quorumlock.jdbc.store.StatusChange;
 import io.quorumlock.jdbc.store.StatusTables;
-import io.quorumlock.jdbc.store.StoredStatus;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
+import io.quorumlock.quorum.rollcall.QuickNodeRules;
+import io.quorumlock.simulation.MutantSteps.Mutant;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The roll call and the falling guard on nodes that are databases, with the statements of
  * several instances in any order. {@code -Droll-calls} sets the number of histories, of
  * which a fifth run here, and {@code -Dseed} the first one.
+ * <p>
+ * The statements of version 0.4 are left out, because this module no longer has them.
+ * That version seals and lifts in a single step here, and takes locks like an instance
+ * whose roll call is switched off.
  */
 @OpenEnded
 class DatabaseRollCallSimulationTests {
@@ -47,32 +47,17 @@ class DatabaseRollCallSimulationTests {
 		}
 	}
 
+	/**
+	 * Each mutant has the seed of a history that has caught it. The others need races
+	 * that are too rare here, and are left to {@link DatabaseRollRaceTests}.
+	 */
 	@ParameterizedTest
-	@EnumSource
+	@CsvSource({ "TURNOVER_IGNORED, 239", "STATE_IGNORED, 428", "TAKERS_OVERWRITTEN, 20",
+			"GUARD_FALLS_IN_TWO_STEPS, 14" })
 	@Tag("slow")
 	@Tag("mutant")
-	void mutantIsCaught(Mutant mutant) {
-		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), mutant.likelySeed);
-	}
-
-	/**
-	 * The statements in a wrong order, each with the seed of a history that has caught
-	 * it.
-	 */
-	enum Mutant {
-
-		/** A beat reads the other entries before its own entry is visible. */
-		ENTRIES_READ_BEFORE_THE_ENTRY_IS_WRITTEN(63),
-
-		/** The time that survives crashes falls in a statement of its own. */
-		GUARD_FALLS_IN_TWO_STEPS(14);
-
-		private final long likelySeed;
-
-		Mutant(long likelySeed) {
-			this.likelySeed = likelySeed;
-		}
-
+	void mutantIsCaught(Mutant mutant, long likelySeed) {
+		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), likelySeed);
 	}
 
 	static final class OnDatabases extends RollCallHistories {
@@ -107,7 +92,13 @@ class DatabaseRollCallSimulationTests {
 		 */
 		@Override
 		protected StatusRules statusRules() {
+			RollRules rollRules = new QuickNodeRules();
 			return new StatusRules() {
+
+				@Override
+				public RollRules rollRules() {
+					return rollRules;
+				}
 
 				@Override
 				protected long unsealedMillis() {
@@ -128,43 +119,6 @@ class DatabaseRollCallSimulationTests {
 				}
 
 			};
-		}
-
-	}
-
-	private static final class MutantSteps extends StatusSteps {
-
-		private final @Nullable Mutant mutant;
-
-		MutantSteps(SimulatedDatabase database, StatementSteps steps, @Nullable Mutant mutant) {
-			super(database, steps);
-			this.mutant = mutant;
-		}
-
-		@Override
-		public StoredStatus beat(Operation.Beat beat) throws SQLException {
-			if (this.mutant != Mutant.ENTRIES_READ_BEFORE_THE_ENTRY_IS_WRITTEN) {
-				return super.beat(beat);
-			}
-			StoredStatus read = this.steps.step(this::readEntries);
-			RollEntry own = this.steps.step(() -> writeEntry(beat));
-			List<RollEntry> entries = new ArrayList<>(read.entries());
-			entries.removeIf((entry) -> entry.id().equals(beat.id()));
-			if (own != null) {
-				entries.add(own);
-			}
-			return new StoredStatus(read.state(), read.row(), entries, read.hasStrangers());
-		}
-
-		@Override
-		public boolean change(StatusChange change) throws SQLException {
-			if (this.mutant == Mutant.GUARD_FALLS_IN_TWO_STEPS && change.isFall()) {
-				this.steps.step(() -> {
-					lowerLongestLease(change);
-					return null;
-				});
-			}
-			return super.change(change);
 		}
 
 	}

@@ -48,6 +48,9 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	private long addedRows;
 
+	/** The part of the row of the roll that the rules do not know. */
+	long turnover;
+
 	/** The runs of all servers that have been in the place of the present one. */
 	private final Set<String> runsInThisPlace = new HashSet<>();
 
@@ -70,6 +73,17 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	void run(List<Operation> operations, long connection, Consumer<Runnable> next, Consumer<List<Answer>> answered) {
 		StatementSteps steps = new StatementSteps(this);
 		step(operations, connection, steps, next, answered);
+	}
+
+	/** Runs the status query of a {@link FormerLifter}, which takes a single step. */
+	@Override
+	public List<Answer> run(List<Operation> operations, long connection) {
+		List<Answer> answers = super.run(operations, connection);
+		if (this.incarnation != null) {
+			this.longestLease = Math.max(this.incarnation.longestLeaseMillis(),
+					Objects.requireNonNullElse(this.longestLease, 0L));
+		}
+		return answers;
 	}
 
 	@Override

@@ -192,7 +192,7 @@ final class Round {
 	}
 
 	private static Decision unchanged(Answer answer) {
-		return new Decision(answer, null, null, null, null, List.of());
+		return new Decision(answer, null, null, null, null, null, List.of());
 	}
 
 	/**

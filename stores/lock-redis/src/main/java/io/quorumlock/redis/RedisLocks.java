@@ -168,7 +168,7 @@ public final class RedisLocks {
 		 * Connects to the servers, and creates the lock manager. This method returns
 		 * after one attempt for each server. A server that did not answer is tried again
 		 * in the background. The method also waits briefly for the running instances to
-		 * confirm this one in the roll call, so that the first lease has its full time.
+		 * admit this one in the roll call, so that the first lease has its full time.
 		 * @return a lock manager, which closes the connections when it is closed
 		 * @throws IllegalArgumentException if the settings contradict each other
 		 */

@@ -77,7 +77,7 @@ class RollCallTests {
 
 	private static boolean hasRoll(RedisServer replica) {
 		try {
-			return replica.execute("HEXISTS lock:{0}:v1 roll").equals(":1");
+			return replica.execute("HEXISTS lock:{0}:v1 call").equals(":1");
 		}
 		catch (IllegalStateException ex) {
 			// The replica is loading the data
@@ -95,7 +95,7 @@ class RollCallTests {
 			Lease lease = holder.acquire(JOB);
 			network.refuse();
 			server.restart();
-			requireQuarantineLasts(other, "holder");
+			requireQuarantineLasts(other, "waiting for 1 of 2 instances");
 			network.heal();
 			awaitLift(other, lease);
 		}

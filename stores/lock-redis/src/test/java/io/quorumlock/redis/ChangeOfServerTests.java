@@ -88,7 +88,7 @@ class ChangeOfServerTests {
 	}
 
 	private static boolean hasRoll(RedisServer server) {
-		return server.execute("HEXISTS " + HASH + " roll").equals(":1");
+		return server.execute("HEXISTS " + HASH + " call").equals(":1");
 	}
 
 	private static long uptime(RedisServer server) {

@@ -2,7 +2,6 @@ package io.quorumlock.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +12,11 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Operation.Intent;
+import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.Roll;
 import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.RollRecord;
 import io.quorumlock.node.Seal;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.StatusRules;
@@ -31,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The script and {@link StatusRules} answer random beats, lifts and restart guards alike,
- * on clocks that agree to the microsecond. No session is closed or shortened here,
+ * The script and {@link StatusRules} answer random beats, reports and restart guards
+ * alike, on clocks that agree to the microsecond. No session is closed or shortened here,
  * because the script deliberately counts such a session until its former end.
  */
 class RandomRollSequencesTests {
@@ -43,8 +46,8 @@ class RandomRollSequencesTests {
 
 	private static final long[] GUARDS = { 0, 3000, 3000, 3000, 10_000, 30_000 };
 
-	private static final long[] PAUSES = { 1, 1, 1, 100, 999, 1000, 3000, 3100, 10_000, 31_000, 61_000,
-			StatusRules.UNSEALED_MILLIS };
+	private static final long[] PAUSES = { 1, 1, 1, 1, 1, 1, 100, 100, 999, 1000, 1000, 2000, 3000, 3100, 10_000,
+			31_000, 61_000, StatusRules.UNSEALED_MILLIS };
 
 	/** The position of the argument that says when released names are swept. */
 	private static final int SWEPT_AFTER = 2;
@@ -61,17 +64,17 @@ class RandomRollSequencesTests {
 			}
 		}
 		assertThat(this.seen).contains("NONE", "SEALED", "LIFTED", "guard fell", "complete", "strangers", "Granted",
-				"Stale", "Quarantined");
+				"Stale", "Quarantined", "WAIT", "GIVE_UP", "ROLL", "GOOD_ROLL");
 	}
 
 	/**
-	 * Removes what may differ: the order of entries, and whether an empty node is new.
+	 * Removes what may differ, which is whether an empty node is new.
 	 */
 	private static Answer comparable(Answer answer) {
-		if (answer instanceof Answer.Roll roll) {
-			return new Answer.Roll((Answer.VotingStatus) comparable(roll.status()), roll.isComplete(),
-					roll.unsealedMillis(),
-					roll.entries().stream().sorted(Comparator.comparing(RollEntry::id)).toList());
+		if (answer instanceof Answer.Called called) {
+			return new Answer.Called((Answer.VotingStatus) comparable(called.status()), called.offer(), called.roll(),
+					called.takers(), called.enteredAt(), called.calledForMillis(), called.isComplete(),
+					called.unsealedMillis());
 		}
 		if (answer instanceof Answer.VotingStatus status && status.cause() == QuarantineCause.NEW) {
 			return new Answer.VotingStatus(status.incarnation(), status.nodeMicros(), status.remainingMillis(),
@@ -145,8 +148,10 @@ class RandomRollSequencesTests {
 			seen.add((this.node.incarnation().longestLeaseMillis() < formerGuard) ? "guard fell" : "guard stayed");
 			for (Answer answer : answers) {
 				seen.add(answer.getClass().getSimpleName());
-				if (answer instanceof Answer.Roll roll && seal != Seal.NONE) {
-					seen.add(roll.isComplete() ? "complete" : (roll.unsealedMillis() > 0) ? "strangers" : "sealing");
+				if (answer instanceof Answer.Called called && seal != Seal.NONE) {
+					seen.add(
+							called.isComplete() ? "complete" : (called.unsealedMillis() > 0) ? "strangers" : "sealing");
+					seen.add(called.offer().name());
 				}
 			}
 		}
@@ -162,8 +167,6 @@ class RandomRollSequencesTests {
 					case 1 -> batch.add(new Operation.Open(session, lease, "host", "replies"));
 					case 2 -> batch.add(new Operation.Renew(session, lease));
 					case 3, 4 -> lockAndRelease(session, batch);
-					case 5 ->
-						batch.add(new Operation.Lift(this.node.incarnation().startedAt() - this.random.nextInt(2)));
 					default -> batch.add(beat());
 				}
 			}
@@ -181,8 +184,18 @@ class RandomRollSequencesTests {
 		private Operation beat() {
 			long remembered = (this.random.nextInt(20) > 0) ? 0
 					: pick(new long[] { 60_000, 60_001, 2 * StatusRules.UNSEALED_MILLIS });
-			return new Operation.Beat(status(), "id" + this.random.nextInt(3), this.random.nextInt(5), pick(GUARDS),
-					"text " + this.random.nextInt(3), remembered);
+			String id = "id" + this.random.nextInt(3);
+			Intent intent = Intent.values()[Math.max(0, this.random.nextInt(-12, 3))];
+			RollRecord record = this.node.roll();
+			RollEntry entry = this.node.entry(id);
+			long givenUp = (record != null) ? record.roll().name() - this.random.nextInt(4) : 0;
+			Report report = (entry == null) ? Report.NONE
+					: new Report(new Roll(pick(new long[] { 0, 5, 6, 6, 6 }), (int) pick(new long[] { 1, 2, 2 })),
+							entry.enteredAt() - this.random.nextInt(8) / 7);
+			// An instance without a restart guard sends no beats
+			Operation.QueryStatus status = status();
+			return (status.guardMillis() == 0) ? status
+					: new Operation.Beat(status, id, intent, Math.max(0, givenUp), report, remembered);
 		}
 
 		private Operation.QueryStatus status() {

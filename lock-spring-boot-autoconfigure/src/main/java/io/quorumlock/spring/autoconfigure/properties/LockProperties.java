@@ -68,10 +68,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * it is the longest lease time in the properties. Use 0 only in tests that start or empty
  * the store, because a held lock can then be granted a second time.
  * @param rollCall Whether a quarantine of Redis or PostgreSQL ends after about two
- * seconds, once all instances have registered their locks again. In return, a new
- * instance holds its locks on leases of two seconds until the other instances have
- * confirmed it. An instance with this setting off disables the roll call for all
- * instances of the store, and causes one quarantine if they were using it.
+ * seconds, once all instances have registered their locks again. That needs at least two
+ * instances. In return, after all of them were killed, a new instance has leases of two
+ * seconds for up to 30 seconds. An instance with this setting off disables the roll call
+ * for all instances of the store, and causes one quarantine if they were using it.
  * @param maxClockSkew How far the clock of this instance may be ahead of the store's
  * clock. Beyond this limit, the store refuses to grant locks to the instance. Prefer
  * correcting the clock to raising the limit.

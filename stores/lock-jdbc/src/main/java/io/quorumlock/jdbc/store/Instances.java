@@ -162,8 +162,26 @@ public final class Instances {
 	 * The node sets of the other instances of a namespace, by the ids of their entries.
 	 */
 	public Map<String, PeerNodeSet> others(Member self, String identity) throws SQLException {
+		return nodeSets(self, identity, entries(self.namespace()));
+	}
+
+	/**
+	 * Returns one of the other instances for each node set, so that the result does not
+	 * grow with the number of instances. If an instance keeps its locks elsewhere, all
+	 * instances are returned, because its id then decides whether there is a conflict.
+	 */
+	public List<PeerNodeSet> representatives(Member self, String identity) throws SQLException {
+		Map<String, String> entries = query(
+				"select min(instance), format from lock_instance where namespace = ? "
+						+ "and instance <> ? and expires_at > " + this.now + " group by format",
+				self.namespace(), key(self));
+		boolean needsAll = entries.values().stream().anyMatch((text) -> text.startsWith(ELSEWHERE));
+		return List.copyOf((needsAll ? others(self, identity) : nodeSets(self, identity, entries)).values());
+	}
+
+	private static Map<String, PeerNodeSet> nodeSets(Member self, String identity, Map<String, String> entries) {
 		Map<String, PeerNodeSet> others = new TreeMap<>();
-		entries(self.namespace()).forEach((id, text) -> {
+		entries.forEach((id, text) -> {
 			if (!text.startsWith(ELSEWHERE)) {
 				others.put(id, text.equals(FORMAT) ? alone(id, identity) : PeerNodeSet.read(id, text));
 			}
@@ -202,10 +220,14 @@ public final class Instances {
 	}
 
 	private Map<String, String> entries(String namespace) throws SQLException {
+		return query("select instance, format from lock_instance where namespace = ? and expires_at > " + this.now,
+				namespace);
+	}
+
+	/** Runs a query for the ids and the texts of entries. */
+	private Map<String, String> query(String sql, String... values) throws SQLException {
 		Map<String, String> entries = new HashMap<>();
-		try (PreparedStatement statement = prepare(
-				"select instance, format from lock_instance where namespace = ? and expires_at > " + this.now,
-				namespace); ResultSet row = statement.executeQuery()) {
+		try (PreparedStatement statement = prepare(sql, values); ResultSet row = statement.executeQuery()) {
 			while (row.next()) {
 				entries.put(row.getString(1), row.getString(2));
 			}

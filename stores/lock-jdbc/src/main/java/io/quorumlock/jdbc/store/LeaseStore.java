@@ -64,9 +64,6 @@ public class LeaseStore {
 	 */
 	public static final int MAX_NAMES = WorkerNode.MAX_OPERATIONS;
 
-	/** The message that announces a new incarnation. */
-	public static final String BORN = "born";
-
 	/** How often a step is tried. Even under heavy contention, a few tries are enough. */
 	static final int MAX_TRIES = 100;
 
@@ -127,7 +124,7 @@ public class LeaseStore {
 	 */
 	public final void answer(List<Request> requests, long connection) throws SQLException {
 		Map<String, NameRequests> byName = new LinkedHashMap<>();
-		StatusRequests statuses = new StatusRequests(this, this.tables, this.rules, requests);
+		StatusRequests statuses = new StatusRequests(this, this.tables, this.rules);
 		Map<Operation, Answer> listings = new HashMap<>();
 		List<Request> announcements = new ArrayList<>();
 		try {
@@ -364,7 +361,7 @@ public class LeaseStore {
 			.firstNotes(status.notes(), former != null, this.tables.status().callsRoll(),
 					status.state().nowMicros() / 1000);
 		if (this.tables.begin(former, (former != null) ? next.above(former) : next, longest, notes)) {
-			this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, BORN)));
+			this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN)));
 		}
 	}
 

@@ -1,5 +1,9 @@
 package io.quorumlock.jdbc.store;
 
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import io.quorumlock.node.Seal;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The column {@code written_by} normally equals {@code xmin}, the transaction that has
  * really written the row. A seal flips one high bit of the column, and a lift flips
- * another. Versions 0.2 and 0.3 take any difference for a restored copy. A real copy
- * differs in other bits, so it is noticed under a seal too.
+ * another. Version 0.4 has two bits of its own. Each older version takes a difference
+ * that it does not know for a restored copy. A real copy differs in other bits, so it is
+ * noticed under a seal too.
  * <p>
  * A sealed row also has one microsecond added to {@code votes_from}. Older versions raise
  * the longest lease time on the condition that this column is unchanged, and rewrite
@@ -18,17 +23,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class SealColumn {
 
-	private static final long SEALED = 1L << 30;
+	private static final long SEALED = 1L << 28;
 
-	private static final long LIFTED = 1L << 31;
+	private static final long LIFTED = 1L << 29;
+
+	private static final long FORMERLY_SEALED = 1L << 30;
+
+	private static final long FORMERLY_LIFTED = 1L << 31;
 
 	/** The bits in which the row differs from an unsealed row. */
 	static final String BITS = "(n.written_by::text::int8 # n.xmin::text::int8)";
 
 	/** The condition that the row is no copy, whatever its seal. */
-	static final String IS_GENUINE = BITS + " in (0, " + SEALED + ", " + LIFTED + ")";
+	static final String IS_GENUINE = hasSeal((seal) -> true);
 
-	static final String IS_LIFTED = BITS + " = " + LIFTED;
+	/** The condition that the row has the seal of this version. */
+	static final String IS_PRESENT = hasSeal(Seal::isPresent);
+
+	static final String IS_LIFTED = hasSeal(Seal::isLifted);
 
 	/** What the row has added to {@code votes_from}. */
 	static final String OFFSET = "least(" + BITS + ", 1)";
@@ -37,6 +49,13 @@ final class SealColumn {
 	static final String KEPT = writtenBy(BITS);
 
 	private SealColumn() {
+	}
+
+	private static String hasSeal(Predicate<Seal> condition) {
+		return Stream.of(Seal.values())
+			.filter(condition)
+			.map((seal) -> Long.toString(bits(seal)))
+			.collect(Collectors.joining(", ", BITS + " in (", ")"));
 	}
 
 	/** Returns the value of {@code written_by} for an expression of the bits. */
@@ -49,6 +68,8 @@ final class SealColumn {
 			case NONE -> 0;
 			case SEALED -> SEALED;
 			case LIFTED -> LIFTED;
+			case FORMERLY_SEALED -> FORMERLY_SEALED;
+			case FORMERLY_LIFTED -> FORMERLY_LIFTED;
 		};
 	}
 
@@ -63,7 +84,12 @@ final class SealColumn {
 			return Seal.NONE;
 		}
 		long bits = Long.parseLong(writtenBy) ^ Long.parseLong(xmin);
-		return (bits == SEALED) ? Seal.SEALED : (bits == LIFTED) ? Seal.LIFTED : Seal.NONE;
+		for (Seal seal : Seal.values()) {
+			if (bits(seal) == bits) {
+				return seal;
+			}
+		}
+		return Seal.NONE;
 	}
 
 }

@@ -326,6 +326,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
+		this.status.beforeOpening(id);
 		return change(this.sql.openSession, id.reveal(), session.holder(), session.replyChannel(), session.connection(),
 				session.expiresAt(), session.incarnation());
 	}

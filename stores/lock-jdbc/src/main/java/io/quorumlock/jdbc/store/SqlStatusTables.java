@@ -2,9 +2,9 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.List;
 
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +21,8 @@ class SqlStatusTables implements StatusTables {
 
 	static final String NOTES = "'@notes'";
 
-	/** The condition that the row {@code s} is a session, and not a mark or a note. */
-	static final String IS_SESSION = "s.id <> '' and s.id not like '@%'";
+	/** The condition that the row {@code s} is a session, and no mark, note or entry. */
+	static final String IS_SESSION = "s.id <> '' and s.id not like '@%' and s.id not like '" + RollRows.ENTRY + "%'";
 
 	/** The condition that the row {@code i} is an instance that has its locks here. */
 	static final String IS_MEMBER = "i.namespace <> '' and i.format not like '" + Instances.ELSEWHERE + "%'";
@@ -76,7 +76,7 @@ class SqlStatusTables implements StatusTables {
 		this.tables.showUseOnce();
 		try (ResultSet row = this.tables.prepare(this.read, null, null).executeQuery()) {
 			row.next();
-			return new StoredStatus(this.tables.state(row), readNotes(row), List.of(), true);
+			return new StoredStatus(this.tables.state(row), readNotes(row));
 		}
 	}
 
@@ -146,11 +146,17 @@ class SqlStatusTables implements StatusTables {
 	 */
 	@Override
 	public final boolean hasSessionBeyond(Incarnation incarnation, long millis) throws SQLException {
-		return exist(SESSIONS_BEYOND, incarnation.startedAt(), millis) || hasOlderMembers();
+		return exist(SESSIONS_BEYOND, incarnation.startedAt(), millis) || hasMembers(isOfVersion(Member.SUFFIX_OF_0_3));
 	}
 
-	final boolean hasOlderMembers() throws SQLException {
-		return hasMembers("i.instance like '%" + Member.SUFFIX_OF_0_3 + "'");
+	/** Returns the condition that the id of the instance {@code i} has a suffix. */
+	static String isOfVersion(String suffix) {
+		return "i.instance like '%" + suffix + "'";
+	}
+
+	/** Runs before a session is added. */
+	void beforeOpening(SessionId id) throws SQLException {
+		// Only the roll call needs to know
 	}
 
 	/** Returns whether a running instance {@code i} meets a condition. */

@@ -1,8 +1,8 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Decision;
@@ -10,23 +10,25 @@ import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.RollChange;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
-import io.quorumlock.node.worker.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the status queries, beats and lifts of one batch through the {@link StatusRules}.
+ * Runs the status queries and beats of one batch through the {@link StatusRules}.
  * <p>
- * The slower a database is, the more of them pile up in one batch. If each took a
- * statement, every batch would take longer than the one before. Equal queries therefore
- * share an answer, and so do the beats of a pile.
+ * A beat first stores its entry, if it has none, and reads again. It then stores the roll
+ * and the entry in one {@link RollWrite}, and only afterwards changes the incarnation. A
+ * lift is thus never visible without the roll that caused it. If a write meets a
+ * conflict, the beat starts again. What it has stored by then is like a beat whose answer
+ * was lost.
+ * <p>
+ * The slower a database is, the more requests pile up in one batch. If each took a
+ * statement, every batch would take longer than the one before. Requests that say the
+ * same therefore share an answer.
  */
 final class StatusRequests {
-
-	/** From this many beats on, the latest one overtakes the others. */
-	private static final int PILE = 3;
 
 	private final LeaseStore store;
 
@@ -36,104 +38,88 @@ final class StatusRequests {
 
 	private final NodeRules rules;
 
-	private final List<Request> batch;
-
-	private @Nullable List<Operation.Beat> beats;
-
 	private @Nullable Operation lastOperation;
 
 	private @Nullable Answer lastAnswer;
 
-	StatusRequests(LeaseStore store, LeaseTables tables, NodeRules rules, List<Request> batch) {
+	StatusRequests(LeaseStore store, LeaseTables tables, NodeRules rules) {
 		this.store = store;
 		this.tables = tables;
 		this.status = tables.status();
 		this.rules = rules;
-		this.batch = batch;
 	}
 
 	static boolean includes(Operation operation) {
-		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Beat
-				|| operation instanceof Operation.Lift;
+		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Beat;
 	}
 
 	Answer answer(Operation asked, long connection) throws SQLException {
-		Operation operation = asked;
-		if (asked instanceof Operation.Beat beat) {
-			operation = this.status.callsRoll() ? overtaking(beat) : beat.status();
-		}
-		if (this.lastAnswer == null || !operation.equals(this.lastOperation)) {
+		Operation operation = (asked instanceof Operation.Beat beat && !this.status.callsRoll()) ? beat.status()
+				: asked;
+		if (this.lastAnswer == null || !repeatsLast(operation)) {
 			this.lastAnswer = run(operation, connection);
 			this.lastOperation = operation;
 		}
 		return this.lastAnswer;
 	}
 
-	/** Returns the beat whose answer serves for the given one. */
-	private Operation.Beat overtaking(Operation.Beat beat) {
-		if (this.beats == null) {
-			this.beats = this.batch.stream()
-				.map(Request::operation)
-				.filter(Operation.Beat.class::isInstance)
-				.map(Operation.Beat.class::cast)
-				.sorted(Comparator.comparingLong(Operation.Beat::number).reversed())
-				.toList();
+	/** A beat may differ in the time until the seal, which runs down between beats. */
+	private boolean repeatsLast(Operation operation) {
+		if (operation instanceof Operation.Beat beat && this.lastOperation instanceof Operation.Beat last) {
+			return last.equals(new Operation.Beat(beat.status(), beat.id(), beat.intent(), beat.givenUp(),
+					beat.report(), Math.max(beat.unsealedMillis(), last.unsealedMillis())));
 		}
-		return (this.beats.size() < PILE) ? beat
-				: this.beats.stream()
-					.filter((each) -> each.id().equals(beat.id()) && each.status().equals(beat.status()))
-					.findFirst()
-					.orElse(beat);
+		return operation.equals(this.lastOperation);
 	}
 
 	private Answer run(Operation operation, long connection) throws SQLException {
 		for (int i = 0; i < LeaseStore.MAX_TRIES; i++) {
 			StoredStatus read = (operation instanceof Operation.Beat beat) ? this.status.beat(beat)
 					: this.status.read();
-			if (this.store.requireIncarnation(read.state())) {
-				StatusSnapshot node = new StatusSnapshot(this.status, read);
-				if (!(operation instanceof Operation.Beat beat) || hasFinalEntries(beat, node)) {
-					Decision decision = this.rules.decide(operation, connection, node);
-					if (store(decision, read, node)) {
-						return decision.answer();
-					}
-				}
+			Answer answer = this.store.requireIncarnation(read.state()) ? decide(operation, connection, read) : null;
+			if (answer != null) {
+				return answer;
 			}
 		}
 		return LeaseStore.GAVE_UP;
 	}
 
-	/**
-	 * Returns whether a beat may be decided on the entries that it has read. Its own
-	 * entry is missing if an incarnation has begun between the two statements. The entry
-	 * of another instance may look expired while its renewal is being committed. It is
-	 * removed first, so that an instance that is missing on a roll always gets a new
-	 * stamp.
-	 */
-	private boolean hasFinalEntries(Operation.Beat beat, StatusSnapshot node) throws SQLException {
-		boolean hasOwn = false;
-		boolean hasExpired = false;
-		for (RollEntry entry : node.entries()) {
-			if (entry.id().equals(beat.id())) {
-				hasOwn = true;
-			}
-			else if (entry.expiresAt() <= node.nowMillis()) {
-				this.status.removeEntryIfExpired(entry.id(), node.incarnation());
-				hasExpired = true;
+	/** Returns the answer, or {@code null} if the rows have to be read again. */
+	private @Nullable Answer decide(Operation operation, long connection, StoredStatus read) throws SQLException {
+		StatusSnapshot node = new StatusSnapshot(this.status, read);
+		if (operation instanceof Operation.Beat beat) {
+			Decision entering = this.rules.statusRules().rollRules().enter(beat, node);
+			if (entering != null) {
+				storeRoll(beat, entering, true, read);
+				return null;
 			}
 		}
-		return hasOwn && !hasExpired;
+		Decision decision = this.rules.decide(operation, connection, node);
+		if (operation instanceof Operation.Beat beat && !storeRoll(beat, decision, false, read)) {
+			return null;
+		}
+		return storeStatus(decision, read, node) ? decision.answer() : null;
+	}
+
+	/** Stores the roll and the entry, and returns whether there was no conflict. */
+	private boolean storeRoll(Operation.Beat beat, Decision decision, boolean enters, StoredStatus read)
+			throws SQLException {
+		RollChange change = Objects.requireNonNull(decision.roll());
+		RollWrite write = new RollWrite(beat.id(), read.roll(), change.record(), read.entry(), change.entry(), enters,
+				messages(decision, RollRules.CHANNEL));
+		return write.changesNothing() || this.status.change(write);
 	}
 
 	/**
-	 * Stores a decision, and returns whether the rows were still as they had been read.
+	 * Stores the incarnation and the notes, and returns whether there was no conflict.
 	 */
-	private boolean store(Decision decision, StoredStatus read, StatusSnapshot node) throws SQLException {
+	private boolean storeStatus(Decision decision, StoredStatus read, StatusSnapshot node) throws SQLException {
 		Incarnation former = node.incarnation();
 		Incarnation next = (decision.incarnation() != null) ? decision.incarnation() : former;
-		if (former.seal() == Seal.NONE && next.seal() != Seal.NONE && this.status.hasMembersOffTheRoll()) {
+		if (!former.seal().isPresent() && next.seal().isPresent() && this.status.hasMembersOffTheRoll()) {
 			// The notes stay as they are, so the first beat of the last member seals
-			next = new Incarnation(next.startedAt(), next.votesFrom(), next.longestLeaseMillis(), next.cause());
+			next = new Incarnation(next.startedAt(), next.votesFrom(), next.longestLeaseMillis(), next.cause(),
+					former.seal());
 		}
 		NodeNotes notes = (decision.notes() != null) ? decision.notes() : node.notes();
 		StoredNotes row = (notes != null) ? StoredNotes.of(next, notes) : null;
@@ -144,7 +130,17 @@ final class StatusRequests {
 		if (next.longestLeaseMillis() > former.longestLeaseMillis()) {
 			this.tables.keepLongestLease(next.longestLeaseMillis());
 		}
-		return this.status.change(new StatusChange(former, next, read.row(), keepsRow ? null : row, node.nowMillis()));
+		if (!this.status.change(new StatusChange(former, next, read.row(), keepsRow ? null : row, node.nowMillis()))) {
+			return false;
+		}
+		if (next.seal() != former.seal()) {
+			this.tables.publish(messages(decision, Incarnation.CHANNEL));
+		}
+		return true;
+	}
+
+	private static List<Decision.Message> messages(Decision decision, String channel) {
+		return decision.messages().stream().filter((message) -> message.channel().equals(channel)).toList();
 	}
 
 }

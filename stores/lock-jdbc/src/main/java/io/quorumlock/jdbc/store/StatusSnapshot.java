@@ -1,14 +1,15 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 
+import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.RollRecord;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,33 @@ final class StatusSnapshot implements NodeState {
 	}
 
 	@Override
-	public List<RollEntry> entries() {
-		return this.status.entries();
+	public @Nullable RollRecord roll() {
+		StoredRoll row = this.status.roll();
+		return (row != null) ? row.record() : null;
+	}
+
+	@Override
+	public @Nullable RollEntry entry(String id) {
+		return this.status.entry();
+	}
+
+	/**
+	 * Takes a round trip. The count is later than the other rows, which the conditions of
+	 * the {@link RollWrite} make up for.
+	 */
+	@Override
+	public Attendance attendance() {
+		try {
+			return this.tables.attendance(incarnation());
+		}
+		catch (SQLException ex) {
+			throw new Snapshot.ReadFailedException(ex);
+		}
+	}
+
+	@Override
+	public boolean hasFormerEntries() {
+		return this.status.hasFormerEntries();
 	}
 
 	@Override

@@ -2,9 +2,9 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 
+import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.StatusRules;
 
 /**
  * The part of the {@link LeaseTables} that concerns the node as a whole: its restart
@@ -38,15 +38,23 @@ public interface StatusTables {
 	}
 
 	/**
-	 * Commits the {@linkplain StatusRules#entry entry} of a beat, unless the tables may
-	 * have lost data. A second statement then reads the state with all entries.
+	 * Reads the state with the roll and the entry of a beat. The tables may first prolong
+	 * what the beat would prolong, which saves an ordinary beat its write.
 	 */
 	default StoredStatus beat(Operation.Beat beat) throws SQLException {
 		throw new UnsupportedOperationException();
 	}
 
-	/** Removes an entry, unless it has been renewed in time. */
-	default void removeEntryIfExpired(String id, Incarnation incarnation) throws SQLException {
+	/** Removes the entries that have expired, and then counts those of an incarnation. */
+	default Attendance attendance(Incarnation incarnation) throws SQLException {
+		throw new UnsupportedOperationException();
+	}
+
+	/**
+	 * Stores the roll together with an entry.
+	 * @return {@code false} if the conditions of the write are no longer met
+	 */
+	default boolean change(RollWrite write) throws SQLException {
 		throw new UnsupportedOperationException();
 	}
 

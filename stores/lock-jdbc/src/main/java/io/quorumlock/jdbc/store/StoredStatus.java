@@ -1,7 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.util.List;
-
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.RollEntry;
@@ -11,13 +9,18 @@ import org.jspecify.annotations.Nullable;
  * What one statement has read about the node as a whole.
  *
  * @param row the row of the notes, if there is one
- * @param entries the entries of the present incarnation, including those that have
- * expired. Only a beat reads them
- * @param hasStrangers whether a living session is not on the roll; {@code true} also if
- * that was not read
+ * @param roll the row of the roll, if there is one
+ * @param entry the entry of the beating instance, which may no longer count
+ * @param hasStrangers whether a living session is not on the roll
+ * @param hasFormerEntries whether an instance of version 0.4 has an entry
  */
-public record StoredStatus(StoredState state, @Nullable StoredNotes row, List<RollEntry> entries,
-		boolean hasStrangers) {
+public record StoredStatus(StoredState state, @Nullable StoredNotes row, @Nullable StoredRoll roll,
+		@Nullable RollEntry entry, boolean hasStrangers, boolean hasFormerEntries) {
+
+	/** Creates the result of a status query, which reads nothing about the roll call. */
+	public StoredStatus(StoredState state, @Nullable StoredNotes row) {
+		this(state, row, null, null, true, true);
+	}
 
 	/**
 	 * Returns the notes that count. If the row of the node is lost, these are the last

@@ -14,10 +14,10 @@
  * ordinary columns: in the mark of {@code lock_name}, for example, {@code fence} is the
  * start of the incarnation.
  * <p>
- * The rows of {@code lock_session} whose ids begin with {@code @} are no sessions. One
- * holds the node's notes ({@link StoredNotes}), and the others are the entries of the
- * roll call ({@link PostgresRollTables}). {@link SealColumn} describes how row 1 of
- * {@code lock_node} stores the seal.
+ * The rows of {@code lock_session} whose ids begin with {@code @} or {@code e.} are no
+ * sessions. They hold the node's notes ({@link StoredNotes}), and the roll with its
+ * entries ({@link RollRows}). {@link SealColumn} describes how row 1 of {@code lock_node}
+ * stores the seal.
  */
 @NullMarked
 package io.quorumlock.jdbc.store;

@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.Claim;
@@ -12,7 +13,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.HeldName;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.Roll;
 import io.quorumlock.node.SavedText;
 import org.jspecify.annotations.Nullable;
 
@@ -121,11 +122,10 @@ public final class BatchCodec {
 			add(arguments, "h", query.guardMillis(), query.heardMillis());
 		}
 		else if (operation instanceof Operation.Beat beat) {
-			add(arguments, "b", beat.status().guardMillis(), beat.status().heardMillis(), beat.id(), beat.number(),
-					beat.lifeMillis(), beat.text(), beat.unsealedMillis(), this.membersKey);
-		}
-		else if (operation instanceof Operation.Lift lift) {
-			add(arguments, "f", lift.incarnation());
+			Operation.Report report = beat.report();
+			add(arguments, "b", beat.status().guardMillis(), beat.status().heardMillis(), beat.id(),
+					beat.intent().name().toLowerCase(Locale.ROOT), beat.givenUp(), report.roll().name(),
+					report.roll().members(), report.enteredAt(), beat.unsealedMillis(), this.membersKey);
 		}
 	}
 
@@ -164,11 +164,11 @@ public final class BatchCodec {
 		if (operation instanceof Operation.Renew) {
 			return answer instanceof Answer.Ok || answer instanceof Answer.Gone || answer instanceof Answer.Quarantined;
 		}
-		if (operation instanceof Operation.QueryStatus || operation instanceof Operation.Lift) {
+		if (operation instanceof Operation.QueryStatus) {
 			return answer instanceof Answer.VotingStatus;
 		}
 		if (operation instanceof Operation.Beat) {
-			return this.callsRoll ? answer instanceof Answer.Roll : answer instanceof Answer.VotingStatus;
+			return this.callsRoll ? answer instanceof Answer.Called : answer instanceof Answer.VotingStatus;
 		}
 		if (operation instanceof Operation.Acquire) {
 			return isVote(answer) || answer instanceof Answer.Ahead;
@@ -221,7 +221,7 @@ public final class BatchCodec {
 					new Answer.Saved(new SavedText(number(fields[1]), number(fields[2]), fields[4]), number(fields[3]));
 				case "L" -> readHeld(text);
 				case "V" -> readVotingStatus(text.split(" ", -1));
-				case "R" -> readRoll(text.split("\n", -1));
+				case "R" -> readCalled(text.split(" ", -1));
 				case "E" -> (fields.length == 2 && fields[1].matches("[A-Z]+"))
 						? new Answer.Failed(ServerError.of(fields[1]).reason()) : null;
 				default -> null;
@@ -268,23 +268,20 @@ public final class BatchCodec {
 	}
 
 	/**
-	 * Parses the answer to a beat. The first line has the status, whether the roll is
-	 * complete, and the time until the node may be sealed. Each further line is an entry,
-	 * whose text comes last and may contain spaces.
+	 * Parses the answer to a beat, which has the status and then the other components of
+	 * {@link Answer.Called} in their order.
 	 */
-	private static @Nullable Answer readRoll(String[] lines) {
-		String[] fields = lines[0].split(" ", -1);
-		if (fields.length != 8 || number(fields[6]) > 1) {
+	private static @Nullable Answer readCalled(String[] fields) {
+		if (fields.length != 14 || !fields[6].matches("[a-z_]+") || number(fields[12]) > 1) {
 			return null;
 		}
-		Answer.VotingStatus status = votingStatus(fields);
-		List<RollEntry> entries = new ArrayList<>();
-		for (int i = 1; i < lines.length; i++) {
-			String[] words = lines[i].split(" ", 5);
-			entries.add(new RollEntry(words[0], status.incarnation(), number(words[1]), number(words[2]),
-					number(words[3]), words[4]));
-		}
-		return new Answer.Roll(status, number(fields[6]) == 1, number(fields[7]), List.copyOf(entries));
+		return new Answer.Called(votingStatus(fields), Answer.Offer.valueOf(fields[6].toUpperCase(Locale.ROOT)),
+				new Roll(number(fields[7]), count(fields[8])), count(fields[9]), number(fields[10]), number(fields[11]),
+				number(fields[12]) == 1, number(fields[13]));
+	}
+
+	private static int count(String text) {
+		return Integer.parseInt(Long.toString(number(text)));
 	}
 
 	/**

@@ -12,12 +12,13 @@
 --
 -- node            incarnation of the node, which is the time of its beginning, and the time from which it votes (in
 --                 microseconds), longest lease time that it knows (in milliseconds), highest fence of the names that were
---                 swept, where to sweep next, id of the data, run, and directly behind it the seal: nothing, +sealed or
---                 +lifted. Versions 0.2 and 0.3 read the seal as a part of the run, and so take it for a restart
+--                 swept, where to sweep next, id of the data, run, and directly behind it the seal: nothing, +sealed2 or
+--                 +lifted2, or from version 0.4, +sealed or +lifted. A version reads a seal that it does not know as a
+--                 part of the run, and so takes it for a restart
 -- cause           why that incarnation began
 -- failover        what follows from the promotion of this server by a Sentinel; see arrival-rules.lua
 -- notes           what the node has noted about the instances that use it; see node-notes.lua
--- roll            the entries of the roll call; see status-rules.lua
+-- call, e:<id>, entrants, roll   the roll call; see roll-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
 --                 and public id of the holder, with ':' in between; counts only in the same incarnation
 -- n:<name>        fence, and of a grant: token, lease, session, and once it is yielded, the public id of the successor;
@@ -29,7 +30,7 @@
 --                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
--- R status and entries of the roll call, L names that are held, X not the owner, M a saved text, E failed without effect.
+-- R status and roll, L names that are held, X not the owner, M a saved text, E failed without effect.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -53,8 +54,8 @@ local began, voting, swept, data, mark = match(redis.call('HGET', key, 'node') o
 	'^(%d+) (%d+) %d+ (%d+) %d+ (%x+) (.*)$')
 local replication = tostring(redis.pcall('INFO', 'replication'))
 if mark and tonumber(began) <= now
-	and ((takes_part and mark == run .. '+sealed' or mark == run) and tonumber(voting) <= now
-		or takes_part and mark == run .. '+lifted')
+	and ((takes_part and (mark == run .. '+sealed2' or mark == run .. '+sealed') or mark == run) and tonumber(voting) <= now
+		or takes_part and (mark == run .. '+lifted2' or mark == run .. '+lifted'))
 	and string.find(replication, 'master_replid:' .. data, 1, true) then
 	local lowest = math.max(tonumber(voting), tonumber(swept))
 	local alive
@@ -123,6 +124,14 @@ local function keep_status()
 		.. text(status.swept) .. ' ' .. status.cursor .. ' ' .. status.data .. ' ' .. run .. status.seal)
 end
 
+local function is_lifted(seal)
+	return seal == '+lifted2' or seal == '+lifted'
+end
+
+local function is_former(seal)
+	return seal == '+sealed' or seal == '+lifted'
+end
+
 -- include node-notes.lua
 
 -- How a node begins, and what it does from time to time.
@@ -166,8 +175,8 @@ end
 
 -- The seal of a mark; nil if the mark is from another run, or has a seal that this connection must take for a loss.
 local function seal_of(mark)
-	return mark == run and ''
-		or takes_part and (mark == run .. '+sealed' and '+sealed' or mark == run .. '+lifted' and '+lifted') or nil
+	local seal = string.sub(mark, 1, #run) == run and string.sub(mark, #run + 1)
+	return (seal == '' or takes_part and (seal == '+sealed2' or seal == '+sealed' or is_lifted(seal))) and seal or nil
 end
 
 -- Why the node may have forgotten grants; nil if it has forgotten nothing. The id of the data changes when the server
@@ -209,7 +218,7 @@ local function node()
 end
 
 local function votes()
-	return node().votes <= now or status.seal == '+lifted'
+	return node().votes <= now or is_lifted(status.seal)
 end
 
 local function quarantined()
@@ -681,19 +690,21 @@ local function rare_operations()
 		m = read_text, p = announce }
 end
 
+-- include roll-rules.lua
+
 -- include status-rules.lua
 
 -- include arrival-rules.lua
 
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
-local arguments = { h = 2, b = 8, f = 1, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
+local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
 	t = 2, m = 4, p = 2, w = 4 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.
 local function answer(operation, at, last)
-	local is_status = operation == 'h' or operation == 'b' or operation == 'f'
+	local is_status = operation == 'h' or operation == 'b'
 	local rule = operations[operation]
 		or (is_status and status_rules or operation == 'w' and arrival_rules or rare_operations)()[operation]
 	local ok, result = pcall(rule, unpack(ARGV, at, last))

@@ -9,7 +9,8 @@
 -- strangers  by when all sessions that are not on the roll will have ended
 --
 -- The last two stand in for the sessions, which only a scan of the whole hash would find. They are upper bounds: a
--- session that is closed early still counts until its end.
+-- session that is closed early still counts until its end. Under the seal of version 0.4, the entries of the roll call
+-- count as strangers too, which only that version heeds. A real stranger then postpones the present seal at once.
 --
 -- Versions 0.2 and 0.3 write no notes, so the notes count only while the longest lease time in the field 'node' has a
 -- leading zero. Those versions accept the zero, but drop it whenever they write that field. They do so when they begin
@@ -58,8 +59,11 @@ local function note_rules()
 	local function note_session(id, last)
 		local notes = notes_of()
 		notes.sessions = math.max(notes.sessions, last)
-		if string.sub(id, 1, 2) ~= 'r.' then
+		if string.sub(id, 1, 2) ~= 'm.' then
 			notes.strangers = math.max(notes.strangers, last)
+			if is_former(status.seal) then
+				notes.sealable = millis + unsealed_millis
+			end
 		end
 		keep(notes)
 	end

@@ -15,6 +15,9 @@
 -- Version 0.1 keeps its locks
 -- elsewhere, so neither may use a server beside the other: it refuses one where it finds another format than its own,
 -- which is 1, and its node sets are answered here as those of a format 0.1.
+--
+-- In a large fleet, the field 'agreed' spares most calls the reading of all entries. It has the time until which it
+-- counts, and the node set of all entries. It is no valid entry, so each call of any version that reads them removes it.
 
 local identity = redis.call('GET', KEYS[1])
 if not identity then
@@ -26,12 +29,20 @@ end
 local read = redis.call('TIME')
 local now = tonumber(read[1]) * 1000 + math.floor(tonumber(read[2]) / 1000)
 local answer = { identity }
+local large_fleet, agreed_millis = 16, 60000
 
 local function meet(key, sign, own, as)
-	local longest = 0
+	local longest, answered = 0, #answer
 	if ARGV[3] ~= '' then
 		local last = now + tonumber(ARGV[4])
 		redis.pcall('HSET', key, ARGV[2], sign .. string.format('%.0f', last) .. ' ' .. own)
+		local agreed_until, agreed = string.match(tostring(redis.pcall('HGET', key, 'agreed')), '^until (%d+) (.+)$')
+		if agreed == ARGV[3] and tonumber(agreed_until) > now then
+			if redis.call('PTTL', key) < tonumber(ARGV[4]) then
+				redis.call('PEXPIRE', key, ARGV[4])
+			end
+			return
+		end
 	end
 	-- An error if another member of a cluster has the key
 	local entries = redis.pcall('HGETALL', key)
@@ -48,6 +59,9 @@ local function meet(key, sign, own, as)
 				answer[#answer + 1] = text
 			end
 		end
+	end
+	if #entries > 2 * large_fleet and #answer == answered and ARGV[3] ~= '' then
+		redis.pcall('HSET', key, 'agreed', string.format('until %.0f ', now + agreed_millis) .. ARGV[3])
 	end
 	if longest > 0 then
 		redis.call('PEXPIREAT', key, string.format('%.0f', longest))

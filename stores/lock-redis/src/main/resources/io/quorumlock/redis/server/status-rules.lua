@@ -1,7 +1,4 @@
--- A part of lease-node.lua: the length of the quarantine and the node's share in the roll call, as StatusRules in Java.
---
--- The field 'roll' has the incarnation in which it was written, and then a line for each entry: id, stamp (in
--- microseconds), number of the beat, end (in milliseconds) and text.
+-- A part of lease-node.lua: the length of the quarantine and the seal, as StatusRules in Java.
 local function status_rules()
 	local noting = note_rules()
 	local unsealed_millis = noting.unsealed_millis
@@ -14,7 +11,7 @@ local function status_rules()
 	-- When the quarantine ends for an instance with the given restart guard, as Incarnation.quarantineEndFor in Java.
 	local function quarantine_end(guard)
 		local began, why = tonumber(status.began), cause()
-		if status.seal == '+lifted' then
+		if is_lifted(status.seal) then
 			return began
 		end
 		-- A former primary may grant and renew any lease until it is demoted
@@ -82,36 +79,13 @@ local function status_rules()
 		return notes
 	end
 
-	-- Writes the entry of a beat, and returns the lines of all entries that count.
-	local function enter(id, beat_number, life, says)
-		local began, stored = match(redis.call('HGET', key, 'roll') or '', '^(%d+)(.*)$')
-		local lines, stamp, later = {}, text(now), nil
-		for line, other, since, latest, last in string.gmatch(began == status.began and stored or '',
-			'(\n(%w+) (%d+) (%d+) (%d+) [^\n]*)') do
-			if tonumber(last) > millis then
-				if other ~= id then
-					lines[#lines + 1] = line
-				else
-					-- A later beat may have overtaken this one
-					stamp, later = since, tonumber(latest) >= beat_number and line
-				end
-			end
-		end
-		if later or life > 0 then
-			lines[#lines + 1] = later
-				or '\n' .. id .. ' ' .. stamp .. ' ' .. text(beat_number) .. ' ' .. text(millis + life) .. ' ' .. says
-		end
-		local entries = table.concat(lines)
-		memory_refusal = put('roll', status.began .. entries) or memory_refusal
-		return entries
-	end
-
-	-- Whether an instance is registered that would take a seal for a loss. While it is idle, it has no session. Instances
-	-- that take part register with a leading zero (see node-sets.lua).
+	-- Whether an instance is registered that would take the seal for a loss. While it is idle, it has no session. Instances
+	-- that take part in a roll call register with a leading zero (see node-sets.lua), and the ids of version 0.4 end in 04.
 	local function has_member_off_the_roll(members_key)
 		local members = members_key ~= '' and redis.pcall('HGETALL', members_key) or {}
 		for i = 2, #members, 2 do
-			if tonumber(match(members[i], '^([1-9]%d*) ') or 0) > millis then
+			local zero, last = match(members[i], '^(0?)(%d+) ')
+			if last and tonumber(last) > millis and (zero == '' or match(members[i - 1], '04$')) then
 				return true
 			end
 		end
@@ -133,49 +107,68 @@ local function status_rules()
 		return 'V ' .. voting_status(guard)
 	end
 
+	-- Keeps the node unsealed for a day after a released version has used it. The seal of version 0.4 counts as such a use,
+	-- at the time when this version first found it.
+	local function postpone_seal(notes, wait, record)
+		local last = millis + wait
+		if is_former(status.seal) then
+			last = math.max(last, record.called + unsealed_millis)
+		end
+		if last > math.max(millis, notes.sealable) + unsealed_millis / seal_slack then
+			notes.sealable = last
+		end
+	end
+
+	local function seal(notes, members_key)
+		if has_member_off_the_roll(members_key) then
+			notes.sealable = millis + unsealed_millis
+			return
+		end
+		if is_former(status.seal) then
+			notes.strangers = 0
+		end
+		status.seal = is_lifted(status.seal) and '+lifted2' or '+sealed2'
+	end
+
 	-- Like a renewal, and unlike a status query, a beat also works if memory is short.
-	local function beat(guard, heard, id, beat_number, life, says, remembered, members_key)
+	local function beat(guard, heard, id, intent, given_up, reported, members, entered, remembered, members_key)
 		if not takes_part then
 			return query_status(guard, heard)
 		end
-		guard, heard, beat_number, life, remembered = number(guard), number(heard), number(beat_number), number(life),
-			number(remembered)
-		if not match(id, '^%w+$') or string.find(says, '\n', 1, true) then
-			error('WRONGVALUE', 0)
-		end
-		node()
-		local entries = enter(id, beat_number, life, says)
+		guard, heard, remembered = number(guard), number(heard), number(remembered)
+		local asked = { guard = guard, id = match(id, '^%w+$') or error('WRONGVALUE', 0), intent = intent,
+			given_up = number(given_up), reported = number(reported), members = number(members), entered = number(entered) }
+		local roll, former_seal = roll_rules(), node().seal
+		local record, entry = roll.enter(id, guard)
 		local notes = tell(guard, heard) or noting.notes_of()
-		local has_strangers = notes.strangers > millis
-		local wait = has_strangers and unsealed_millis or math.min(remembered, unsealed_millis)
-		if millis + wait > math.max(millis, notes.sealable) + unsealed_millis / seal_slack then
-			notes.sealable = millis + wait
+		local is_present = former_seal ~= '' and not is_former(former_seal)
+		local has_strangers = notes.strangers > millis and not is_former(former_seal)
+		local has_others = has_strangers or not is_present and roll.has_former_entries()
+		postpone_seal(notes, has_others and unsealed_millis or math.min(remembered, unsealed_millis), record)
+		-- The seal comes one entry's life early, so that version 0.4 cannot seal the node first while the entry lasts
+		local function is_due()
+			return notes.sealable - millis <= math.min(roll.held_millis(guard), unsealed_millis / 2)
 		end
-		local is_complete = status.seal ~= '' and not has_strangers
-		if status.seal == '' and notes.sealable <= millis and not has_strangers then
-			if has_member_off_the_roll(members_key) then
-				notes.sealable = millis + unsealed_millis
-			else
-				status.seal = '+sealed'
-				keep_status()
-			end
+		local is_complete = is_present and not has_strangers
+		local offer, lifts = roll.decide(asked, record, entry, is_complete, quarantine_end(guard) <= now)
+		if lifts then
+			-- The token floor stays where the quarantine would have ended
+			status.seal = '+lifted2'
+		elseif not is_present and is_due() and not has_others then
+			seal(notes, members_key)
+		end
+		if status.seal ~= former_seal then
+			keep_status()
+			redis.pcall('PUBLISH', key .. ':channel:births', 'born')
+		elseif is_former(status.seal) then
+			-- Version 0.4 takes the entry for a session of version 0.3, and so gets no good list
+			notes.strangers = math.max(notes.strangers, entry.last)
 		end
 		noting.keep(notes)
-		return 'R ' .. voting_status(guard) .. (is_complete and ' 1 ' or ' 0 ') .. text(math.max(0, notes.sealable - millis))
-			.. entries
+		return string.format('R %s %s %.0f %.0f %.0f %.0f %.0f %s %.0f', voting_status(guard), offer, record.name,
+			record.members, record.takers, entry.entered, math.max(0, millis - record.called), is_complete and '1' or '0',
+			is_due() and 0 or notes.sealable - millis)
 	end
 
-	-- The token floor stays where the quarantine would have ended.
-	local function lift(incarnation)
-		node()
-		read_failover()
-		if status.seal == '+sealed' and quarantine_end(status.guard) > now and incarnation == status.began
-			and status.lift_from <= now then
-			status.seal = '+lifted'
-			keep_status()
-		end
-		return 'V ' .. voting_status(status.guard)
-	end
-
-	return { h = query_status, b = beat, f = lift }
+	return { h = query_status, b = beat }
 end

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.Roll;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -136,18 +138,18 @@ class FormatTests {
 
 	private static void callRoll(Speaker speaker) {
 		speaker.forget();
-		speaker.say("A beat seals a new node", 3, beat("ann", 1, "first text"));
-		List<String> answers = speaker.say("Another instance beats", 3, beat("bob", 1, "second text"));
-		long incarnation = Long.parseLong(answers.get(0).split(" ", -1)[1]);
-		speaker.say("The quarantine is lifted", 3, new Operation.Lift(incarnation));
+		speaker.say("A beat seals a new node", 3, beat("ann", Report.NONE));
+		List<String> answers = speaker.say("Another instance beats", 3, beat("bob", Report.NONE));
+		long enteredAt = Long.parseLong(answers.get(0).split(" ", -1)[10]);
+		speaker.say("It reports a roll", 3, beat("bob", new Report(new Roll(7, 2), enteredAt)));
 		speaker.say("A session on the roll", 3,
 				new Operation.Open(new SessionId(SessionId.ON_ROLL + "dan"), 3_600_000, "host-d", "ear-d"));
 		speaker.codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(false));
-		speaker.say("A connection without the roll call", 3, beat("cat", 1, "third text"));
+		speaker.say("A connection without the roll call", 3, beat("cat", Report.NONE));
 	}
 
-	private static Operation beat(String id, long number, String text) {
-		return new Operation.Beat(new Operation.QueryStatus(3_600_000), id, number, 3_600_000, text, 0);
+	private static Operation beat(String id, Report report) {
+		return new Operation.Beat(new Operation.QueryStatus(3_600_000), id, Operation.Intent.STAYS, 0, report, 0);
 	}
 
 	/** What instances of all formats tell each other. */

@@ -10,7 +10,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.HeldName;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.Roll;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import org.junit.jupiter.api.Test;
@@ -54,9 +54,8 @@ class BatchCodecTests {
 
 	private static final Operation.QueryStatus STATUS = new Operation.QueryStatus(3000, 9000);
 
-	private static final Operation BEAT = new Operation.Beat(STATUS, "ann", 4, 3000, "a text", 77);
-
-	private static final Operation LIFT = new Operation.Lift(5);
+	private static final Operation BEAT = new Operation.Beat(STATUS, "ann", Operation.Intent.KEEPS_LOCKS, 4,
+			new Operation.Report(new Roll(8, 2), 9), 77);
 
 	private static final Answer.VotingStatus VOTING = new Answer.VotingStatus(5, 6, 0, 3000, QuarantineCause.NEW);
 
@@ -69,7 +68,7 @@ class BatchCodecTests {
 				arguments(RELEASE, "x s3cret 7 n"), arguments(LOOK, "l n"), arguments(YIELD, "y s3cret 7 n host 2"),
 				arguments(SAVE, "s s3cret 7 n job 5 2 page 17 60"), arguments(READ, "m s3cret 7 n job"),
 				arguments(ANNOUNCE, "p leader host 2"), arguments(LIST, "n shop/ 17"), arguments(STATUS, "h 3000 9000"),
-				arguments(BEAT, "b 3000 9000 ann 4 3000 a text 77 members"), arguments(LIFT, "f 5"));
+				arguments(BEAT, "b 3000 9000 ann keeps_locks 4 8 2 9 77 members"));
 	}
 
 	@ParameterizedTest
@@ -111,12 +110,8 @@ class BatchCodecTests {
 				arguments(LIST, "L 18446744073709551615\na%20b%0A+ h 5 60 i 7",
 						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new Claim("i", 7)))),
 								"18446744073709551615")),
-				arguments(LIFT, "V 5 6 0 3000 new", VOTING),
-				arguments(BEAT, "R 5 6 0 3000 new 0 77", new Answer.Roll(VOTING, false, 77, List.of())),
-				arguments(BEAT, "R 5 6 0 3000 new 1 0\nann 1 2 3  a text \nbob 4 5 6 ",
-						new Answer.Roll(VOTING, true, 0,
-								List.of(new RollEntry("ann", 5, 1, 2, 3, " a text "),
-										new RollEntry("bob", 5, 4, 5, 6, "")))),
+				arguments(BEAT, "R 5 6 0 3000 new give_up 8 2 1 9 40 0 77",
+						new Answer.Called(VOTING, Answer.Offer.GIVE_UP, new Roll(8, 2), 1, 9, 40, false, 77)),
 				arguments(ANNOUNCE, "O", new Answer.Ok()), arguments(RELEASE, "E OOM",
 						new Answer.Failed("refused: OOM, the server's memory is full; raise its maxmemory")));
 	}
@@ -149,9 +144,11 @@ class BatchCodecTests {
 				arguments(LIST, "L"), arguments(LIST, "L x"), arguments(LIST, "L 0\n"), arguments(LIST, "L 0\na h 5"),
 				arguments(LIST, "L 0\na h -5 60"), arguments(LIST, "L 0\na h 5 60 i"),
 				arguments(LIST, "L 0\n%zz h 5 60"), arguments(BEAT, "V 5 6 0 3000 new"), arguments(BEAT, "O"),
-				arguments(BEAT, "R 5 6 0 3000 new 2 0"), arguments(BEAT, "R 5 6 0 3000 new 1"),
-				arguments(BEAT, "R 5 6 0 3000 new 1 0\n"), arguments(BEAT, "R 5 6 0 3000 new 1 0\nann 1 2 3"),
-				arguments(LIFT, "O"), arguments(STATUS, "R 5 6 0 3000 new 1 0"));
+				arguments(BEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 2 0"),
+				arguments(BEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 1"),
+				arguments(BEAT, "R 5 6 0 3000 new other 8 2 1 9 40 1 0"),
+				arguments(BEAT, "R 5 6 0 3000 new roll 8 4294967298 1 9 40 1 0"),
+				arguments(STATUS, "R 5 6 0 3000 new roll 8 2 1 9 40 1 0"));
 	}
 
 	@ParameterizedTest
@@ -167,7 +164,7 @@ class BatchCodecTests {
 			BatchCodec without = new BatchCodec(settings);
 			assertThat(without.encode(1, "run", List.of())).endsWith("run", "0");
 			assertThat(without.decode(List.of(BEAT), List.of("V 5 6 0 3000 new")).answer(0)).isEqualTo(VOTING);
-			assertThat(without.decode(List.of(BEAT), List.of("R 5 6 0 3000 new 1 0")))
+			assertThat(without.decode(List.of(BEAT), List.of("R 5 6 0 3000 new roll 8 2 1 9 40 1 0")))
 				.isInstanceOf(Answer.Unanswered.class);
 		}
 	}

@@ -9,6 +9,10 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.Operation.Intent;
+import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.Roll;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.redis.ScriptClock;
 import io.quorumlock.redis.TestClient;
@@ -42,8 +46,6 @@ abstract class OnVotingServer {
 	final ScriptClock clock = new ScriptClock();
 
 	final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults(), MEMBERS);
-
-	private long beats;
 
 	@BeforeAll
 	static void start() {
@@ -87,26 +89,37 @@ abstract class OnVotingServer {
 				this.clock.stamp(this.codec.encode(connection, run, List.of(operations))));
 	}
 
-	Operation beat(String id, String text) {
-		return new Operation.Beat(new Operation.QueryStatus(GUARD), id, ++this.beats, GUARD, text, 0);
+	Operation beat(String id) {
+		return beat(id, Report.NONE);
 	}
 
-	Answer.Roll roll() {
-		return (Answer.Roll) answer(beat("ann", "a"));
+	private Operation beat(String id, Report report) {
+		return new Operation.Beat(new Operation.QueryStatus(GUARD), id, Intent.STAYS, 0, report, 0);
+	}
+
+	Answer.Called roll() {
+		return (Answer.Called) answer(beat("ann"));
+	}
+
+	/** Waits for the short time, and reports a roll that has no other member. */
+	Answer.Called lift() {
+		long enteredAt = roll().enteredAt();
+		this.clock.advance(RollRules.SHORT_TIME);
+		return (Answer.Called) answer(beat("ann", new Report(new Roll(1, 1), enteredAt)));
 	}
 
 	/** Beats until the node is sealed, which must take one beat. */
-	Answer.Roll seal() {
+	Answer.Called seal() {
 		roll();
-		Answer.Roll roll = roll();
+		Answer.Called roll = roll();
 		assertThat(roll.isComplete()).as("the node is sealed").isTrue();
 		return roll;
 	}
 
 	void requireUnsealedForADay() {
 		roll();
-		assertThat(roll()).returns(false, Answer.Roll::isComplete)
-			.returns(StatusRules.UNSEALED_MILLIS, Answer.Roll::unsealedMillis);
+		assertThat(roll()).returns(false, Answer.Called::isComplete)
+			.returns(StatusRules.UNSEALED_MILLIS, Answer.Called::unsealedMillis);
 	}
 
 	long guardAfterTelling(long guardMillis) {
@@ -115,10 +128,13 @@ abstract class OnVotingServer {
 
 	/** Registers an instance with a node set of its own, and returns what it hears. */
 	List<Object> register(String script, String member, String takesPart) {
+		return register(script, member, takesPart, "1 1 a1@" + member);
+	}
+
+	List<Object> register(String script, String member, String takesPart, String nodeSet) {
 		// The registry reads the real clock, which may be far behind the test's clock
 		return redis.eval(script, ScriptOutputType.MULTI, new String[] { LeaseScript.PREFIX + "node", MEMBERS }, "a1",
-				member, "1 1 a1@" + member, Long.toString(Duration.ofDays(36_500).toMillis()), "lock:members:shop",
-				takesPart);
+				member, nodeSet, Long.toString(Duration.ofDays(36_500).toMillis()), "lock:members:shop", takesPart);
 	}
 
 	private Answer answer(Operation operation) {

@@ -47,15 +47,15 @@ class ReleasedScriptTests extends OnVotingServer {
 		}
 		long incarnation = seal().status().incarnation();
 		// With a living session, the older script would grant on its fast path
-		run(1, new Operation.Lift(incarnation), new Operation.Open(ON_ROLL, GUARD, "host", "replies"));
+		lift();
+		run(1, new Operation.Open(ON_ROLL, GUARD, "host", "replies"));
 		assertThat(roll().status().voting()).isTrue();
 		this.clock.advance(Duration.ofMillis(1));
 		long token = incarnation + GUARD * 1000 + 1;
 		assertThat(older(version, "a " + ON_ROLL.reveal() + " 1 n " + token + " " + token + " 0"))
 			.containsExactly("Q " + this.clock.micros());
 		requireUnsealedForADay();
-		run(1, new Operation.Lift(this.clock.micros()));
-		assertThat(roll().status().remainingMillis()).isEqualTo(GUARD);
+		assertThat(lift().status().remainingMillis()).isEqualTo(GUARD - 2000);
 	}
 
 	@ParameterizedTest

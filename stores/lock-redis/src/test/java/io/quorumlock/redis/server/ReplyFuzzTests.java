@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -16,7 +16,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.Roll;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.LockEngine;
@@ -46,7 +46,7 @@ class ReplyFuzzTests {
 
 	private static final int CONVERSATIONS = Cases.count(60, 1500);
 
-	private static final String CAUSE = "^(R(?: \\d+){4}) [^ \n]*";
+	private static final String CAUSE = "^(R(?: \\d+){4}) [^ ]*";
 
 	private static final BatchCodec CODEC = new BatchCodec(RedisNodeSettings.defaults());
 
@@ -72,7 +72,7 @@ class ReplyFuzzTests {
 	void rollIsReadAsItWasSaidOrNotAtAll() {
 		int damagedButRead = 0;
 		for (int i = 0; i < REPLIES / 4; i++) {
-			Answer.Roll roll = this.garbage.roll();
+			Answer.Called roll = this.garbage.roll();
 			assertThat(CODEC.decode(List.of(Garbage.BEAT), List.of(say(roll))).answer(0)).isEqualTo(roll);
 			String damaged = this.garbage.damage(say(roll));
 			if (CODEC.decode(List.of(Garbage.BEAT), List.of(damaged)) instanceof BatchResult.Answered batch) {
@@ -107,14 +107,11 @@ class ReplyFuzzTests {
 			return "V " + status.incarnation() + " " + status.nodeMicros() + " " + status.remainingMillis() + " "
 					+ status.guardMillis();
 		}
-		if (answer instanceof Answer.Roll roll) {
-			return "R" + say(roll.status()).substring(1) + " " + roll.status().cause().code()
-					+ (roll.isComplete() ? " 1 " : " 0 ") + roll.unsealedMillis()
-					+ roll.entries()
-						.stream()
-						.map((entry) -> "\n" + entry.id() + " " + entry.stamp() + " " + entry.number() + " "
-								+ entry.expiresAt() + " " + entry.text())
-						.collect(Collectors.joining());
+		if (answer instanceof Answer.Called called) {
+			return "R%s %s %s %d %d %d %d %d %d %d".formatted(say(called.status()).substring(1),
+					called.status().cause().code(), called.offer().name().toLowerCase(Locale.ROOT),
+					called.roll().name(), called.roll().members(), called.takers(), called.enteredAt(),
+					called.calledForMillis(), called.isComplete() ? 1 : 0, called.unsealedMillis());
 		}
 		if (answer instanceof Answer.Failed failed) {
 			return failed.reason().replace("refused: ", "E ").replaceFirst(",.*", "");
@@ -229,7 +226,8 @@ class ReplyFuzzTests {
 		private static final String[] WORDS = { "O", "G", "+", "N", "T", "S", "F", "A", "Q", "V", "E", "M", "L", "",
 				"X", "OK", "o", "R" };
 
-		private static final Operation BEAT = new Operation.Beat(new Operation.QueryStatus(1), "id", 1, 1, "t", 0);
+		private static final Operation BEAT = new Operation.Beat(new Operation.QueryStatus(1), "id",
+				Operation.Intent.STAYS, 0, Operation.Report.NONE, 0);
 
 		private static final String[] FIELDS = { "0", "1", "5", "9007199254740991", "9007199254740992", "-1", "1.5",
 				"1e3", "+1", "99999999999999999999", "\u0661", "", "00", "01", "10", "11", "OOM", "nil", "host", "\n" };
@@ -248,21 +246,18 @@ class ReplyFuzzTests {
 					new Operation.QueryOwner("n"), new Operation.ListHeld("", "0"),
 					new Operation.Yield(SESSION, 1, "n", "h"),
 					new Operation.SaveText(SESSION, 1, "n", "k", new SavedText(5, 0, "t"), 1000),
-					new Operation.ReadText(SESSION, 1, "n", "k"), new Operation.Announce("c", "t"), BEAT,
-					new Operation.Lift(1) };
+					new Operation.ReadText(SESSION, 1, "n", "k"), new Operation.Announce("c", "t"), BEAT };
 			return this.random.ints(this.random.nextInt(3), 0, all.length).mapToObj((i) -> all[i]).toList();
 		}
 
-		Answer.Roll roll() {
+		Answer.Called roll() {
 			QuarantineCause[] causes = QuarantineCause.values();
 			Answer.VotingStatus status = new Answer.VotingStatus(number(), number(), number(), number(),
 					causes[this.random.nextInt(causes.length)]);
-			List<RollEntry> entries = new ArrayList<>();
-			for (int i = this.random.nextInt(4); i > 0; i--) {
-				entries.add(new RollEntry("id" + i, status.incarnation(), number(), number(), number(),
-						text().replace('\n', '%')));
-			}
-			return new Answer.Roll(status, this.random.nextBoolean(), number(), entries);
+			Answer.Offer[] offers = Answer.Offer.values();
+			return new Answer.Called(status, offers[this.random.nextInt(offers.length)],
+					new Roll(number(), this.random.nextInt(2000)), this.random.nextInt(2000), number(), number(),
+					this.random.nextBoolean(), number());
 		}
 
 		private long number() {

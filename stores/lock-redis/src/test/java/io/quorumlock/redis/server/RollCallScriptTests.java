@@ -6,11 +6,11 @@ import java.util.List;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.ScriptClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ class RollCallScriptTests extends OnVotingServer {
 		long floor = incarnation + GUARD * 1000;
 		run(1, OPEN);
 		requireSlowPath(this.codec, floor + 1);
-		run(1, new Operation.Lift(incarnation));
+		lift();
 		requireSlowPath(this.codec, floor);
 		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false)), floor + 1);
 		assertThat(lockAndRelease(this.codec, floor + 1)).containsExactly("+", "O");
@@ -63,12 +63,12 @@ class RollCallScriptTests extends OnVotingServer {
 	@Test
 	void beatsAndLiftsWorkIfMemoryIsShortButNewSessionsDoNot() {
 		redis.flushall();
-		long incarnation = seal().status().incarnation();
+		seal();
 		redis.configSet("maxmemory", "1");
-		List<Object> answers = run(1, beat("bob", "b"), OPEN, new Operation.QueryStatus(GUARD));
-		assertThat(answers.get(0)).asString().startsWith("R ").contains("\nbob ");
+		List<Object> answers = run(1, beat("bob"), OPEN, new Operation.QueryStatus(GUARD));
+		assertThat(answers.get(0)).asString().startsWith("R ");
 		assertThat(answers).endsWith("E OOM", "E OOM");
-		assertThat(run(1, new Operation.Lift(incarnation)).get(0)).asString().matches("V \\d+ \\d+ 0 .*");
+		assertThat(lift().status().voting()).isTrue();
 	}
 
 	/** If memory is short, an instance renews its session but cannot tell its guard. */
@@ -95,17 +95,18 @@ class RollCallScriptTests extends OnVotingServer {
 
 	@Test
 	void expiredEntriesAreRemoved() {
-		run(1, beat("bob", "b"));
-		this.clock.advance(Duration.ofMillis(GUARD));
+		run(1, beat("bob"));
+		this.clock.advance(Duration.ofMillis(RollRules.heldMillis(GUARD)));
 		roll();
-		assertThat(redis.hget(LeaseScript.KEY, "roll")).contains("ann").doesNotContain("bob");
+		assertThat(redis.hget(LeaseScript.KEY, "entrants")).isEqualTo(" ann");
+		assertThat(redis.hkeys(LeaseScript.KEY)).contains("e:ann").doesNotContain("e:bob");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', text", "a b, text", "bob, 'a\nann 1 1 9999999999999 b'" })
-	void beatThatWouldDamageTheRollFails(String id, String text) {
-		assertThat(run(1, beat(id, text))).containsExactly("E WRONGVALUE");
-		assertThat(redis.hexists(LeaseScript.KEY, "roll")).isFalse();
+	@ValueSource(strings = { "", "a b" })
+	void beatThatWouldDamageTheRollFails(String id) {
+		assertThat(run(1, beat(id))).containsExactly("E WRONGVALUE");
+		assertThat(redis.hexists(LeaseScript.KEY, "entrants")).isFalse();
 	}
 
 	@Test
@@ -128,6 +129,23 @@ class RollCallScriptTests extends OnVotingServer {
 		redis.flushall();
 		register(LeaseScript.read("node-sets.lua"), "other/2", "0");
 		requireUnsealedForADay();
+	}
+
+	@Test
+	void largeFleetSkipsReadingTheRegistrationsUntilOneMayDiffer() {
+		String script = LeaseScript.read("node-sets.lua");
+		for (int i = 0; i < 20; i++) {
+			register(script, "same/" + i, "1", "1 1 a1@redis");
+		}
+		redis.configResetstat();
+		assertThat(register(script, "same/0", "1", "1 1 a1@redis")).containsExactly("a1");
+		assertThat(redis.info("commandstats")).doesNotContain("hgetall");
+		for (String other : List.of(script, LeaseScript.read("released-0.2/node-sets.lua"))) {
+			assertThat(register(other, "other/1", "1")).contains("same/0");
+			assertThat(register(script, "same/0", "1", "1 1 a1@redis")).contains("other/1");
+			redis.hdel(MEMBERS, "other/1");
+			assertThat(register(script, "same/0", "1", "1 1 a1@redis")).containsExactly("a1");
+		}
 	}
 
 	@Test
