@@ -258,7 +258,7 @@ final class Campaign {
 	private boolean isAvailable() {
 		LeadershipState state = this.transitions.state();
 		boolean waiting = state == LeadershipState.STANDBY || state == LeadershipState.ACQUIRING;
-		return isCampaigning() && ((waiting && this.leaders.isQuorumReached())
+		return isCampaigning() && ((waiting && this.leaders.isQuorumReached() && !this.acquirer.awaitsAdmission())
 				|| (this.term != null && state != LeadershipState.DRAINING && state != LeadershipState.RELEASING));
 	}
 

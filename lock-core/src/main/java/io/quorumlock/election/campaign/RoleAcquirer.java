@@ -12,6 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.Transitions;
+import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.time.Timers;
@@ -88,6 +89,15 @@ final class RoleAcquirer {
 		LeaseRequest plain = LeaseRequest.of(LockName.ofRole(context.role())).withMaxHold(LeaseRequest.MAX_DURATION);
 		Duration leaseTime = context.settings().leaseTime();
 		return (leaseTime != null) ? plain.withLeaseTime(leaseTime) : plain;
+	}
+
+	/**
+	 * Returns whether the roll call keeps this instance from taking the role. Any thread
+	 * may call this method.
+	 */
+	boolean awaitsAdmission() {
+		LockEngine engine = this.context.engine();
+		return engine.rollCall().shortens(engine.settings().leaseTime(this.request));
 	}
 
 	/** Starts to ask regularly who leads, unless that has started already. */

@@ -18,6 +18,7 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.simulation.Cluster;
+import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
 
@@ -251,6 +252,23 @@ class HandOverTests {
 		assertThat(better.leads()).isTrue();
 		assertThat(usual.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.PREEMPTED);
 		this.cluster.pass(Duration.ofMinutes(5));
+		assertThat(better.leads()).isTrue();
+	}
+
+	@Test
+	void leaderKeepsTheRoleUntilABetterNewcomerMayTakeIt() {
+		RoleSettings hasty = SETTINGS.withPreference(0, Duration.ZERO, null, Duration.ofMillis(50));
+		Cluster mixed = new Cluster(new World(11), 1).with(Participation.VERSION_0_4);
+		TestCandidate usual = new TestCandidate(mixed.client(), hasty);
+		usual.campaign();
+		mixed.pass(Duration.ofSeconds(2));
+		TestCandidate better = new TestCandidate(mixed.with(Participation.TAKES_PART).client(),
+				hasty.withPreference(5, Duration.ZERO, null, Duration.ofMillis(50)));
+		better.campaign();
+		mixed.pass(Duration.ofSeconds(29));
+		assertThat(usual.leads()).isTrue();
+		assertThat(usual.events).noneMatch(LeadershipRevoking.class::isInstance);
+		mixed.pass(Duration.ofSeconds(15));
 		assertThat(better.leads()).isTrue();
 	}
 
