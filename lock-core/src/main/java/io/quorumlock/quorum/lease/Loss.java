@@ -4,6 +4,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.LossCause;
+import io.quorumlock.node.RollRules;
 import io.quorumlock.quorum.session.Session;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Ticker;
@@ -16,6 +17,9 @@ import io.quorumlock.time.Ticker;
  */
 record Loss(LossCause cause, String detail) {
 
+	private static final String NEWCOMER = "the lease lasted only " + RollRules.SHORT_TIME.toSeconds()
+			+ " s, because this instance was new and no running instance had admitted it in the roll call";
+
 	static Loss of(LossCause cause) {
 		return new Loss(cause, "");
 	}
@@ -25,8 +29,15 @@ record Loss(LossCause cause, String detail) {
 	 * time, or this process was paused. Any thread may call this method.
 	 */
 	static Loss expired(LeaseGroup group, VoterSet voterSet) {
+		if (!voterSet.isShortened()) {
+			return expired(group, voterSet, group.leaseTime().toNanos());
+		}
+		Loss loss = expired(group, voterSet, RollRules.SHORT_TIME.toNanos());
+		return new Loss(loss.cause(), (loss.cause() == LossCause.HELD_UP) ? loss.detail() + "; " + NEWCOMER : NEWCOMER);
+	}
+
+	private static Loss expired(LeaseGroup group, VoterSet voterSet, long leaseNanos) {
 		Ticker ticker = group.thread().ticker();
-		long leaseNanos = group.leaseTime().toNanos();
 		long overdue = ticker.nanos() - voterSet.deadline().nanos();
 		long heldUp = Math.max(overdue, group.sessions().lateWithin(leaseNanos / 2));
 		if (overdue > leaseNanos / 10 || heldUp > leaseNanos / 2) {

@@ -41,6 +41,8 @@ public final class VoterSet {
 
 	private volatile Moment deadline;
 
+	private volatile boolean isShortened;
+
 	private Timers.@Nullable Timer timer;
 
 	VoterSet(int nodes, LeaseGroup group) {
@@ -49,6 +51,7 @@ public final class VoterSet {
 		this.sessions = group.sessions();
 		this.ticker = group.thread().ticker();
 		this.deadline = Objects.requireNonNullElseGet(compute(), () -> Moment.now(this.ticker));
+		this.isShortened = endsWithShortenedSession();
 	}
 
 	/**
@@ -103,6 +106,14 @@ public final class VoterSet {
 		return this.deadline;
 	}
 
+	/**
+	 * Returns whether the deadline is that of a newcomer in the roll call. Any thread may
+	 * call this method.
+	 */
+	boolean isShortened() {
+		return this.isShortened;
+	}
+
 	/** Returns the number of votes whose sessions are still valid. */
 	public int backers() {
 		int backers = 0;
@@ -145,6 +156,7 @@ public final class VoterSet {
 		}
 		if (later != null) {
 			this.deadline = later;
+			this.isShortened = endsWithShortenedSession();
 		}
 	}
 
@@ -159,9 +171,24 @@ public final class VoterSet {
 		return this.group.deadline(deadlines);
 	}
 
+	private boolean endsWithShortenedSession() {
+		for (int bit = 0; this.nodes >> bit != 0; bit++) {
+			Session session = includes(bit) ? session(bit) : null;
+			Moment each = (session != null && session.isShortened()) ? session.deadline() : null;
+			if (each != null && each.nanos() == this.deadline.nanos()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 	private @Nullable Moment deadline(int bit) {
-		Session session = (bit < FORMER) ? this.sessions.current(bit) : this.sessions.former(bit - FORMER);
+		Session session = session(bit);
 		return (session != null) ? session.deadline() : null;
+	}
+
+	private @Nullable Session session(int bit) {
+		return (bit < FORMER) ? this.sessions.current(bit) : this.sessions.former(bit - FORMER);
 	}
 
 	private void arm() {

@@ -24,6 +24,8 @@ public final class Session {
 
 	private boolean ended;
 
+	private boolean isShortened;
+
 	/** The latest epoch of the roll call in which the node surely had this session. */
 	private long epoch = -1;
 
@@ -49,6 +51,15 @@ public final class Session {
 	 */
 	public boolean isEnded() {
 		return this.ended;
+	}
+
+	/** Returns whether the deadline is that of a newcomer in the roll call. */
+	public boolean isShortened() {
+		return this.isShortened;
+	}
+
+	void setShortened(boolean isShortened) {
+		this.isShortened = isShortened;
 	}
 
 	void confirmUntil(Moment moment) {

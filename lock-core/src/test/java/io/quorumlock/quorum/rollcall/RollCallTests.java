@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Seal;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** What the roll call gains and costs with the default times, in virtual time. */
 class RollCallTests {
@@ -169,6 +171,26 @@ class RollCallTests {
 		assertThat(held.remaining()).isGreaterThan(Duration.ofSeconds(20));
 		assertThat(role(ann)).isInstanceOf(AcquireResult.Acquired.class);
 		assertThat(detail(ann)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void newcomerThatLosesAShortLeaseIsToldWhy(boolean isPaused) {
+		List.of(start(), start()).forEach((client) -> client.process().kill());
+		Client ann = this.cluster.client();
+		pass(100);
+		Lease held = acquire(ann, "held");
+		ann.connections().get(0).cut(!isPaused);
+		if (isPaused) {
+			ann.process().pause();
+		}
+		pass(2500);
+		ann.process().resume();
+		pass(100);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::ensureHeld)
+			.withMessageContaining(isPaused ? "this process was paused" : "could not be renewed")
+			.withMessageContaining("lasted only 2 s, because this instance was new")
+			.withMessageNotContaining("did not confirm");
 	}
 
 	@Test
