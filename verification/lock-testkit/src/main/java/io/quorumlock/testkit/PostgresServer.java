@@ -27,7 +27,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
  */
 public final class PostgresServer implements PostgresDatabase {
 
-	private static final Map<String, String> OPTIONS = Map.of("max_connections", "200", "shared_buffers", "32MB");
+	private static final Map<String, String> OPTIONS = Map.of("max_connections", "250", "shared_buffers", "32MB");
 
 	private final Path data;
 
