@@ -6,11 +6,16 @@
  * guarantees page states the condition of each.
  * <ul>
  * <li>A replica is promoted, or the address moves, while the former server still serves
- * somebody. A simulated node is one server, and two of them can grant the same lock. What
- * Redis does to narrow this is not part of the common rules, and is tested on real
- * servers.</li>
- * <li>Single rows are deleted, a copy takes the name of the original, or a virtual
- * machine is set back with its memory. No store can notice that.</li>
+ * somebody, as in an orderly failover by Sentinel, or if the address leads back to a
+ * primary that was never told of the new one. A simulated node is one server, and two of
+ * them can grant the same lock.</li>
+ * <li>The address moves to an empty server that has been running for a while. An instance
+ * that never saw the former server cannot notice that. What Redis does in this case and
+ * the one before lies in its connections and its script, which the simulation does not
+ * run. {@code ChangeOfServerTests} covers both on real servers.</li>
+ * <li>Single rows or keys are deleted, two databases of a Redis server are swapped and
+ * swapped back, a copy takes the name of the original, or a virtual machine is set back
+ * with its memory. No store can notice that.</li>
  * <li>Clocks drift beyond the bound, a node's clock jumps, or a session expires early
  * (see {@link Fault#isCovered()}). Leases then end too soon on the node.</li>
  * <li>Clients with different guards share a lock, and a node is emptied. The client with
