@@ -1,7 +1,10 @@
 package io.quorumlock.redis;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
@@ -26,6 +29,9 @@ class ChangeOfServerTests {
 
 	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(Patience.LIMIT);
 
+	/** A lease time and restart guard that is shorter than the demotion by a Sentinel. */
+	private static final Duration SHORT = Duration.ofSeconds(4);
+
 	private static final String HASH = "lock:{0}:v1";
 
 	@Test
@@ -49,6 +55,46 @@ class ChangeOfServerTests {
 	}
 
 	@Test
+	@RealTime
+	void emptyServerGrantsNoLockThatIsHeldOnTheFormerOne() throws Exception {
+		try (RedisServer next = RedisServer.start();
+				RedisServer former = RedisServer.start();
+				FaultProxy address = FaultProxy.start(former.port());
+				FaultProxy holdersAddress = FaultProxy.start(former.port())) {
+			next.execute("DEL " + HASH);
+			Await.until("the next server has run for longer than a guard", () -> uptime(next) > SHORT.toSeconds() + 1);
+			try (QuorumLockManager holder = connect("holder", holdersAddress.redisUri(), SHORT);
+					QuorumLockManager rival = connect("rival", address.redisUri(), SHORT)) {
+				Lease lease = holder.acquire(ORDERS);
+				holdersAddress.refuse();
+				address.redirect(next.port());
+				former.kill();
+				Await.until("the rival has moved", () -> hasRoll(next));
+				rival.acquire(ORDERS).close();
+				assertThat(lease.isHeld()).isFalse();
+			}
+		}
+	}
+
+	@Test
+	@RealTime
+	void newPrimaryGrantsNoLockThatIsRenewedOnTheFormerOne() throws Exception {
+		try (RedisServer primary = RedisServer.start("--repl-diskless-sync-delay", "0");
+				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(primary.port()));
+				RedisSentinel sentinel = RedisSentinel.watch("shop", primary);
+				// Stands for an instance that misses the announcement
+				QuorumLockManager holder = connect("holder", primary.uri(), SHORT)) {
+			Lease lease = holder.acquire(ORDERS);
+			sentinel.failOver();
+			awaitPrimary(sentinel, replica);
+			try (QuorumLockManager newcomer = connect("newcomer", uri(sentinel), SHORT)) {
+				newcomer.acquire(ORDERS).close();
+				assertThat(lease.isHeld()).isFalse();
+			}
+		}
+	}
+
+	@Test
 	@Tag("slow")
 	@RealTime
 	void instancesFollowAnOrderlyFailoverAndWaitForTheDemotion() throws Exception {
@@ -56,7 +102,7 @@ class ChangeOfServerTests {
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(primary.port()));
 				RedisSentinel sentinel = RedisSentinel.watch("shop", primary)) {
 			primary.letVoteWithRollCall();
-			String uri = "redis-sentinel://" + sentinel.address() + "#shop";
+			String uri = uri(sentinel);
 			try (QuorumLockManager one = connect("one", uri); QuorumLockManager other = connect("other", uri)) {
 				Lease lease = one.acquire(ORDERS);
 				// Without the announcement, nothing would make the instances move
@@ -71,13 +117,29 @@ class ChangeOfServerTests {
 		}
 	}
 
+	/** Waits until the Sentinel gives new clients the address of a server. */
+	private static void awaitPrimary(RedisSentinel sentinel, RedisServer server) {
+		try (RedisClient client = RedisClient.create(uri(sentinel))) {
+			RedisSentinelCommands<String, String> commands = client.connectSentinel().sync();
+			Await.until("the Sentinel names the new primary",
+					() -> ((InetSocketAddress) commands.getMasterAddrByName("shop")).getPort() == server.port());
+		}
+	}
+
+	private static String uri(RedisSentinel sentinel) {
+		return "redis-sentinel://" + sentinel.address() + "#shop";
+	}
+
 	private static QuorumLockManager connect(String instance, String uri) {
-		Duration guard = Patience.LEASE_TIME;
+		return connect(instance, uri, Patience.LEASE_TIME);
+	}
+
+	private static QuorumLockManager connect(String instance, String uri, Duration guard) {
 		QuorumSettings usual = PatientSettings.of("shop", instance, 1);
 		return RedisLocks.builder()
 			.nodes(uri)
 			.nodeSettings(PatientNodes.settings().withFailover(true, 0))
-			.settings(new QuorumSettings("shop", instance, 1, guard, usual.waitTime(), null, usual.nodeTimeout(),
+			.settings(new QuorumSettings("shop", instance, 1, guard, usual.waitTime(), null, guard.dividedBy(12),
 					usual.drift(), usual.retry(), guard))
 			.connect();
 	}
