@@ -89,8 +89,8 @@ public class StatusRules {
 		}
 		RollRecord record = outcome.change().record();
 		Answer answer = new Answer.Called(status(next, guardMillis, node), outcome.offer(), record.roll(),
-				record.takers(), outcome.enteredAt(), Math.max(0, node.nowMillis() - record.calledAt()), isComplete,
-				isDue ? 0 : untilSeal);
+				record.takers(), outcome.enteredAt(), Math.max(0, node.nowMillis() - record.calledAt()),
+				new Answer.Sealing(isComplete, isDue ? 0 : untilSeal));
 		List<Decision.Message> messages = new ArrayList<>(outcome.messages());
 		if (next.seal() != seal) {
 			messages.add(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN));

@@ -85,7 +85,7 @@ class StandingTests {
 	private Answer.Called answer(long incarnation, Offer offer) {
 		Answer.VotingStatus status = new Answer.VotingStatus(incarnation, this.clock.wallMicros(),
 				(offer == Offer.NONE) ? GUARD : 0, GUARD, QuarantineCause.NEW);
-		return new Answer.Called(status, offer, ROLL, 1, 100 * incarnation, 0, true, 0);
+		return new Answer.Called(status, offer, ROLL, 1, 100 * incarnation, 0, new Answer.Sealing(true, 0));
 	}
 
 }

@@ -73,8 +73,7 @@ class RandomRollSequencesTests {
 	private static Answer comparable(Answer answer) {
 		if (answer instanceof Answer.Called called) {
 			return new Answer.Called((Answer.VotingStatus) comparable(called.status()), called.offer(), called.roll(),
-					called.takers(), called.enteredAt(), called.calledForMillis(), called.isComplete(),
-					called.unsealedMillis());
+					called.takers(), called.enteredAt(), called.calledForMillis(), called.sealing());
 		}
 		if (answer instanceof Answer.VotingStatus status && status.cause() == QuarantineCause.NEW) {
 			return new Answer.VotingStatus(status.incarnation(), status.nodeMicros(), status.remainingMillis(),

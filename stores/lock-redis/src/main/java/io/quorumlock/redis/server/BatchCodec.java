@@ -277,7 +277,7 @@ public final class BatchCodec {
 		}
 		return new Answer.Called(votingStatus(fields), Answer.Offer.valueOf(fields[6].toUpperCase(Locale.ROOT)),
 				new Roll(number(fields[7]), count(fields[8])), count(fields[9]), number(fields[10]), number(fields[11]),
-				number(fields[12]) == 1, number(fields[13]));
+				new Answer.Sealing(number(fields[12]) == 1, number(fields[13])));
 	}
 
 	private static int count(String text) {

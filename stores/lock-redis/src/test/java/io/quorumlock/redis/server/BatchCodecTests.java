@@ -111,7 +111,8 @@ class BatchCodecTests {
 						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new Claim("i", 7)))),
 								"18446744073709551615")),
 				arguments(BEAT, "R 5 6 0 3000 new give_up 8 2 1 9 40 0 77",
-						new Answer.Called(VOTING, Answer.Offer.GIVE_UP, new Roll(8, 2), 1, 9, 40, false, 77)),
+						new Answer.Called(VOTING, Answer.Offer.GIVE_UP, new Roll(8, 2), 1, 9, 40,
+								new Answer.Sealing(false, 77))),
 				arguments(ANNOUNCE, "O", new Answer.Ok()), arguments(RELEASE, "E OOM",
 						new Answer.Failed("refused: OOM, the server's memory is full; raise its maxmemory")));
 	}

@@ -257,7 +257,7 @@ class ReplyFuzzTests {
 			Answer.Offer[] offers = Answer.Offer.values();
 			return new Answer.Called(status, offers[this.random.nextInt(offers.length)],
 					new Roll(number(), this.random.nextInt(2000)), this.random.nextInt(2000), number(), number(),
-					this.random.nextBoolean(), number());
+					new Answer.Sealing(this.random.nextBoolean(), number()));
 		}
 
 		private long number() {
