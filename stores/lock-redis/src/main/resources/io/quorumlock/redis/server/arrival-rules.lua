@@ -8,6 +8,8 @@ local function arrival_rules()
 	local demotion_micros = 15000000
 	-- The lease of a newcomer, for which no roll call waits.
 	local newcomer_micros = 2000000
+	-- How long an idle instance may send nothing to a server that is running.
+	local idle_micros = 20000000
 
 	local function note_failover(is_former_running)
 		local data, demoted, lift_from = match(redis.call('HGET', key, 'failover') or '', '^(%x+) (%d+) (%d+)$')
@@ -20,6 +22,11 @@ local function arrival_rules()
 		put('failover', data_id .. ' ' .. demoted .. ' ' .. lift_from)
 	end
 
+	-- Whether the former server may have renewed leases of other instances since this server began.
+	local function may_have_overlapped(began, served, ended)
+		return served ~= '' and began < math.min(now - number(ended) * 1000, now - number(served) * 1000 + idle_micros)
+	end
+
 	-- served         how many milliseconds ago the former server last served the instance; empty if there is none
 	-- ended          how many milliseconds ago the connection to it ended
 	-- outlived       1 if it still answered after a Sentinel had replaced it
@@ -30,9 +37,9 @@ local function arrival_rules()
 		local cause = redis.call('HGET', key, 'cause')
 		if has_sentinels == '1' and not match(replication, 'master_replid2:0+%s') then
 			note_failover(ran_side_by_side or outlived == '1')
-		elseif ran_side_by_side and status.votes > 0 and (cause == 'new' or cause == 'emptied') then
-			upkeep().begin_incarnation('emptied', now - number(ended) * 1000, status.guard, status.swept, true,
-				status.is_noted)
+		elseif may_have_overlapped(began, served, ended) and status.votes > 0 and (cause == 'new' or cause == 'emptied') then
+			-- A new incarnation also ends the sessions that this server has renewed until now
+			upkeep().begin_incarnation('emptied', now, status.guard, status.swept, true, status.is_noted)
 		end
 		return 'O'
 	end
