@@ -16,8 +16,8 @@
 -- elsewhere, so neither may use a server beside the other: it refuses one where it finds another format than its own,
 -- which is 1, and its node sets are answered here as those of a format 0.1.
 --
--- In a large fleet, the field 'agreed' spares most calls the reading of all entries. It has the time until which it
--- counts, and the node set of all entries. It is no valid entry, so each call of any version that reads them removes it.
+-- In a large fleet, the field 'agreed' spares most calls the reading of all entries. It has a time that the hash
+-- outlasts, and the node set of all entries. It is no valid entry, so each call of any version that reads them removes it.
 
 local identity = redis.call('GET', KEYS[1])
 if not identity then
@@ -37,10 +37,7 @@ local function meet(key, sign, own, as)
 		local last = now + tonumber(ARGV[4])
 		redis.pcall('HSET', key, ARGV[2], sign .. string.format('%.0f', last) .. ' ' .. own)
 		local agreed_until, agreed = string.match(tostring(redis.pcall('HGET', key, 'agreed')), '^until (%d+) (.+)$')
-		if agreed == ARGV[3] and tonumber(agreed_until) > now then
-			if redis.call('PTTL', key) < tonumber(ARGV[4]) then
-				redis.call('PEXPIRE', key, ARGV[4])
-			end
+		if agreed == ARGV[3] and last <= tonumber(agreed_until) then
 			return
 		end
 	end
@@ -61,7 +58,9 @@ local function meet(key, sign, own, as)
 		end
 	end
 	if #entries > 2 * large_fleet and #answer == answered and ARGV[3] ~= '' then
-		redis.pcall('HSET', key, 'agreed', string.format('until %.0f ', now + agreed_millis) .. ARGV[3])
+		local last = now + tonumber(ARGV[4]) + agreed_millis
+		redis.pcall('HSET', key, 'agreed', string.format('until %.0f ', last) .. ARGV[3])
+		longest = math.max(longest, last)
 	end
 	if longest > 0 then
 		redis.call('PEXPIREAT', key, string.format('%.0f', longest))
