@@ -37,7 +37,7 @@ local function arrival_rules()
 		local cause = redis.call('HGET', key, 'cause')
 		if has_sentinels == '1' and not match(replication, 'master_replid2:0+%s') then
 			note_failover(ran_side_by_side or outlived == '1')
-		elseif may_have_overlapped(began, served, ended) and status.votes > 0 and (cause == 'new' or cause == 'emptied') then
+		elseif may_have_overlapped(began, served, ended) and status.votes > 0 and cause ~= 'replica' then
 			-- A new incarnation also ends the sessions that this server has renewed until now
 			upkeep().begin_incarnation('emptied', now, status.guard, status.swept, true, status.is_noted)
 		end
