@@ -66,11 +66,11 @@ class RedisLocksTests {
 			RedisLocks.Builder builder = PatientNodes.locks("one", List.of(server.uri()));
 			try (QuorumLockManager locks = builder.rollCall(false).nodeSettings(PatientNodes.settings()).connect()) {
 				locks.acquire(LeaseRequest.of("orders")).close();
-				assertThat(server.execute("HEXISTS lock:{0}:v1 roll")).isEqualTo(":0");
+				assertThat(server.execute("HEXISTS lock:{0}:v1 call")).isEqualTo(":0");
 			}
 			try (QuorumLockManager locks = builder.rollCall(true).connect()) {
 				assertThat(locks.engine().rollCall().isKnown()).as("known when connect() returns").isTrue();
-				assertThat(server.execute("HEXISTS lock:{0}:v1 roll")).isEqualTo(":1");
+				assertThat(server.execute("HEXISTS lock:{0}:v1 call")).isEqualTo(":1");
 			}
 		}
 	}

@@ -138,6 +138,7 @@ final class DialogueRecorder implements AutoCloseable {
 
 	private static String clocks(String text) {
 		return text.replaceAll("\\b\\d{16}\\b", "<micros>")
+			.replaceAll("^(R .* <micros>) \\d+( [01] \\d+)$", "$1 <age>$2")
 			.replaceAll("\\b[0-9a-f]{40}\\b", "<data>")
 			.replaceAll("\\b(0?)\\d{13}\\b", "$1<millis>");
 	}
