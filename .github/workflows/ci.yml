@@ -18,7 +18,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 330
     env:
       # Each change passes the gate. All areas of the deep run follow every night, and on request.
       SCRIPT: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '.ci/deep' || '.ci/run' }}
