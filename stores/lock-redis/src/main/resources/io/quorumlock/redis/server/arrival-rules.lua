@@ -6,8 +6,6 @@
 local function arrival_rules()
 	-- Sentinel demotes a former primary that is still running after about ten seconds.
 	local demotion_micros = 15000000
-	-- The lease of a newcomer, for which no roll call waits.
-	local newcomer_micros = 2000000
 	-- How long an idle instance may send nothing to a server that is running.
 	local idle_micros = 20000000
 
@@ -17,7 +15,7 @@ local function arrival_rules()
 			demoted, lift_from = text(tonumber(status.began) + demotion_micros), '0'
 		end
 		if is_former_running then
-			lift_from = text(tonumber(demoted) + newcomer_micros)
+			lift_from = text(tonumber(demoted) + short_millis * 1000)
 		end
 		put('failover', data_id .. ' ' .. demoted .. ' ' .. lift_from)
 	end

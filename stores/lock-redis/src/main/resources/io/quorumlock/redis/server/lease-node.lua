@@ -690,6 +690,9 @@ local function rare_operations()
 		m = read_text, p = announce }
 end
 
+-- The lease of a newcomer, for which no roll call waits.
+local short_millis = 2000
+
 -- include roll-rules.lua
 
 -- include status-rules.lua

@@ -8,7 +8,7 @@
 --
 -- Incarnations, names and the time of a creation are microseconds. All other times are milliseconds.
 local function roll_rules()
-	local short_millis, roll_millis, slack = 2000, 30000, 300
+	local roll_millis, slack = 30000, 300
 	local current, outdated, given_up = 'c', 'o', 'g'
 
 	local function held_millis(duration)
