@@ -15,16 +15,12 @@ import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredStatus;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Attendance;
-import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Roll;
 import io.quorumlock.node.RollEntry;
 import io.quorumlock.node.RollRecord;
 import io.quorumlock.node.RollRecord.State;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.PostgresDatabase;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,31 +30,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The conditions of the statement that stores the roll, which the simulation only
  * imitates. Each test lets something happen between a read and its write.
  */
-class PostgresRollWriteTests {
-
-	private static final long GUARD = 30_000;
-
-	private static final NodeRules RULES = new NodeRules();
-
-	private static PostgresDatabase server;
-
-	private static TimedDatabase database;
+class PostgresRollWriteTests extends TimedPostgres {
 
 	private SqlLeaseTables tables;
-
-	@BeforeAll
-	static void start() throws SQLException {
-		server = PostgresDatabase.create();
-		database = new TimedDatabase(server.dataSource());
-	}
-
-	@AfterAll
-	static void stop() throws SQLException {
-		if (database != null) {
-			database.close();
-			server.close();
-		}
-	}
 
 	/** Leaves a current roll of three, which only Cy has taken. */
 	@BeforeEach

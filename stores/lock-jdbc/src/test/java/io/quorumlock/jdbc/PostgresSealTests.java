@@ -9,7 +9,6 @@ import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Roll;
 import io.quorumlock.node.RollRules;
@@ -17,9 +16,6 @@ import io.quorumlock.node.Seal;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.node.set.Member;
-import io.quorumlock.testkit.PostgresDatabase;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,33 +29,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * How PostgreSQL stores the seal, the entries and the notes, on a clock that stands
  * still.
  */
-class PostgresSealTests {
-
-	private static final long GUARD = 30_000;
-
-	private static final NodeRules RULES = new NodeRules();
+class PostgresSealTests extends TimedPostgres {
 
 	private static final SessionId SESSION = new SessionId(SessionId.ON_ROLL + "session");
 
-	private static PostgresDatabase server;
-
-	private static TimedDatabase database;
-
 	private SqlLeaseTables tables;
-
-	@BeforeAll
-	static void start() throws SQLException {
-		server = PostgresDatabase.create();
-		database = new TimedDatabase(server.dataSource());
-	}
-
-	@AfterAll
-	static void stop() throws SQLException {
-		if (database != null) {
-			database.close();
-			server.close();
-		}
-	}
 
 	/** Leaves a node in quarantine that has not been sealed yet. */
 	@BeforeEach
