@@ -71,10 +71,8 @@ public class StatusRules {
 		boolean hasOthers = hasStrangers || (!seal.isPresent() && node.hasFormerEntries());
 		NodeNotes notes = postponeSeal((told.notes() != null) ? told.notes() : notesOf(node), beat, hasOthers, node);
 		// The seal comes one entry's life early, so that version 0.4, which reads the
-		// same
-		// notes, cannot seal the node first while the entry lasts. Half of the wait
-		// always
-		// remains, or an older instance would break one seal after the other
+		// same notes, cannot seal the node first while the entry lasts. Half of the wait
+		// always remains, or an older instance would break one seal after the other
 		long untilSeal = notes.sealableFrom() - node.nowMillis();
 		boolean isDue = untilSeal <= Math.min(RollRules.heldMillis(guardMillis), unsealedMillis() / 2);
 		boolean isComplete = isComplete(seal, hasStrangers);
