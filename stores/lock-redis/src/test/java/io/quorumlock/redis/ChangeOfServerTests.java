@@ -14,8 +14,10 @@ import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,29 @@ class ChangeOfServerTests {
 				assertThat(Duration.ofNanos(1000 * (micros(replica) - began))).isGreaterThan(Duration.ofSeconds(17));
 				assertThat(lease.isHeld()).isTrue();
 			}
+		}
+	}
+
+	/**
+	 * A primary that has loaded its data has a former id of it, as a promoted one has.
+	 */
+	@Test
+	@Tag("slow")
+	@Installed("redis-server-7")
+	void restartOfThePrimaryIsNoFailover() throws Exception {
+		RedisBinary binary = RedisBinary.installed("redis-server-7").orElseThrow();
+		try (RedisServer primary = RedisServer.start(binary, "--repl-diskless-sync-delay", "0");
+				RedisServer replica = RedisServer.start(binary, "--replicaof", "127.0.0.1",
+						Integer.toString(primary.port()));
+				RedisSentinel sentinel = RedisSentinel.watch("shop", primary);
+				QuorumLockManager locks = connect("one", uri(sentinel), SHORT)) {
+			locks.acquire(ORDERS).close();
+			Await.until("the replica has the data", () -> replica.execute("EXISTS " + HASH).equals(":1"));
+			primary.execute("SAVE");
+			primary.restart();
+			locks.acquire(ORDERS).close();
+			assertThat(primary.info().get("master_replid2")).doesNotMatch("0+");
+			assertThat(primary.execute("HEXISTS " + HASH + " failover")).isEqualTo(":0");
 		}
 	}
 

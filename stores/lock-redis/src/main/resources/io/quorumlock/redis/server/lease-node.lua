@@ -16,7 +16,7 @@
 --                 +lifted2, or from version 0.4, +sealed or +lifted. A version reads a seal that it does not know as a
 --                 part of the run, and so takes it for a restart
 -- cause           why that incarnation began
--- failover        what follows from the promotion of this server by a Sentinel; see arrival-rules.lua
+-- failover, successor   what this server has learned about the server before it; see arrival-rules.lua
 -- notes           what the node has noted about the instances that use it; see node-notes.lua
 -- call, e:<id>, entrants, roll   the roll call; see roll-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
