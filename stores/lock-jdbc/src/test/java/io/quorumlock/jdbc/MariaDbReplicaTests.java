@@ -60,13 +60,9 @@ class MariaDbReplicaTests extends MarkContract {
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
-		QuorumLockManager manager = connect(servers.get(store), settings);
+		QuorumLockManager manager = Managers.connect(settings, servers.get(store).dataSource());
 		servers.get(store).lag();
 		return manager;
-	}
-
-	private static QuorumLockManager connect(MariaDbPair pair, QuorumSettings settings) {
-		return Managers.connect(settings, pair.dataSource());
 	}
 
 	/** Comes first, as it leaves behind what the others need. */
@@ -94,8 +90,12 @@ class MariaDbReplicaTests extends MarkContract {
 		}
 	}
 
+	/**
+	 * Uses tables of its own, as instances with a long guard would sit out this failover.
+	 */
 	private static void failOverAndFollow(MariaDbPair pair) {
-		try (QuorumLockManager manager = connect(pair, shortLeases("shop"))) {
+		JdbcNodeSettings tables = Managers.PATIENT.withTables("short_", true);
+		try (QuorumLockManager manager = JdbcLocks.connect(shortLeases("shop"), pair.dataSource(), tables)) {
 			manager.acquire(REPORT).close();
 			pair.awaitReplica();
 			pair.failOver();
