@@ -134,7 +134,7 @@ class CounterApplication {
 					}
 					reports.println(answer);
 				}
-				catch (Exception ex) {
+				catch (Exception | AssertionError ex) {
 					reports.println(ex.toString().lines().collect(Collectors.joining(" ")));
 				}
 			}

@@ -189,6 +189,7 @@ class MixedVersionsTests {
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD" })
 	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
 		use(release, product, "steps");
+		useReleasedEarlier();
 		this.properties.add(Shipping.ARGUMENT);
 		start(present);
 		present.run("shipping fail");
