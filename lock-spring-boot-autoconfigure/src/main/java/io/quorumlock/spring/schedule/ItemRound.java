@@ -224,11 +224,8 @@ final class ItemRound {
 		 * the round.
 		 */
 		RunHistory addTo(RunHistory history, Instant now) {
-			boolean isMissing = history.runs()
-				.stream()
-				.allMatch((run) -> run.startedAt().isBefore(this.entry.startedAt()));
-			RunHistory changed = (isMissing ? history.add(this.entry) : history).change(this.entry::isSameRun,
-					(run) -> applyTo(run, now));
+			RunHistory changed = history.including(this.entry)
+				.change(this.entry::isSameRun, (run) -> applyTo(run, now));
 			return !this.isComplete ? changed
 					: changed.change(
 							(run) -> run.outcome() == HistoryEntry.Outcome.RUNNING

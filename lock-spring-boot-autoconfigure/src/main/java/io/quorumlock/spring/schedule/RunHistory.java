@@ -74,6 +74,16 @@ record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 		return with(Stream.concat(Stream.of(latest), this.runs.stream()));
 	}
 
+	/** Adds a round at the place of its start, unless the history has it. */
+	RunHistory including(HistoryEntry round) {
+		if (find(round).isPresent()) {
+			return this;
+		}
+		List<HistoryEntry> all = new ArrayList<>(this.runs);
+		all.add((int) all.stream().takeWhile((run) -> !run.startedAt().isBefore(round.startedAt())).count(), round);
+		return with(all.stream());
+	}
+
 	/**
 	 * Ends all runs that are marked as running.
 	 * @param at the time of their end, or {@code null} if it is not known
