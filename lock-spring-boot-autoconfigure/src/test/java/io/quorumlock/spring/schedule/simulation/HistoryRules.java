@@ -87,7 +87,9 @@ final class HistoryRules {
 						.filter(own.or((each) -> this.job.hasItems() && each.dueAt().isAfter(entry.dueAt())))
 						.anyMatch((each) -> !each.hasSucceeded() || each.hasLostLease()),
 					seenAt, "Untrue: %s (%s), but nothing has failed", shown, entry.error());
-			case CUT_SHORT -> Violation.unless(this.chronicle.isAnyDisturbed(entry.startedAt().minusSeconds(1), seenAt),
+			case CUT_SHORT -> Violation.unless(
+					this.chronicle.isAnyDisturbed(entry.startedAt().minusSeconds(1), seenAt)
+							|| isOvertaken(entry, history, seenAt),
 					seenAt, "Untrue: %s, but no instance was disturbed", shown);
 			case SKIPPED -> {
 				boolean hasRun = ended.stream()
@@ -101,6 +103,15 @@ final class HistoryRules {
 			default -> {
 			}
 		}
+	}
+
+	/** Returns whether a later round has ended while a call of this round goes on. */
+	private boolean isOvertaken(HistoryEntry round, List<HistoryEntry> history, Instant seenAt) {
+		return this.job.hasItems()
+				&& history.stream()
+					.anyMatch((later) -> later.startedAt().isAfter(round.startedAt()) && later.duration() != null)
+				&& this.runs.stream()
+					.anyMatch((call) -> call.dueAt().equals(round.dueAt()) && call.endedAt().isAfter(seenAt));
 	}
 
 	/**

@@ -50,6 +50,9 @@ class JobSimulationTests {
 			1798372050126, an instance dies while it opens a first round that is late
 			1798372050170, an operator repeats a run that was cut short long ago
 			1798400228162, an operator repeats a run whose saved time the store has lost
+			1798441160008, an item goes on to its next step during a pause
+			1798441160250, a later round ends while the method of an earlier one is slow
+			1798441160267, two instances in a row are cut off while they open a round
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();

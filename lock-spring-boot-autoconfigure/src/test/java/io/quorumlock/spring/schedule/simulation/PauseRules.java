@@ -22,14 +22,21 @@ final class PauseRules {
 
 	void check() {
 		for (Execution execution : this.work) {
-			// A call that has begun goes on
-			boolean begins = execution.what().equals(this.job.job()) || this.job.steps().contains(execution.what());
+			// A call or an item that has begun goes on
+			boolean begins = execution.what().equals(this.job.job())
+					|| (this.job.steps().contains(execution.what()) && !continuesItem(execution));
 			bindingCommand(execution.instance(), execution.startedAt(), execution.startedAt())
 				.filter((command) -> begins && command.type == Chronicle.Command.Type.PAUSE)
 				.ifPresent((pause) -> Violation.unless(this.chronicle.mayBeOperators(this.job, execution),
 						execution.startedAt(), "Pause: %s begins after the %s", execution, pause));
 		}
 		this.chronicle.sightings(this.job).filter(this.chronicle::isFresh).forEach(this::requireShown);
+	}
+
+	/** Returns whether a step follows another one under the same lease of their item. */
+	private boolean continuesItem(Execution step) {
+		return this.work.stream()
+			.anyMatch((other) -> other.lease() == step.lease() && other.startedAt().isBefore(step.startedAt()));
 	}
 
 	private void requireShown(Chronicle.Sighting sighting) {
