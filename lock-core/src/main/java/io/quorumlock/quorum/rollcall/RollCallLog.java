@@ -55,9 +55,10 @@ final class RollCallLog {
 			case NOT_SEALED -> "there is no roll call, because an instance without it has used the store within a day";
 			case ALONE -> "there is no roll call, because this instance was the only one";
 			case NO_ROLL -> "this instance cannot answer the roll call, because it has no recent roll";
-			case CALLING -> (awaited <= 0) ? "all instances have reported back, so the roll call is about to end this"
-					: "the roll call is waiting for " + awaited + " of " + this.standing.roll().members()
-							+ " instances";
+			case CALLING ->
+				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
+						: "the roll call is waiting for " + awaited + " of " + this.standing.roll().members()
+								+ " instances";
 		};
 	}
 
