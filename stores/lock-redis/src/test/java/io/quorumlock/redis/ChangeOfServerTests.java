@@ -96,6 +96,26 @@ class ChangeOfServerTests {
 		}
 	}
 
+	/** Instances that miss the announcement must not get the locks of those that left. */
+	@Test
+	@Tag("slow")
+	void instanceQuarantinesThePrimaryThatItLeaves() throws Exception {
+		try (RedisServer primary = RedisServer.start("--repl-diskless-sync-delay", "0");
+				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(primary.port()));
+				RedisSentinel sentinel = RedisSentinel.watch("shop", primary)) {
+			// The test kit has written a status under which there is never a quarantine
+			primary.execute("DEL " + HASH);
+			try (QuorumLockManager holder = connect("holder", uri(sentinel), SHORT)) {
+				holder.acquire(ORDERS).close();
+				long before = began(primary);
+				primary.execute("ACL SETUSER default -slaveof -replicaof -client");
+				sentinel.failOver();
+				awaitPrimary(sentinel, replica);
+				Await.until("the former primary has begun a quarantine", () -> began(primary) > before);
+			}
+		}
+	}
+
 	@Test
 	@Tag("slow")
 	@RealTime

@@ -282,7 +282,10 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.reconnect.succeeded();
 		this.login.succeeded();
 		this.attempted.complete(null);
-		if (former != null) {
+		if (former != null && this.login.hasSentinels()) {
+			former.leaveFor(next);
+		}
+		else if (former != null) {
 			former.close();
 		}
 		this.onConnected.run();

@@ -168,19 +168,41 @@ final class NodeConnection implements ServerConnection {
 		if (this.ended || (left == null && !hasSentinels)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		List<String> arguments = new ArrayList<>(List.of(this.codec.encode(this.number, this.run, List.of())));
-		arguments.add("w");
-		arguments.addAll((left != null) ? left.arguments() : Stay.NONE);
+		List<String> arguments = new ArrayList<>((left != null) ? left.arguments() : Stay.NONE);
 		arguments.add(hasSentinels ? "1" : "0");
-		CompletionStage<List<Object>> reply = this.connection.async()
-			.evalsha(LeaseScript.DIGEST, ScriptOutputType.MULTI, new String[] { this.key },
-					arguments.toArray(new String[0]));
-		return this.thread.bring(reply).thenAccept((answers) -> {
+		return tell("w", arguments).thenAccept((answers) -> {
 			if (!answers.equals(List.of("O"))) {
 				throw new UnfitServerException(NodeProblem.Kind.OTHER,
 						"it has refused to record a change of the server " + answers);
 			}
 		});
+	}
+
+	/** Runs an operation of {@code arrival-rules.lua}. */
+	private CompletionStage<List<Object>> tell(String operation, List<String> values) {
+		List<String> arguments = new ArrayList<>(List.of(this.codec.encode(this.number, this.run, List.of())));
+		arguments.add(operation);
+		arguments.addAll(values);
+		return this.thread.bring(this.connection.async()
+			.evalsha(LeaseScript.DIGEST, ScriptOutputType.MULTI, new String[] { this.key },
+					arguments.toArray(new String[0])));
+	}
+
+	/**
+	 * Ends the connection in favor of one to which a Sentinel has led. If that is another
+	 * server, this one is told to grant no more locks, because the leases of this
+	 * instance will expire on it.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void leaveFor(NodeConnection next) {
+		if (this.ended || this.run.equals(next.run)) {
+			close();
+			return;
+		}
+		CompletableFuture<?> told = tell("z", List.of()).toCompletableFuture();
+		// Pending batches have no result until the connection is closed
+		this.thread.schedule(this.watch.hasAnswered() ? PING_LIMIT.toNanos() : 0, () -> told.cancel(false));
+		close(told);
 	}
 
 	/**
@@ -423,8 +445,12 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	/** Ends the connection. Pending batches are reported as unanswered. */
-	@SuppressWarnings("FutureReturnValueIgnored")
 	void close() {
+		close(CompletableFuture.completedFuture(null));
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void close(CompletableFuture<?> lastRequest) {
 		if (!this.ended) {
 			this.ended = true;
 			this.stay.ended();
@@ -432,10 +458,13 @@ final class NodeConnection implements ServerConnection {
 			if (this.onEnd != null) {
 				this.onEnd.run();
 			}
-			// A lost connection has to be closed too, or the client would keep it forever
-			if (!(this.connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
-				this.connection.closeAsync();
-			}
+			lastRequest.whenComplete((answer, failure) -> {
+				// A lost connection has to be closed too, or the client would keep it
+				// forever
+				if (!(this.connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
+					this.connection.closeAsync();
+				}
+			});
 		}
 	}
 

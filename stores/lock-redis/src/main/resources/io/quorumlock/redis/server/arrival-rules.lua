@@ -1,8 +1,9 @@
--- A part of lease-node.lua: what a server learns from an instance that comes from another server, or through a Sentinel.
+-- A part of lease-node.lua: what a server learns from an instance that changes its server, or comes through a Sentinel.
 -- Only Redis needs these rules, so they have no counterpart in Java. They have these fields:
 --
 -- failover   the id of the data that this server got when it was promoted, the time by which Sentinel will have demoted
 --            the former primary, and the time before which no roll call may lift a quarantine (in microseconds)
+-- replaced   the incarnation that began because an instance has left this server for a new primary
 -- successor  the incarnation in which an instance has told that the former server was gone before this process started
 local function arrival_rules()
 	-- Sentinel demotes a former primary that is still running after about ten seconds.
@@ -70,5 +71,18 @@ local function arrival_rules()
 		return 'O'
 	end
 
-	return { w = arrive }
+	-- An instance has followed a Sentinel to another primary, and no longer renews its leases here. This server must not
+	-- grant them to the instances that have not heard of the switch, so it stays quarantined until it is demoted.
+	local function depart()
+		if node().votes > 0 and (votes() or redis.call('HGET', key, 'replaced') ~= status.began) then
+			upkeep().begin_incarnation('replica', now, status.guard, status.swept, true, status.is_noted)
+			note_failover(true, true)
+			status.votes = math.max(status.votes, now + demotion_micros)
+			keep_status()
+			put('replaced', status.began)
+		end
+		return 'O'
+	end
+
+	return { w = arrive, z = depart }
 end

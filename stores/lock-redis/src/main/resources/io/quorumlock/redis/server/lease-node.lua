@@ -16,7 +16,7 @@
 --                 +lifted2, or from version 0.4, +sealed or +lifted. A version reads a seal that it does not know as a
 --                 part of the run, and so takes it for a restart
 -- cause           why that incarnation began
--- failover, successor   what this server has learned about the server before it; see arrival-rules.lua
+-- failover, replaced, successor   what this server has learned about the servers before and after it; see arrival-rules.lua
 -- notes           what the node has noted about the instances that use it; see node-notes.lua
 -- call, e:<id>, entrants, roll   the roll call; see roll-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
@@ -702,14 +702,15 @@ local short_millis = 2000
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
 local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
-	t = 2, m = 4, p = 2, w = 4 }
+	t = 2, m = 4, p = 2, w = 4, z = 0 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.
 local function answer(operation, at, last)
 	local is_status = operation == 'h' or operation == 'b'
+	local is_move = operation == 'w' or operation == 'z'
 	local rule = operations[operation]
-		or (is_status and status_rules or operation == 'w' and arrival_rules or rare_operations)()[operation]
+		or (is_status and status_rules or is_move and arrival_rules or rare_operations)()[operation]
 	local ok, result = pcall(rule, unpack(ARGV, at, last))
 	if ok then
 		return result

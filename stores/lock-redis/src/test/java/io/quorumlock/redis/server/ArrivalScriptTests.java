@@ -2,9 +2,12 @@ package io.quorumlock.redis.server;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.lettuce.core.ScriptOutputType;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.ScriptClock;
 import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -81,6 +84,21 @@ class ArrivalScriptTests extends OnVotingServer {
 			.returns(DEMOTION + GUARD, Answer.VotingStatus::remainingMillis);
 	}
 
+	@Test
+	void primaryThatWasLeftGrantsNothingUntilItsDemotion() {
+		redis.flushall();
+		run(1, new Operation.QueryStatus(1000));
+		this.clock.advance(Duration.ofSeconds(100));
+		tell("z");
+		long left = this.clock.micros();
+		this.clock.advance(Duration.ofMillis(DEMOTION - 1));
+		tell("z");
+		assertThat(run(1, new Operation.Open(new SessionId("ann"), 1000, "ann", "replies-to-ann"),
+				new Operation.Acquire(new SessionId("ann"), 1, "orders", this.clock.micros() + 1_000_000, 1, false)))
+			.last()
+			.isEqualTo("Q " + left);
+	}
+
 	private static void promote() {
 		redis.replicaof("127.0.0.1", FreePorts.next());
 		redis.replicaofNoOne();
@@ -99,17 +117,18 @@ class ArrivalScriptTests extends OnVotingServer {
 	}
 
 	private void arrive(long served, long ended, boolean hasSentinels) {
-		evaluate(served + "000", ended + "000", hasSentinels);
+		tell("w", served + "000", ended + "000", "0", hasSentinels ? "1" : "0");
 	}
 
 	private void arriveThroughSentinel() {
-		evaluate("", "", true);
+		tell("w", "", "", "0", "1");
 	}
 
-	private void evaluate(String served, String ended, boolean hasSentinels) {
+	private void tell(String... operation) {
+		String[] arguments = Stream.concat(Stream.of("1", "3600000000", "60000000", "run-1", "1"), Stream.of(operation))
+			.toArray(String[]::new);
 		List<Object> answers = redis.eval(ScriptClock.SOURCE, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
-				this.clock.stamp(new String[] { "1", "3600000000", "60000000", "run-1", "1", "w", served, ended, "0",
-						hasSentinels ? "1" : "0" }));
+				this.clock.stamp(arguments));
 		assertThat(answers).containsExactly("O");
 	}
 
