@@ -7,6 +7,7 @@ import java.util.List;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
+import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.Operation;
@@ -58,6 +59,17 @@ class PostgresSealTests extends TimedPostgres {
 		assertThat(roll.status().remainingMillis()).isEqualTo(GUARD);
 		assertThat(roll.unsealedMillis()).isEqualTo(StatusRules.UNSEALED_MILLIS);
 		assertThat(incarnation().seal()).isEqualTo(Seal.NONE);
+	}
+
+	@Test
+	void quarantineAfterABrokenSealCountsFromTheCommit() throws SQLException {
+		seal(Seal.SEALED);
+		database.advance(Duration.ofSeconds(1));
+		SqlLeaseTables off = connect("off", false);
+		StoredState read = off.read(null, null);
+		database.advance(Duration.ofSeconds(4));
+		new LeaseStore(off, RULES).requireIncarnation(read);
+		assertThat(beat(this.tables, "ann").status().remainingMillis()).isEqualTo(GUARD);
 	}
 
 	@Test

@@ -26,7 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <p>
  * The statements of version 0.4 are left out, because this module no longer has them.
  * That version seals and lifts in a single step here, and takes locks like an instance
- * whose roll call is switched off.
+ * whose roll call is switched off. For the same reason, all older versions lengthen the
+ * quarantine here by the time that they took to break a seal. The real ones do not, and
+ * the page on the guarantees names that condition.
  */
 @OpenEnded
 class DatabaseRollCallSimulationTests {
@@ -45,6 +47,11 @@ class DatabaseRollCallSimulationTests {
 		if (HISTORIES >= SAMPLE) {
 			assertThat(simulation.lifts()).as("lifts").isPositive();
 		}
+	}
+
+	@Test
+	void quarantineOutlastsTheListsAfterASealWasBrokenSlowly() {
+		assertThat(Simulation.run(new OnDatabases(null), 1_798_444_990_789L, 1).failures()).isEmpty();
 	}
 
 	/**

@@ -274,7 +274,7 @@ public class LeaseStore {
 	 * Begins a new incarnation if the tables may have forgotten grants.
 	 * @return whether the rules may decide on this state; if not, it has to be read again
 	 */
-	final boolean requireIncarnation(StoredState state) throws SQLException {
+	public final boolean requireIncarnation(StoredState state) throws SQLException {
 		if (remembersAll(state)) {
 			return true;
 		}
@@ -283,12 +283,27 @@ public class LeaseStore {
 			.requireNonNullElse(this.rules.forgotten(state.mark(), state.genuineMark()), QuarantineCause.RESTARTED);
 		if (isShutOut(former)) {
 			// The quarantine must outlast all rolls, so it counts from now
-			begin(former, cause, state.nowMicros());
+			if (begin(former, cause, state.nowMicros())) {
+				coverDelay(state.nowMicros());
+			}
 		}
 		else if (cause != QuarantineCause.EMPTIED || former == null || !this.tables.adopt(former)) {
 			begin(state, cause);
 		}
 		return false;
+	}
+
+	/**
+	 * Lengthens a quarantine by the time that it took to break the seal. Nothing was
+	 * lost, so other instances could renew their sessions and rolls until the commit.
+	 */
+	private void coverDelay(long startedAt) throws SQLException {
+		StoredState state = this.tables.read(null, null);
+		Incarnation begun = state.incarnation();
+		if (begun != null && begun.startedAt() == startedAt && begun.longestLeaseMillis() > 0) {
+			long delayMillis = (state.nowMicros() - startedAt + 999) / 1000;
+			run(List.of(new Operation.QueryStatus(begun.longestLeaseMillis() + delayMillis)), 0);
+		}
 	}
 
 	/** Returns whether this connection has to take the seal for a loss. */
@@ -346,7 +361,8 @@ public class LeaseStore {
 		}
 	}
 
-	private void begin(@Nullable Incarnation former, QuarantineCause cause, long since) throws SQLException {
+	/** Returns whether this connection has begun the incarnation, and not another one. */
+	private boolean begin(@Nullable Incarnation former, QuarantineCause cause, long since) throws SQLException {
 		Long stored = this.tables.longestLeaseMillis();
 		long longest = (stored != null) ? stored : NEVER_USED;
 		if (stored == null) {
@@ -360,9 +376,11 @@ public class LeaseStore {
 		NodeNotes notes = this.rules.statusRules()
 			.firstNotes(status.notes(), former != null, this.tables.status().callsRoll(),
 					status.state().nowMicros() / 1000);
-		if (this.tables.begin(former, (former != null) ? next.above(former) : next, longest, notes)) {
+		boolean hasBegun = this.tables.begin(former, (former != null) ? next.above(former) : next, longest, notes);
+		if (hasBegun) {
 			this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN)));
 		}
+		return hasBegun;
 	}
 
 	/** Removes the sessions that have expired, so that no renewal brings them back. */
