@@ -100,10 +100,12 @@ final class ItemQueue implements JobWatch.Rounds {
 		ItemRound round = this.latest;
 		if (round == null || !round.entry().isSameRun(entry)) {
 			SavedRun.Last last = view.last();
+			// A round that has succeeded is opened again only if the store has lost it
 			boolean isRepeat = view.history()
 				.runs()
 				.stream()
-				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry));
+				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry)
+						&& run.outcome() != HistoryEntry.Outcome.SUCCEEDED);
 			ItemRound former = round;
 			round = new ItemRound(entry, isRepeat,
 					this.host.time().nanos() - ((last != null) ? last.age().toNanos() : 0));

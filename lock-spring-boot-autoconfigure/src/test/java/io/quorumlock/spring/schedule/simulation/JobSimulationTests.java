@@ -53,6 +53,7 @@ class JobSimulationTests {
 			1798441160008, an item goes on to its next step during a pause
 			1798441160250, a later round ends while the method of an earlier one is slow
 			1798441160267, two instances in a row are cut off while they open a round
+			1798444866202, a round that the store has lost is opened again and overtaken
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
