@@ -9,7 +9,8 @@ import io.quorumlock.spring.service.Plan.Step;
  * as an accepted price of the roll call.
  *
  * @param outage the price of a loss of data that no roll call can shorten: under a lone
- * instance, before all instances have taken a new roll, or beside an older version
+ * instance, before all instances have taken a new roll, or beside an older version. Each
+ * such loss begins the quarantine again
  * @param newcomer the price of a start beside an older version, or after all of two or
  * more instances were killed or paused
  * @param takeover the wait for a lease to expire, because the instance that a fault hits
@@ -25,11 +26,17 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 	/** Without announcements, a new roll reaches all instances within this time. */
 	private static final long SETTLING_MILLIS = 10_000;
 
+	/** After a loss, the roll call and the taking of a new roll end within this time. */
+	private static final long ROLL_CALL_MILLIS = 4000;
+
+	/** A quarantine after a failover by Sentinel also waits for the demotion. */
+	private static final long DEMOTION_MILLIS = 15_000;
+
 	/** An instance holds at most two common locks, the common role and its own role. */
 	private static final int LEASES_PER_INSTANCE = 4;
 
 	static Allowance of(Plan plan, boolean isMixed) {
-		boolean hasOutage = false;
+		Outages outages = new Outages();
 		boolean hasNewcomer = false;
 		int running = 0;
 		int hits = 0;
@@ -53,20 +60,67 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 					hits++;
 					settledIn = ROLL_TIME.toMillis();
 				}
-				case WAIT -> settledIn -= step.number();
+				case WAIT -> {
+					settledIn -= step.number();
+					outages.pass(step.number());
+				}
 				case MEASURE -> settledIn = 0;
 				default -> {
 					if (step.action().disturbsInstance()) {
 						hits++;
 						settledIn = Math.max(settledIn, SETTLING_MILLIS);
 					}
-					hasOutage |= step.action().mayLoseData() && (isMixed || running < 2 || settledIn > 0);
+					if (step.action().mayLoseData()) {
+						boolean hasSentinel = plan.store() == StoreKind.SENTINEL && step.action() == Action.FAILOVER;
+						outages.lose(isMixed || running < 2 || settledIn > 0,
+								plan.restartGuard().toMillis() + (hasSentinel ? DEMOTION_MILLIS : 0));
+					}
+					else if (step.action() == Action.HEAL) {
+						outages.heal();
+					}
 				}
 			}
 		}
-		return new Allowance(hasOutage ? plan.restartGuard() : Duration.ZERO, hasNewcomer ? ROLL_TIME : Duration.ZERO,
+		return new Allowance(Duration.ofMillis(outages.totalMillis), hasNewcomer ? ROLL_TIME : Duration.ZERO,
 				(hits > 0) ? plan.leaseTime() : Duration.ZERO,
-				LEASES_PER_INSTANCE * (hits + (hasOutage ? running : 0)));
+				LEASES_PER_INSTANCE * (hits + ((outages.totalMillis > 0) ? running : 0)));
+	}
+
+	/** Adds up the quarantines that no roll call can end, in the time of the plan. */
+	private static final class Outages {
+
+		private long totalMillis;
+
+		/** What is left of the latest such quarantine. */
+		private long leftMillis;
+
+		/**
+		 * For how long after the store has come back the instances may have no good roll.
+		 */
+		private long afterLossMillis;
+
+		private long withoutRollMillis;
+
+		void lose(boolean hasNoRoll, long quarantineMillis) {
+			this.afterLossMillis = ROLL_CALL_MILLIS;
+			if (hasNoRoll || this.withoutRollMillis > 0) {
+				this.totalMillis += Math.max(0, quarantineMillis - this.leftMillis);
+				this.leftMillis = Math.max(this.leftMillis, quarantineMillis);
+				this.afterLossMillis += this.leftMillis;
+			}
+			this.withoutRollMillis = this.afterLossMillis;
+		}
+
+		void heal() {
+			this.withoutRollMillis = Math.max(this.withoutRollMillis, this.afterLossMillis);
+			this.afterLossMillis = 0;
+		}
+
+		void pass(long millis) {
+			this.leftMillis = Math.max(0, this.leftMillis - millis);
+			this.withoutRollMillis -= millis;
+		}
+
 	}
 
 }

@@ -86,6 +86,9 @@ class CheckerTests {
 			START 0, MEASURE, FLUSH                               | false | 30 |  0 |  0
 			START 0, MEASURE, START 1, FLUSH                      | false | 30 |  0 |  0
 			START 0, MEASURE, START 1, WAIT 10000, FLUSH          | false |  0 |  0 |  0
+			START 0, START 1, MEASURE, FLUSH, WAIT 3000, FLUSH    | false | 30 |  0 |  0
+			START 0, START 1, MEASURE, FLUSH, WAIT 4000, FLUSH    | false |  0 |  0 |  0
+			START 0, MEASURE, FLUSH, WAIT 5000, FLUSH             | false | 35 |  0 |  0
 			START 0, MEASURE, KILL 0, START 0                     | false |  0 |  0 | 30
 			START 0, START 1, MEASURE, KILL 0, START 0            | false |  0 |  0 | 30
 			START 0, START 1, MEASURE, KILL 0, KILL 1, START 0    | false |  0 | 30 | 30
