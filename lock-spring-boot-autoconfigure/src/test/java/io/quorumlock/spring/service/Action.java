@@ -18,6 +18,9 @@ enum Action {
 	/** Waits for a number of milliseconds. */
 	WAIT,
 
+	/** Waits until the common lock was granted so often since the measurement began. */
+	GRANTS,
+
 	/** Waits until every instance is served, and starts the measurement afresh. */
 	MEASURE,
 

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.service;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -16,7 +17,7 @@ class KnownFaultsTests {
 	@Test
 	void findsTwoHoldersWithoutARestartGuard() throws InterruptedException {
 		Plan plan = Plan.of(StoreKind.REDIS, "START 0, MEASURE, START 1, MEASURE, CUT_OFF 0, FLUSH, WAIT 12000")
-			.withoutRestartGuard();
+			.withRestartGuard(Duration.ZERO);
 		assertThat(Run.sideBySide("no-guard", plan, Run.PRESENT).get(0).violations())
 			.anyMatch((violation) -> violation.startsWith(Safety.TWO_HOLDERS));
 	}

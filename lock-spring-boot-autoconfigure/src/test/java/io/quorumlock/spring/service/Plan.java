@@ -95,15 +95,15 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 		return steps.stream().filter((step) -> step.action() == Action.WAIT).mapToLong(Step::number).sum();
 	}
 
-	Plan withoutRestartGuard() {
-		return new Plan(this.store, this.leaseTime, Duration.ZERO, this.steps);
+	Plan withRestartGuard(Duration guard) {
+		return new Plan(this.store, this.leaseTime, guard, this.steps);
 	}
 
 	/**
 	 * One step.
 	 *
 	 * @param action what it does
-	 * @param number the seat, the server or the milliseconds
+	 * @param number the seat, the server, the milliseconds or the grants
 	 */
 	record Step(Action action, int number) {
 

@@ -173,6 +173,10 @@ final class Run {
 				this.seats.remove(number);
 			}
 			case WAIT -> Thread.sleep(number);
+			case GRANTS -> Await.sparinglyUntil("the common lock was granted " + number + " times, see " + this.folder,
+					() -> this.events.stream()
+						.filter((event) -> event.is(Event.Kind.GRANTED, Event.HOT) && event.time() > this.measuredFrom)
+						.count() >= number);
 			case MEASURE -> {
 				awaitService();
 				this.measuredFrom = System.nanoTime();
