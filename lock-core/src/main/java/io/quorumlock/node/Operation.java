@@ -55,6 +55,13 @@ public sealed interface Operation {
 	record Beat(QueryStatus status, String id, Intent intent, long givenUp, Report report,
 			long unsealedMillis) implements Operation {
 
+		/** Leaves out the id, with which anybody could report for the instance. */
+		@Override
+		public String toString() {
+			return "Beat[status=%s, intent=%s, givenUp=%d, report=%s, unsealedMillis=%d]".formatted(this.status,
+					this.intent, this.givenUp, this.report, this.unsealedMillis);
+		}
+
 	}
 
 	/** Whether the instance that sends a {@link Beat} is shutting down. */
