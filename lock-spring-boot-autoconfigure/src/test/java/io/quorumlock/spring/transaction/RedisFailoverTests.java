@@ -154,9 +154,11 @@ class RedisFailoverTests {
 		Thread thread = new Thread(() -> {
 			while (!this.ended.get()) {
 				try {
-					locks.execute(LeaseRequest.of("account", "" + account), (lease) -> hold(lease, account,
-							() -> transactions.execute((status) -> deposit(jdbc, account))));
-					this.deposits.incrementAndGet();
+					locks.execute(LeaseRequest.of("account", "" + account), (lease) -> hold(lease, account, () -> {
+						transactions.execute((status) -> deposit(jdbc, account));
+						// The call may still fail, if the lease is lost after the commit
+						this.deposits.incrementAndGet();
+					}));
 				}
 				catch (LockException | DataAccessException | TransactionException | InterruptedException ex) {
 					// The other instance has the lock now, or nobody
