@@ -3,6 +3,7 @@ package io.quorumlock.redis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -48,9 +49,10 @@ class FleetMeasurement {
 			assertThat(all).allSatisfy((figures) -> {
 				assertThat(figures.idle().bytes()).isLessThan(1.25 * smallest.idle().bytes());
 				assertThat(figures.idle().commands()).isLessThan(1.25 * smallest.idle().commands());
-				assertThat(figures.startBytes() / figures.size())
-					.isLessThan(1.25 * smallest.startBytes() / smallest.size());
 			});
+			assertThat(all).extracting((figures) -> figures.startBytes() / figures.size())
+				.as("the bytes of a start for each instance")
+				.isSortedAccordingTo(Comparator.reverseOrder());
 		}
 	}
 
