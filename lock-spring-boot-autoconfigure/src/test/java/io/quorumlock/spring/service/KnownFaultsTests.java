@@ -9,6 +9,7 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Shows that the histories find faults that are known to be there. */
 @RealTime
@@ -24,16 +25,20 @@ class KnownFaultsTests {
 
 	@Test
 	void findsThatVersion04StarvesInstancesAfterALift() throws InterruptedException {
-		assertThat(worseIn04("known-starvation", FixedPlans.ONE_OF_THREE_RESTARTS)).contains(Figure.EVENNESS);
+		Plan plan = FixedPlans.ONE_OF_THREE_RESTARTS;
+		assertThat(worse(plan, Run.sideBySide("known-starvation", plan, "0.4", "0.3"))).contains(Figure.EVENNESS);
 	}
 
 	@Test
 	void findsThatVersion04HoldsBackAnInstanceAfterAKill() throws InterruptedException {
-		assertThat(worseIn04("known-newcomer", FixedPlans.LONE_INSTANCE_IS_KILLED)).contains(Figure.WARM_UP);
+		Plan plan = FixedPlans.LONE_INSTANCE_IS_KILLED;
+		List<Run.Outcome> outcomes = Run.sideBySide("known-newcomer", plan, "0.4", "0.3");
+		// Version 0.4 holds an instance back only in the 30 seconds after the kill
+		assumeTrue(outcomes.get(1).service().withoutLock().toSeconds() < 12, "The instance took too long to start");
+		assertThat(worse(plan, outcomes)).contains(Figure.WARM_UP);
 	}
 
-	private static Set<Figure> worseIn04(String title, Plan plan) throws InterruptedException {
-		List<Run.Outcome> outcomes = Run.sideBySide(title, plan, "0.4", "0.3");
+	private static Set<Figure> worse(Plan plan, List<Run.Outcome> outcomes) {
 		return Comparison.worse(outcomes.get(0).service(), outcomes.get(1).service(), Allowance.of(plan, false));
 	}
 
