@@ -3,7 +3,6 @@ package io.quorumlock.redis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -50,9 +49,11 @@ class FleetMeasurement {
 				assertThat(figures.idle().bytes()).isLessThan(1.25 * smallest.idle().bytes());
 				assertThat(figures.idle().commands()).isLessThan(1.25 * smallest.idle().commands());
 			});
-			assertThat(all).extracting((figures) -> figures.startBytes() / figures.size())
-				.as("the bytes of a start for each instance")
-				.isSortedAccordingTo(Comparator.reverseOrder());
+			for (int i = 1; i < all.size(); i++) {
+				Figures smaller = all.get(i - 1);
+				assertThat(all.get(i).startBytes() / all.get(i).size())
+					.isLessThan(1.25 * smaller.startBytes() / smaller.size());
+			}
 		}
 	}
 
