@@ -17,8 +17,8 @@ import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
-import io.quorumlock.spring.autoconfigure.jdbc.pool.LockConnections;
 import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.datasource.LockConnections;
 import org.jspecify.annotations.Nullable;
 
 /**

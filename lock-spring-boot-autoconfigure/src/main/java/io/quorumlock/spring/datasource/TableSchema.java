@@ -1,4 +1,4 @@
-package io.quorumlock.spring.autoconfigure.jdbc.pool;
+package io.quorumlock.spring.datasource;
 
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,6 +3,6 @@
  * depending on any of them. Internal: may change in any version.
  */
 @NullMarked
-package io.quorumlock.spring.autoconfigure.jdbc.pool;
+package io.quorumlock.spring.datasource;
 
 import org.jspecify.annotations.NullMarked;
