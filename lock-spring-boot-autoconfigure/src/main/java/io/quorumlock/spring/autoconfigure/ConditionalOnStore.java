@@ -5,8 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Conditional;

@@ -3,13 +3,13 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.Comparator;
 
 import io.quorumlock.quorum.LockPolicy;
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.method.DeclaredNames;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -7,8 +7,8 @@ import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.rollcall.RollCall;
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.time.TimeSource;
 

@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.node.SupportedStores;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

@@ -3,8 +3,8 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.List;
 import java.util.Objects;
 
-import io.quorumlock.spring.autoconfigure.node.StoreType;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;

@@ -3,7 +3,7 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.List;
 
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.autoconfigure.node.LockUsage;
+import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.schedule.JobDefinition;

@@ -1,10 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
-import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.node.Store;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 

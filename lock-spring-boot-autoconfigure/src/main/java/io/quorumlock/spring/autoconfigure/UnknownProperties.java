@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.quorumlock.spring.autoconfigure.node.StoreType;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

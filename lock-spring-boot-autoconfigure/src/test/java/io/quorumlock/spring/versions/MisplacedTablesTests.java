@@ -11,7 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.datasource.Pool;
 import io.quorumlock.spring.datasource.Wrapper;

@@ -19,7 +19,7 @@ import io.quorumlock.NodeHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
-import io.quorumlock.spring.autoconfigure.node.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.schedule.HistoryEntry;
 import io.quorumlock.spring.schedule.JobCoordinator;
 import io.quorumlock.spring.schedule.JobStatus;

@@ -5,9 +5,9 @@ import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.test.TestLocks;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

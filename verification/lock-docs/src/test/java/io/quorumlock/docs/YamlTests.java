@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import io.quorumlock.docs.Page.Block;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

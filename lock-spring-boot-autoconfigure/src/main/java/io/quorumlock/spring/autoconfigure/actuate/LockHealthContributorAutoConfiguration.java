@@ -4,7 +4,7 @@ import java.util.Optional;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.health.HealthIndicatorFactoryBean;
 import io.quorumlock.spring.health.LockHealthIndicator;
 

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
-import io.quorumlock.spring.autoconfigure.node.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 

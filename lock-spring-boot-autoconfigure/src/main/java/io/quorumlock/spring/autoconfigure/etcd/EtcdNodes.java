@@ -14,12 +14,12 @@ import javax.net.ssl.SSLContext;
 
 import io.quorumlock.etcd.EtcdRecords;
 import io.quorumlock.etcd.EtcdSettings;
-import io.quorumlock.spring.autoconfigure.node.Store;
-import io.quorumlock.spring.autoconfigure.node.StoreChoice;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;
+import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundles;

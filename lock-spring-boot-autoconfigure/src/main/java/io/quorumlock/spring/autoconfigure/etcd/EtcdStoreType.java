@@ -3,8 +3,8 @@ package io.quorumlock.spring.autoconfigure.etcd;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
 
 /** etcd as a type of store. All its entries are members of one cluster, with one vote. */

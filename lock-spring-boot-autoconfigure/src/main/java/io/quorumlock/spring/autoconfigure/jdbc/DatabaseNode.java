@@ -7,7 +7,7 @@ import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
-import io.quorumlock.spring.autoconfigure.node.Store;
+import io.quorumlock.spring.autoconfigure.store.Store;
 
 /**
  * The application's database as a node, which keeps the locks either alone or in a quorum

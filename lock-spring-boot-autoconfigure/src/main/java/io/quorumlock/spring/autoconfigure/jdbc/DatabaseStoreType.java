@@ -3,8 +3,8 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 

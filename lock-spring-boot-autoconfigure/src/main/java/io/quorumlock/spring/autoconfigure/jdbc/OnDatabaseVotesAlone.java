@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import java.util.List;
 
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;

@@ -17,7 +17,7 @@ import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.spring.datasource.LockConnections;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

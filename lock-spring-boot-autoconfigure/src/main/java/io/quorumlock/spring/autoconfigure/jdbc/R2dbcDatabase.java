@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import org.jspecify.annotations.Nullable;

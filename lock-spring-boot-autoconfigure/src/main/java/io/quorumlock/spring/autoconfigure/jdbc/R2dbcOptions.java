@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-import io.quorumlock.spring.autoconfigure.node.SupportedStores;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import java.util.Map;
 
 import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
-import io.quorumlock.spring.autoconfigure.node.StoreChoice;
-import io.quorumlock.spring.autoconfigure.node.StoreContext;
-import io.quorumlock.spring.autoconfigure.node.SupportedStores;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreContext;
+import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import org.jspecify.annotations.Nullable;
 
 /**

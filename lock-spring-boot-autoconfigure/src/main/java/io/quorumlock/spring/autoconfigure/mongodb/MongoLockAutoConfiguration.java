@@ -2,10 +2,10 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 
 import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.Store;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

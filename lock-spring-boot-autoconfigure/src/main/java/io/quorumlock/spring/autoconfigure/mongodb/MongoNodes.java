@@ -9,12 +9,12 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import io.quorumlock.mongodb.MongoRecords;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.spring.autoconfigure.node.Store;
-import io.quorumlock.spring.autoconfigure.node.StoreChoice;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;
+import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.node.LockUsage;
-import io.quorumlock.spring.autoconfigure.node.StoreType;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -9,9 +9,9 @@ import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.records.RecordInstances;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 

@@ -11,10 +11,10 @@ import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.records.RecordLeaseNode;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.spring.autoconfigure.node.Store;
-import io.quorumlock.spring.autoconfigure.node.StoreChoice;
-import io.quorumlock.spring.autoconfigure.node.StoreContext;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreContext;
 
 /** Connects to stores that implement {@link RecordStore}. Each of them is one node. */
 public final class RecordNodes implements Store {

@@ -11,7 +11,7 @@ import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.data.redis.connection.RedisConnection;

@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import io.quorumlock.redis.RedisNodes;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.node.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.OtherStore;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.util.ClassUtils;
 

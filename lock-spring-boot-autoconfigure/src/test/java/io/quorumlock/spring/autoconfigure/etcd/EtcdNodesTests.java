@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.node.StoreTypes;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.Test;

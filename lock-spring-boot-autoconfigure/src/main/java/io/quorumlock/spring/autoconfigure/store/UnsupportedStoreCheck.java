@@ -1,4 +1,4 @@
-package io.quorumlock.spring.autoconfigure.node;
+package io.quorumlock.spring.autoconfigure.store;
 
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;

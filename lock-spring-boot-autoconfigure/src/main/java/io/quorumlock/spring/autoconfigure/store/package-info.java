@@ -4,6 +4,6 @@
  * in any version.
  */
 @NullMarked
-package io.quorumlock.spring.autoconfigure.node;
+package io.quorumlock.spring.autoconfigure.store;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.autoconfigure.node;
+package io.quorumlock.spring.autoconfigure.store;
 
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
