@@ -31,7 +31,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		hints.resources().registerPattern("io/quorumlock/redis/server/*.lua");
 		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
-		hints.resources().registerPattern("io/quorumlock/spring/console/*.*");
+		hints.resources().registerPattern("io/quorumlock/spring/actuate/console/*.*");
 		hints.reflection().registerType(KEY_ROOT, MemberCategory.INVOKE_PUBLIC_METHODS);
 		for (MovedType moved : MovedType.values()) {
 			moved.find(classLoader)

@@ -5,9 +5,9 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.actuate.LeadershipEndpointWebExtension;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
-import io.quorumlock.spring.console.ConsoleLinks;
-import io.quorumlock.spring.console.LockConsoleEndpoint;
-import io.quorumlock.spring.console.LockHistory;
+import io.quorumlock.spring.actuate.console.ConsoleLinks;
+import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
+import io.quorumlock.spring.actuate.console.LockHistory;
 import io.quorumlock.spring.schedule.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 

@@ -3,10 +3,10 @@ package io.quorumlock.spring.autoconfigure.actuate;
 import java.util.Optional;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.spring.actuate.health.HealthIndicatorFactoryBean;
+import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
-import io.quorumlock.spring.health.HealthIndicatorFactoryBean;
-import io.quorumlock.spring.health.LockHealthIndicator;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.health;
+package io.quorumlock.spring.actuate.health;
 
 import java.time.Duration;
 import java.time.Instant;

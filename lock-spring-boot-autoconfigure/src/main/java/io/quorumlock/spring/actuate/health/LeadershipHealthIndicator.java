@@ -1,4 +1,4 @@
-package io.quorumlock.spring.health;
+package io.quorumlock.spring.actuate.health;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.RoleStatus;
-import io.quorumlock.spring.health.HealthReport.Status;
+import io.quorumlock.spring.actuate.health.HealthReport.Status;
 
 /**
  * The check behind the {@code leadership} health indicator. It reports {@code DOWN} if

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.console;
+package io.quorumlock.spring.actuate.console;
 
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletionStage;

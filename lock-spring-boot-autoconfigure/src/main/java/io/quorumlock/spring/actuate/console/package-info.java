@@ -3,6 +3,6 @@
  * how jobs are doing and which leases were lost. Internal: may change in any version.
  */
 @NullMarked
-package io.quorumlock.spring.console;
+package io.quorumlock.spring.actuate.console;
 
 import org.jspecify.annotations.NullMarked;

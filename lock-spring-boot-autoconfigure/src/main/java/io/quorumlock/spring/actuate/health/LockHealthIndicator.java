@@ -1,4 +1,4 @@
-package io.quorumlock.spring.health;
+package io.quorumlock.spring.actuate.health;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
-import io.quorumlock.spring.health.HealthReport.Status;
+import io.quorumlock.spring.actuate.health.HealthReport.Status;
 import org.jspecify.annotations.Nullable;
 
 /**

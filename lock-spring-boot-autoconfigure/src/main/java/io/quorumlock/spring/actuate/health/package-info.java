@@ -3,6 +3,6 @@
  * version.
  */
 @NullMarked
-package io.quorumlock.spring.health;
+package io.quorumlock.spring.actuate.health;
 
 import org.jspecify.annotations.NullMarked;

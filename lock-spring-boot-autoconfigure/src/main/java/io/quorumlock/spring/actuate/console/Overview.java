@@ -1,4 +1,4 @@
-package io.quorumlock.spring.console;
+package io.quorumlock.spring.actuate.console;
 
 import java.time.Instant;
 import java.util.List;
