@@ -7,7 +7,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
-import io.quorumlock.spring.scheduler.SchedulerDecorator;
+import io.quorumlock.spring.schedule.tap.SchedulerDecorator;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;

@@ -18,8 +18,8 @@ import io.quorumlock.spring.schedule.JobCoordinator;
 import io.quorumlock.spring.schedule.JobDefinitionReader;
 import io.quorumlock.spring.schedule.JobHost;
 import io.quorumlock.spring.schedule.JobStore;
-import io.quorumlock.spring.scheduler.SchedulerTap;
-import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.tap.SchedulerTap;
+import io.quorumlock.spring.schedule.tap.TaskOwners;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.schedule.JobDefinition;
-import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.tap.TaskOwners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -18,7 +18,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.lock.key.KeyText;
-import io.quorumlock.spring.scheduler.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;

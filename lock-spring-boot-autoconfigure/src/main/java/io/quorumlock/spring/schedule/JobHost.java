@@ -8,9 +8,9 @@ import java.util.function.Function;
 
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.scheduler.SchedulerTap;
-import io.quorumlock.spring.scheduler.TaskOwner;
-import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.schedule.tap.SchedulerTap;
+import io.quorumlock.spring.schedule.tap.TaskOwner;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.time.TimeSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

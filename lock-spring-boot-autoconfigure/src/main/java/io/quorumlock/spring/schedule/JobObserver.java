@@ -13,7 +13,7 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
 import org.jspecify.annotations.Nullable;
 
 /**

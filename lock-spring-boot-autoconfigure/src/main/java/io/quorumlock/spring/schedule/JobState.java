@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.schedule.tap.CallReason;
 import org.jspecify.annotations.Nullable;
 
 /**

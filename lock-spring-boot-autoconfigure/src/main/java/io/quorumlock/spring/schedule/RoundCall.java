@@ -21,9 +21,9 @@ import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.scheduler.CallReason;
-import io.quorumlock.spring.scheduler.TaskCall;
-import io.quorumlock.spring.scheduler.TaskSlot;
+import io.quorumlock.spring.schedule.tap.CallReason;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskDecorator;

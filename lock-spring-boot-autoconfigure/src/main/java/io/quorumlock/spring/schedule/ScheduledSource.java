@@ -12,8 +12,8 @@ import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
-import io.quorumlock.spring.scheduler.TaskCall;
-import io.quorumlock.spring.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskOwners;
 import org.jspecify.annotations.Nullable;
 
 /**

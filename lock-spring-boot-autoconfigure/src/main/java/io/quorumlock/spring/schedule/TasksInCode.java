@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.scheduler.TaskCall;
-import io.quorumlock.spring.scheduler.TaskSlot;
-import io.quorumlock.spring.scheduler.TaskTiming;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskTiming;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

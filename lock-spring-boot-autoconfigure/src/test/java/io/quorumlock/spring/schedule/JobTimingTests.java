@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.scheduler.CallReason;
+import io.quorumlock.spring.schedule.tap.CallReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

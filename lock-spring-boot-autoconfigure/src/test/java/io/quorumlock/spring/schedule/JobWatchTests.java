@@ -22,7 +22,7 @@ import io.quorumlock.quorum.LockMonitor;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.scheduler.SchedulerTap;
+import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.junit.jupiter.api.BeforeEach;

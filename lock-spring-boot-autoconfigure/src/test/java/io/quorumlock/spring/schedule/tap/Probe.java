@@ -1,4 +1,4 @@
-package io.quorumlock.spring.scheduler;
+package io.quorumlock.spring.schedule.tap;
 
 import java.time.Instant;
 import java.util.List;

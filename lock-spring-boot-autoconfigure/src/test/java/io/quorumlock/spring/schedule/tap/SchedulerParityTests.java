@@ -1,4 +1,4 @@
-package io.quorumlock.spring.scheduler;
+package io.quorumlock.spring.schedule.tap;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.scheduler.Probe.Surroundings;
+import io.quorumlock.spring.schedule.tap.Probe.Surroundings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

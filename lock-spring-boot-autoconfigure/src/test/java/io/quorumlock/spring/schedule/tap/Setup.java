@@ -1,9 +1,9 @@
-package io.quorumlock.spring.scheduler;
+package io.quorumlock.spring.schedule.tap;
 
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-import io.quorumlock.spring.scheduler.Probe.Surroundings;
+import io.quorumlock.spring.schedule.tap.Probe.Surroundings;
 
 import org.springframework.boot.task.SimpleAsyncTaskSchedulerCustomizer;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.scheduler;
+package io.quorumlock.spring.schedule.tap;
 
 /** Why the scheduler calls a task. */
 public enum CallReason {
