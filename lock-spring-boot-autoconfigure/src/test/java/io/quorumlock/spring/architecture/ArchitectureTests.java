@@ -45,8 +45,7 @@ class ArchitectureTests {
 
 	private static final String AUTOCONFIGURE = "io.quorumlock.spring.autoconfigure";
 
-	private static final JavaClasses CLASSES = new ClassFileImporter()
-		.withImportOption(new ImportOption.DoNotIncludeTests())
+	static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 		.withImportOption(new ImportOption.DoNotIncludeJars())
 		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.spring");
 
