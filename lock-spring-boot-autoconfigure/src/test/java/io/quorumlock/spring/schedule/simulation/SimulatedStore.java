@@ -51,7 +51,7 @@ final class SimulatedStore {
 
 	/** Tells an observer about each operation, at the moment when it is sent. */
 	void observe(BiConsumer<String, Operation> observer) {
-		this.observer = observer;
+		this.observer = this.observer.andThen(observer);
 	}
 
 	/** Ends all connections, and refuses new ones for a while. */
