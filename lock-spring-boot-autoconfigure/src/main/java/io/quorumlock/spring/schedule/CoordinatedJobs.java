@@ -19,6 +19,7 @@ import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.lock.key.KeyText;
 import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,7 +113,7 @@ public final class CoordinatedJobs implements Jobs {
 				.findFirst())
 			.map((frame) -> frame.getClassName() + "." + frame.getMethodName() + "@" + frame.getByteCodeIndex())
 			.orElse("");
-		return JobKeys.digest(site).substring(0, SITE_LENGTH);
+		return ShortDigest.of(site).substring(0, SITE_LENGTH);
 	}
 
 	private void runLocked(LockManager locks, LockName item, Runnable action) {
@@ -149,7 +150,7 @@ public final class CoordinatedJobs implements Jobs {
 		Assert.state(this.coordinator.host().store().canBeQueried(),
 				"Job " + job.job().name() + " cannot be paused or resumed, because the application has replaced the "
 						+ "LockManager of the starter. Remove your own LockManager bean to use pauses");
-		JobStore.await(job.job().pauses().save(pause));
+		Futures.await(job.job().pauses().save(pause));
 		job.lookSoon();
 	}
 

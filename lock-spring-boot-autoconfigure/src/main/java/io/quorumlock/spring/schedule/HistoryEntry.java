@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.quorumlock.node.Words;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -82,7 +83,7 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 
 	/** Describes an exception and its root cause in one line. */
 	static String describe(Throwable failure) {
-		Throwable thrown = JobStore.cause(failure);
+		Throwable thrown = Futures.cause(failure);
 		Throwable root = thrown;
 		Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 		for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {

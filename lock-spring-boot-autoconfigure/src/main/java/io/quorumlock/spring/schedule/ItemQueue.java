@@ -124,7 +124,7 @@ final class ItemQueue implements JobWatch.Rounds {
 	private boolean follows(ItemRound round, ItemRound other) {
 		return round.dueAt().isAfter(other.dueAt())
 				|| (round.dueAt().equals(other.dueAt()) && round.entry().startedAt().isAfter(other.entry().startedAt()))
-				|| other.dueAt().isAfter(this.host.time().now().plus(Schedule.LARGEST_SKEW));
+				|| other.dueAt().isAfter(this.host.time().now().plus(SavedRun.LARGEST_SKEW));
 	}
 
 	void endCall(ItemRound round, @Nullable Throwable failure) {
@@ -220,7 +220,7 @@ final class ItemQueue implements JobWatch.Rounds {
 			beginsReporting = !missing.isEmpty() && !this.reporting;
 			this.reporting |= beginsReporting;
 		}
-		missing.forEach((lane) -> this.host.time().start(JobCoordinator.THREADS, () -> work(lane)));
+		missing.forEach((lane) -> this.host.time().start(JobHost.THREADS, () -> work(lane)));
 		if (beginsReporting) {
 			this.host.time().schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
 		}
@@ -391,7 +391,7 @@ final class ItemQueue implements JobWatch.Rounds {
 		}
 	}
 
-	private synchronized ItemRound.Report reportOf(ItemRound round) {
+	private synchronized RoundReport reportOf(ItemRound round) {
 		return round.report();
 	}
 

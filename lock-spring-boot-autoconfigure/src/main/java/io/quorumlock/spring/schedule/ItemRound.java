@@ -1,6 +1,5 @@
 package io.quorumlock.spring.schedule;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -185,9 +184,9 @@ final class ItemRound {
 	 * Returns the present state as a report, and resets the counts of the items that have
 	 * run here since the last report.
 	 */
-	Report report() {
+	RoundReport report() {
 		int total = this.items.size() + this.refused;
-		Report report = new Report(this.entry, this.listed && !isActive(), this.worked, this.methodError,
+		RoundReport report = new RoundReport(this.entry, this.listed && !isActive(), this.worked, this.methodError,
 				List.copyOf(this.failures), new RoundProgress.Counts(total, total - this.open - this.failed,
 						this.failed, this.newlyDone, this.newlyFailed));
 		this.newlyDone = 0;
@@ -205,61 +204,6 @@ final class ItemRound {
 		private boolean hasFailed;
 
 		private boolean isCounted;
-
-	}
-
-	/**
-	 * What one instance knows about a round, to be merged into the stored history and
-	 * progress.
-	 *
-	 * @param isComplete whether the method has returned and all its items have a result
-	 * @param hasWorked whether an item has run on this instance
-	 */
-	record Report(HistoryEntry entry, boolean isComplete, boolean hasWorked, @Nullable String methodError,
-			List<ItemProgress.Failure> failures, RoundProgress.Counts counts) {
-
-		/**
-		 * Merges this report into a history. The failure of an item always stays in the
-		 * history. A failure of the method only stays until another call has completed
-		 * the round.
-		 */
-		RunHistory addTo(RunHistory history, Instant now) {
-			RunHistory changed = history.including(this.entry)
-				.change(this.entry::isSameRun, (run) -> applyTo(run, now));
-			return !this.isComplete ? changed
-					: changed.change(
-							(run) -> run.outcome() == HistoryEntry.Outcome.RUNNING
-									&& run.startedAt().isBefore(this.entry.startedAt()),
-							(run) -> run.ended(null, HistoryEntry.Outcome.CUT_SHORT, null));
-		}
-
-		private HistoryEntry applyTo(HistoryEntry run, Instant now) {
-			String error = run.itemError();
-			Duration duration = run.duration();
-			if (error == null) {
-				// An item that was overtaken here is no failure if the round has ended,
-				// because another instance has then seen its real result
-				error = this.failures.stream()
-					.filter((failure) -> duration == null
-							|| !failure.error().equals(ItemRunner.Result.OVERTAKEN.error()))
-					.map((failure) -> failure.item() + ": " + failure.error())
-					.findFirst()
-					.orElse(null);
-			}
-			Instant endedAt = (duration != null) ? run.startedAt().plus(duration) : null;
-			if (this.isComplete) {
-				return run.ended((endedAt == null || this.hasWorked) ? now : endedAt,
-						(error == null) ? HistoryEntry.Outcome.SUCCEEDED : HistoryEntry.Outcome.FAILED, error);
-			}
-			boolean hasMethodFailed = run.hasMethodFailed() || (endedAt == null && this.methodError != null);
-			if (hasMethodFailed && error != null) {
-				error = HistoryEntry.METHOD_AND_ITEM_FAILED + error;
-			}
-			else if (hasMethodFailed) {
-				error = run.hasMethodFailed() ? run.error() : HistoryEntry.METHOD_FAILED + this.methodError;
-			}
-			return (error != null) ? run.ended(endedAt, HistoryEntry.Outcome.FAILED, error) : run;
-		}
 
 	}
 

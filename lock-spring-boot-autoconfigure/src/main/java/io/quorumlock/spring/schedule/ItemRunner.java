@@ -22,6 +22,7 @@ import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.node.StoredFormat;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.time.Futures;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -135,7 +136,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 				timer.cancel();
 			}
 			if (decided.getAndSet(true)) {
-				JobStore.await(failureSaved);
+				Futures.await(failureSaved);
 				return new Result(TOO_LONG, new IllegalStateException(lease.lock() + ": " + TOO_LONG), true, true);
 			}
 			if (!lease.isHeld() || (failure != null && this.host.isEnding())) {
@@ -143,11 +144,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			}
 			if (failure != null) {
 				logFailure(this.job, lease.lock().toString(), failure);
-				JobStore.await(save(lease, round, run, startedAt, done, HistoryEntry.describe(failure)));
+				Futures.await(save(lease, round, run, startedAt, done, HistoryEntry.describe(failure)));
 				return new Result(HistoryEntry.describe(failure), failure, true, true);
 			}
 			done.add(step.id());
-			JobStore.await(save(lease, round, run, startedAt, done, null));
+			Futures.await(save(lease, round, run, startedAt, done, null));
 		}
 		return new Result(null, null, true, true);
 	}
@@ -194,13 +195,13 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		Duration retention = RETENTION.plus(this.job.job().pauseAfter(now));
 		return RepeatedSave
 			.start(lease, this.host.time(),
-					() -> JobStore.all(this.job.keys().runs(),
+					() -> Futures.all(this.job.keys().runs(),
 							(key) -> lease.checkpoint(key).saveAsync(text, retention)))
 			.saved();
 	}
 
 	private Optional<Checkpoint.Saved> read(Function<String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		return JobView.latestRun(JobStore.await(JobStore.all(this.job.keys().runs(), reader)));
+		return JobView.latestRun(Futures.await(Futures.all(this.job.keys().runs(), reader)));
 	}
 
 	/**
@@ -219,7 +220,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		if (due.isAfter(round.dueAt())) {
 			// The run of a later round counts for this round too, unless the record only
 			// seems later because a clock was far ahead
-			boolean isClockWrong = due.isAfter(this.host.time().now().plus(Schedule.LARGEST_SKEW))
+			boolean isClockWrong = due.isAfter(this.host.time().now().plus(SavedRun.LARGEST_SKEW))
 					&& saved.get().age().toNanos() > this.host.time().nanos() - round.openedAtNanos();
 			return isClockWrong ? null : resultInLaterRound(last, round, steps);
 		}
@@ -251,7 +252,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			return new Result(last.error(), null, false, true);
 		}
 		boolean goesOn = (later != null) ? !later.hasEnded()
-				: this.host.time().now().isBefore(last.run().endedAt().plus(Schedule.LARGEST_SKEW));
+				: this.host.time().now().isBefore(last.run().endedAt().plus(SavedRun.LARGEST_SKEW));
 		return goesOn ? Result.PENDING : Result.OVERTAKEN;
 	}
 
@@ -291,8 +292,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		/**
 		 * A later round has taken the item, and has not done all of this round's steps.
 		 */
-		static final Result OVERTAKEN = new Result("A later round took the item before this one had finished it", null,
-				false, true);
+		static final Result OVERTAKEN = new Result(RoundReport.OVERTAKEN, null, false, true);
 
 	}
 

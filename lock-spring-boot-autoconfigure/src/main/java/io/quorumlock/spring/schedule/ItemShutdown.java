@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.time.Futures;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -54,7 +55,7 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		}
 		List<ItemJobs.ItemJob> busy = this.jobs.all().stream().filter((job) -> !job.queue().idle().isDone()).toList();
 		// Jobs may share a scheduler with one thread, so each task waits for all of them
-		CompletableFuture<?> ended = JobStore.all(busy, (job) -> job.queue().idle());
+		CompletableFuture<?> ended = Futures.all(busy, (job) -> job.queue().idle());
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		for (ItemJobs.ItemJob job : busy) {
 			TaskSlot slot = job.watch().slot();

@@ -16,6 +16,7 @@ import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.tap.TaskTiming;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +49,6 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class JobCoordinator
 		implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
-
-	/**
-	 * The prefix for the names of the threads that the library starts for jobs, such as
-	 * those that run items.
-	 */
-	public static final String THREADS = "lock-job-";
 
 	private static final Logger logger = LoggerFactory.getLogger(JobCoordinator.class);
 
@@ -218,7 +213,7 @@ public final class JobCoordinator
 	public static boolean isStandingBy() {
 		TaskCall taskCall = TaskCall.current();
 		return LeaseScope.all().isEmpty() && ((taskCall != null && taskCall.reason() != CallReason.TICK)
-				|| Thread.currentThread().getName().startsWith(THREADS));
+				|| Thread.currentThread().getName().startsWith(JobHost.THREADS));
 	}
 
 	/**
@@ -255,7 +250,7 @@ public final class JobCoordinator
 	 * job, its last known status is returned.
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
-		return JobStore.all(this.registry.enabled(), JobWatch::readStatus);
+		return Futures.all(this.registry.enabled(), JobWatch::readStatus);
 	}
 
 	public CompletableFuture<JobStatus> readStatus(String name) {

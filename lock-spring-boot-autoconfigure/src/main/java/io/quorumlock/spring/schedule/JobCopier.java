@@ -12,6 +12,7 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
+import io.quorumlock.spring.time.Futures;
 
 /**
  * Copies the saved state of a job to the places that lack it, without waiting for the
@@ -66,8 +67,8 @@ final class JobCopier {
 		List<String> keys = this.job.keys().control();
 		return this.host.store()
 			.locked(keys,
-					(leases) -> JobStore.all(keys,
-							(key) -> JobStore.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
+					(leases) -> Futures.all(keys,
+							(key) -> Futures.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
 									(text) -> leases.apply(key).checkpoint(text).readAsync())));
 	}
 
@@ -113,7 +114,7 @@ final class JobCopier {
 	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
 			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
 			BooleanSupplier isUnchanged) {
-		return JobStore.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((texts) -> {
+		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((texts) -> {
 			Optional<Checkpoint.Saved> latest = choice.apply(texts);
 			if (latest.isEmpty() || latest.equals(texts.get(0))) {
 				return CompletableFuture.completedFuture(true);

@@ -24,6 +24,12 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class JobHost {
 
+	/**
+	 * The prefix for the names of the threads that the library starts for jobs, such as
+	 * those that run items.
+	 */
+	public static final String THREADS = "lock-job-";
+
 	private static final Logger logger = LoggerFactory.getLogger(JobHost.class);
 
 	private final BeanFactory beans;
@@ -107,7 +113,7 @@ public final class JobHost {
 			catch (Throwable ex) {
 				ReflectionUtils.rethrowRuntimeException(ex);
 			}
-		}, (task) -> time().start(JobCoordinator.THREADS, () -> {
+		}, (task) -> time().start(THREADS, () -> {
 			try {
 				task.run();
 			}

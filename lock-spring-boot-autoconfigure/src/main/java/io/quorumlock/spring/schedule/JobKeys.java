@@ -1,14 +1,11 @@
 package io.quorumlock.spring.schedule;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.DigestUtils;
 
 /**
  * The keys under which the store keeps the state of a job.
@@ -33,8 +30,6 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 
 	private static final Pattern CLASS_AND_METHOD = Pattern.compile("(.*\\.)?[A-Z][^.]*\\.[^.]+");
 
-	private static final int DIGEST_LENGTH = 12;
-
 	/**
 	 * Returns the keys of a job.
 	 * @param lockName the name of the job's lock, or {@code null} if the job has no lock
@@ -54,7 +49,7 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 		// Instances with other profiles may run a different job under the same lock. The
 		// digest makes sure that only jobs with equal schedules share their runs
 		return new JobKeys(lockName, both(prefixed(lockName), job),
-				both(prefixed(lockName + ":" + digest(job.signature())), job));
+				both(prefixed(lockName + ":" + ShortDigest.of(job.signature())), job));
 	}
 
 	private static List<String> both(String key, JobDefinition job) {
@@ -62,13 +57,7 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 	}
 
 	private static String prefixed(String id) {
-		return PREFIX + ((PREFIX.length() + id.length() <= LockName.MAX_NAME_LENGTH) ? id : digest(id));
-	}
-
-	/** Returns a short hexadecimal digest of a text. */
-	static String digest(String text) {
-		String hex = DigestUtils.md5DigestAsHex(text.getBytes(StandardCharsets.UTF_8));
-		return hex.substring(0, DIGEST_LENGTH);
+		return PREFIX + ((PREFIX.length() + id.length() <= LockName.MAX_NAME_LENGTH) ? id : ShortDigest.of(id));
 	}
 
 	/** Returns the control keys that an instance of version 0.3 may use. */

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.quorumlock.Lease;
+import io.quorumlock.spring.time.Futures;
 
 /**
  * Reads and saves the last run and the history of a job. The caller must hold the job's
@@ -19,7 +20,7 @@ record JobLedger(List<String> keys, Function<String, Lease> leases) {
 	}
 
 	CompletableFuture<?> save(SavedRun run) {
-		return JobStore.all(this.keys,
+		return Futures.all(this.keys,
 				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), SavedRun.RETENTION));
 	}
 
@@ -29,7 +30,7 @@ record JobLedger(List<String> keys, Function<String, Lease> leases) {
 	 */
 	CompletableFuture<?> save(RunHistory history) {
 		String text = history.text();
-		return JobStore.all(history.isOfNewerVersion() ? List.<String>of() : this.keys,
+		return Futures.all(history.isOfNewerVersion() ? List.<String>of() : this.keys,
 				(key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)).saveAsync(text, SavedRun.RETENTION));
 	}
 

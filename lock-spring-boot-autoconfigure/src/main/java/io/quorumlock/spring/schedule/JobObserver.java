@@ -14,6 +14,7 @@ import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ record JobObserver(JobStore store) {
 
 	/** Brings a job's pause, runs and progress up to date. */
 	CompletableFuture<?> refresh(JobState job) {
-		return JobStore.attempt(() -> {
+		return Futures.attempt(() -> {
 			long version = job.version();
 			return CompletableFuture.allOf(job.pauses().refresh(),
 					view(job).thenAccept((view) -> job.sawAsObserver(view, version)), progress(job));

@@ -16,6 +16,7 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +132,7 @@ final class JobPauses {
 			.toCompletableFuture()
 			.thenCompose((done) -> {
 				saw(new Stored(command, null, List.of(), false));
-				return JobStore.all(where.former(),
+				return Futures.all(where.former(),
 						(key) -> leases.apply(key)
 							.checkpoint(PAUSE)
 							.saveAsync(command.pause(), Checkpoint.MAX_RETENTION));
@@ -147,7 +148,7 @@ final class JobPauses {
 	private CompletableFuture<Stored> read(
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
 		JobKeys where = this.keys.get();
-		return JobStore.all(where.former(), (key) -> reader.apply(key, PAUSE))
+		return Futures.all(where.former(), (key) -> reader.apply(key, PAUSE))
 			.thenCombine(reader.apply(where.control().get(0), COMMAND),
 					(pauses, command) -> Stored.of(command.orElse(null), pauses, this.store.time().now()));
 	}

@@ -182,7 +182,7 @@ final class JobState {
 	}
 
 	void setClockLead(Duration lead) {
-		this.clockLead = lead.isNegative() ? Duration.ZERO : Collections.min(List.of(lead, Schedule.LARGEST_SKEW));
+		this.clockLead = lead.isNegative() ? Duration.ZERO : Collections.min(List.of(lead, SavedRun.LARGEST_SKEW));
 	}
 
 	@Nullable RoundProgress progress() {

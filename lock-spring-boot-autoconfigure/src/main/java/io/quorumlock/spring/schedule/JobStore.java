@@ -8,8 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +22,7 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * For writes, each key of a job has a second lock, the <em>control lock</em>
  * ({@link LockName#ofJob}). It guards the pause, the schedule and the rounds, and is only
- * held for a moment. No method blocks, except for {@link #await}.
+ * held for a moment. No method blocks.
  *
  * @param engine returns the engine, or {@code null} if the application has replaced the
  * lock manager with its own
@@ -74,7 +73,7 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 		CompletableFuture<T> result = acquired
 			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(key))));
 		return result.handle((value, failure) -> List.copyOf(held.values()))
-			.thenCompose((leases) -> all(leases, Lease::release))
+			.thenCompose((leases) -> Futures.all(leases, Lease::release))
 			.thenCompose((released) -> result);
 	}
 
@@ -137,40 +136,6 @@ public record JobStore(Supplier<@Nullable LockEngine> engine, TimeSource time) {
 
 	CompletableFuture<Boolean> isFree(LockName lock) {
 		return owner(lock).thenApply((owner) -> owner.filter((report) -> report.holder() == null).isPresent());
-	}
-
-	/** Starts a request for each of some values, and collects the answers. */
-	static <K, T> CompletableFuture<List<T>> all(List<K> values, Function<K, ? extends CompletionStage<T>> request) {
-		List<CompletableFuture<T>> answers = values.stream()
-			.map((value) -> request.apply(value).toCompletableFuture())
-			.toList();
-		return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
-	}
-
-	/** Starts a request, and turns an exception that it throws into a failed future. */
-	static CompletableFuture<?> attempt(Supplier<? extends CompletionStage<?>> request) {
-		try {
-			return request.get().toCompletableFuture();
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
-	/** Blocks until an answer is there, and throws its exception unwrapped. */
-	static <T> T await(CompletableFuture<T> answer) {
-		try {
-			return answer.join();
-		}
-		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
-		}
-	}
-
-	static Throwable cause(Throwable failure) {
-		Throwable cause = failure.getCause();
-		return (failure instanceof CompletionException && cause != null) ? cause : failure;
 	}
 
 }

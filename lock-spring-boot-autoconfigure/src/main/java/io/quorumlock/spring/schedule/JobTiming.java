@@ -225,7 +225,7 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 	 */
 	private Instant afterLastRound(Instant due) {
 		SavedRun.Last last = this.view.last();
-		if (!this.hasItems || last == null || last.run().dueAt().isAfter(this.now.plus(Schedule.LARGEST_SKEW))) {
+		if (!this.hasItems || last == null || last.run().dueAt().isAfter(this.now.plus(SavedRun.LARGEST_SKEW))) {
 			return due;
 		}
 		return Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));

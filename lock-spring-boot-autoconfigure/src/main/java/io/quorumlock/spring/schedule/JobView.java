@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,8 @@ record JobView(SavedRun.@Nullable Last last, RunHistory history, OptionalInt new
 	 */
 	static CompletableFuture<JobView> read(List<String> keys,
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		return JobStore.all(keys, (key) -> reader.apply(key, key))
-			.thenCombine(JobStore.all(keys, (key) -> reader.apply(key, RunHistory.key(key))), JobView::of);
+		return Futures.all(keys, (key) -> reader.apply(key, key))
+			.thenCombine(Futures.all(keys, (key) -> reader.apply(key, RunHistory.key(key))), JobView::of);
 	}
 
 	private static JobView of(List<Optional<Checkpoint.Saved>> runs, List<Optional<Checkpoint.Saved>> histories) {

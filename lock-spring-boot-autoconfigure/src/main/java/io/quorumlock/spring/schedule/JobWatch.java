@@ -12,6 +12,7 @@ import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -263,7 +264,7 @@ final class JobWatch {
 			.thenApplyAsync(this::act, ownThread)
 			.handle((delay, failure) -> {
 				if (failure != null) {
-					logFailure(JobStore.cause(failure));
+					logFailure(Futures.cause(failure));
 					return WAITING;
 				}
 				this.hasLoggedError = false;

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 
 /**
@@ -56,19 +57,23 @@ final class RepeatedSave {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void attempt(Duration pause) {
-		JobStore.attempt(this.save).whenComplete((done, failure) -> {
+		Futures.attempt(this.save).whenComplete((done, failure) -> {
 			if (failure == null) {
 				this.saved.complete(null);
 			}
-			else if (JobStore.cause(failure) instanceof QuorumUnavailableException && this.lease.isHeld()) {
+			else if (isWorthRepeating(failure)) {
 				Duration longer = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
 				this.time.schedule(pause, () -> attempt(longer));
 				this.attempted.complete(null);
 			}
 			else {
-				this.saved.completeExceptionally(JobStore.cause(failure));
+				this.saved.completeExceptionally(Futures.cause(failure));
 			}
 		});
+	}
+
+	private boolean isWorthRepeating(Throwable failure) {
+		return Futures.cause(failure) instanceof QuorumUnavailableException && this.lease.isHeld();
 	}
 
 }

@@ -24,6 +24,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskDecorator;
@@ -90,14 +91,14 @@ final class RoundCall {
 		CallReason reason = this.taskCall.reason();
 		this.watch.begin();
 		try {
-			JobStore.await(this.job.register());
+			Futures.await(this.job.register());
 			if (reason == CallReason.OPERATOR) {
-				JobStore.await(this.job.pauses().refresh());
+				Futures.await(this.job.pauses().refresh());
 			}
 			else if (ScheduledCall.isHeldBack(this.watch, this.host.store())) {
 				return null;
 			}
-			JobView view = JobStore.await(this.host.store().locked(this.job.keys().control(), this::open));
+			JobView view = Futures.await(this.host.store().locked(this.job.keys().control(), this::open));
 			HistoryEntry entry = view.newerFormat().isEmpty() ? latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
@@ -184,7 +185,7 @@ final class RoundCall {
 	private static Instant startOfRound(JobView view, Instant now) {
 		HistoryEntry latest = view.latestRound();
 		Instant earliest = (latest != null) ? latest.startedAt().plusMillis(1) : now;
-		return (earliest.isAfter(now) && earliest.isBefore(now.plus(Schedule.LARGEST_SKEW))) ? earliest : now;
+		return (earliest.isAfter(now) && earliest.isBefore(now.plus(SavedRun.LARGEST_SKEW))) ? earliest : now;
 	}
 
 	/**

@@ -58,7 +58,7 @@ record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, List<ItemP
 	 * Merges the report of an instance into the saved progress.
 	 * @param worker what the instance is running, or {@code null} if it is idle
 	 */
-	static RoundProgress with(@Nullable RoundProgress saved, ItemRound.Report report, String instance,
+	static RoundProgress with(@Nullable RoundProgress saved, RoundReport report, String instance,
 			@Nullable Worker worker, Instant now) {
 		HistoryEntry round = report.entry();
 		String own = HistoryEntry.firstLine(instance, HistoryEntry.MAX_INSTANCE_BYTES);
@@ -70,7 +70,7 @@ record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, List<ItemP
 			.sorted(Comparator.comparing((each) -> each.oldest().since()))
 			.toList();
 		if (saved != null && saved.startedAt.isAfter(round.startedAt())
-				&& saved.startedAt.isBefore(now.plus(Schedule.LARGEST_SKEW))) {
+				&& saved.startedAt.isBefore(now.plus(SavedRun.LARGEST_SKEW))) {
 			return new RoundProgress(saved.startedAt, saved.dueAt, saved.counts, saved.failures, workers);
 		}
 		RoundProgress same = (saved != null && saved.startedAt.equals(round.startedAt())) ? saved : null;

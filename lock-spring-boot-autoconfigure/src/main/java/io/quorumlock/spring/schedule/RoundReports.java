@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ final class RoundReports {
 
 	private final JobHost host;
 
-	private final Function<ItemRound, ItemRound.Report> reports;
+	private final Function<ItemRound, RoundReport> reports;
 
 	private final Supplier<RoundProgress.@Nullable Worker> worker;
 
@@ -48,7 +49,7 @@ final class RoundReports {
 
 	private boolean writing;
 
-	RoundReports(JobState job, JobHost host, Function<ItemRound, ItemRound.Report> reports,
+	RoundReports(JobState job, JobHost host, Function<ItemRound, RoundReport> reports,
 			Supplier<RoundProgress.@Nullable Worker> worker) {
 		this.job = job;
 		this.host = host;
@@ -92,7 +93,7 @@ final class RoundReports {
 			return;
 		}
 		Instant now = this.host.time().now();
-		JobStore
+		Futures
 			.attempt(() -> this.host.store().locked(this.job.keys().control(), (leases) -> write(rounds, now, leases)))
 			.whenComplete((saved, failure) -> {
 				if (failure != null) {
@@ -114,13 +115,13 @@ final class RoundReports {
 		Checkpoint progress = lease.checkpoint(RoundProgress.KEY);
 		CompletionStage<Optional<Checkpoint.Saved>> reading = progress.readAsync();
 		return ledger.read().thenCompose((read) -> reading.thenCompose((savedProgress) -> {
-			List<ItemRound.Report> made = rounds.stream()
+			List<RoundReport> made = rounds.stream()
 				.map(this.reports)
 				.sorted(Comparator.comparing((report) -> report.entry().startedAt()))
 				.toList();
 			JobView view = this.job.sawAsHolder(read, lease.fencingToken());
 			RunHistory history = view.history();
-			for (ItemRound.Report report : made) {
+			for (RoundReport report : made) {
 				history = report.addTo(history, now);
 			}
 			RunHistory changedHistory = history;
@@ -133,13 +134,13 @@ final class RoundReports {
 		}));
 	}
 
-	private CompletableFuture<Void> save(List<ItemRound.Report> made, Optional<Checkpoint.Saved> saved,
+	private CompletableFuture<Void> save(List<RoundReport> made, Optional<Checkpoint.Saved> saved,
 			Checkpoint checkpoint) {
 		if (saved.filter((text) -> StoredFormat.newerThan(1, text.text()).isPresent()).isPresent()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		RoundProgress progress = saved.map((text) -> RoundProgress.read(text.text())).orElseGet(this.job::progress);
-		for (ItemRound.Report report : made) {
+		for (RoundReport report : made) {
 			progress = RoundProgress.with(progress, report, this.host.store().instance(), this.worker.get(),
 					this.host.time().now());
 		}
@@ -147,8 +148,8 @@ final class RoundReports {
 		return checkpoint.saveAsync(Objects.requireNonNull(progress).text(), SavedRun.RETENTION).toCompletableFuture();
 	}
 
-	private void announceEnds(List<ItemRound.Report> made, RunHistory before, RunHistory after, Instant now) {
-		for (ItemRound.Report report : made) {
+	private void announceEnds(List<RoundReport> made, RunHistory before, RunHistory after, Instant now) {
+		for (RoundReport report : made) {
 			boolean hadEnded = before.find(report.entry()).filter(HistoryEntry::hasEnded).isPresent();
 			after.find(report.entry())
 				.filter((run) -> run.hasEnded() && !hadEnded)

@@ -26,6 +26,13 @@ public record SavedRun(Instant dueAt, Instant startedAt, Instant endedAt, @Nulla
 	/** The number of the format in which runs are saved. */
 	static final int FORMAT = 1;
 
+	/**
+	 * The greatest difference between the clocks of two instances that is believed. A
+	 * saved time that lies further in the future comes from a wrong clock, and must not
+	 * keep other instances from running the job.
+	 */
+	static final Duration LARGEST_SKEW = Duration.ofMinutes(1);
+
 	private static final long NEVER = 0;
 
 	/**

@@ -29,13 +29,6 @@ sealed interface Schedule {
 	Duration TOLERANCE = Duration.ofSeconds(1);
 
 	/**
-	 * The greatest difference between the clocks of two instances that is believed. A
-	 * saved time that lies further in the future comes from a wrong clock, and must not
-	 * keep other instances from running the job.
-	 */
-	Duration LARGEST_SKEW = Duration.ofMinutes(1);
-
-	/**
 	 * The period from which a rate or a delay counts as long. With a shorter period, the
 	 * watch waits for Spring's next call, because that call comes soon.
 	 */
@@ -348,7 +341,7 @@ sealed interface Schedule {
 		SavedRun run = last.run();
 		// A timer that fires early may let a short run end before its scheduled time
 		Instant covered = run.endedAt().isAfter(run.dueAt()) ? run.endedAt() : run.dueAt();
-		boolean isClockWrong = covered.isAfter(now.plus(LARGEST_SKEW));
+		boolean isClockWrong = covered.isAfter(now.plus(SavedRun.LARGEST_SKEW));
 		return isClockWrong ? now.minus(last.age()) : covered;
 	}
 

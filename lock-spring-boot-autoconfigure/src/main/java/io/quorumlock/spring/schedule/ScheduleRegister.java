@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LockName;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,7 @@ final class ScheduleRegister {
 		CompletableFuture<ScheduleLog.Entry> result = Objects.requireNonNull(this.entry
 			.updateAndGet((former) -> (former == null || former.isCompletedExceptionally()) ? begun : former));
 		if (result == begun) {
-			JobStore.attempt(() -> change(this::started).thenAccept((log) -> begun.complete(log.current())))
+			Futures.attempt(() -> change(this::started).thenAccept((log) -> begun.complete(log.current())))
 				.whenComplete((done, failure) -> {
 					if (failure != null) {
 						begun.completeExceptionally(failure);
@@ -74,7 +75,7 @@ final class ScheduleRegister {
 	}
 
 	private ScheduleLog started(@Nullable ScheduleLog log) {
-		String schedule = this.job.isEnabled() ? JobKeys.digest(this.job.signature() + " " + this.lock.lock())
+		String schedule = this.job.isEnabled() ? ShortDigest.of(this.job.signature() + " " + this.lock.lock())
 				: ScheduleLog.DISABLED;
 		return ScheduleLog.after(log, schedule, this.startedAt,
 				(since) -> this.job.schedules()

@@ -95,7 +95,7 @@ class SavedTextsTests {
 		HistoryEntry round = new HistoryEntry(NOW, NOW, "a", null, HistoryEntry.Outcome.RUNNING, null);
 		RoundProgress progress = null;
 		for (int i = 0; i < 100; i++) {
-			ItemRound.Report report = new ItemRound.Report(round, false, true, null,
+			RoundReport report = new RoundReport(round, false, true, null,
 					List.of(new ItemProgress.Failure(anyText(), anyText())), new RoundProgress.Counts(500, i, 1, 2, 1));
 			progress = RoundProgress.with(progress, report, "pod-" + i,
 					new RoundProgress.Worker(4, new ItemProgress.Running(anyText(), "pod-" + i, NOW), NOW), NOW);
@@ -116,7 +116,7 @@ class SavedTextsTests {
 			PauseCommand command = new PauseCommand(time.toEpochMilli(),
 					this.random.nextBoolean() ? JobPause.NONE : new JobPause(time, null, "pod " + i).text());
 			assertThat(PauseCommand.read(command.text())).isEqualTo(command);
-			log = ScheduleLog.after(log, JobKeys.digest("" + this.random.nextInt(3)), time,
+			log = ScheduleLog.after(log, ShortDigest.of("" + this.random.nextInt(3)), time,
 					(since) -> this.random.nextBoolean());
 			assertThat(ScheduleLog.read(log.text())).isEqualTo(log);
 		}

@@ -23,7 +23,7 @@ enum Mutant {
 
 	ROUND_ENDS_WITH_ITS_CALL("ItemRound.isActive", FixedValue.value(false), "I14", JobKind.SYNC, Fault.HANG),
 
-	SAVE_IS_NOT_REPEATED("JobStore.cause", FixedValue.argument(0), "Twice", JobKind.POLL, Fault.OUTAGE),
+	SAVE_IS_NOT_REPEATED("RepeatedSave.isWorthRepeating", FixedValue.value(false), "Twice", JobKind.POLL, Fault.OUTAGE),
 
 	CALLS_MAY_OVERLAP("JobState.begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
 
