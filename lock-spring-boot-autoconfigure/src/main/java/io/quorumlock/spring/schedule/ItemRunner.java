@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
@@ -74,7 +73,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable whenAStepBegins)
 			throws InterruptedException {
 		// Other instances run most of the items, and a query costs less than a lock
-		Result seen = resultOf(read((key) -> this.host.store().query(item, key)), round, steps);
+		Result seen = resultOf(Futures.await(this.job.ledger().queryItem(item)), round, steps);
 		if (seen != null) {
 			return seen;
 		}
@@ -86,7 +85,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		Instant deadline = deadline(request);
 		SharedLease shared = new SharedLease(this.locks, lease);
 		try {
-			Optional<Checkpoint.Saved> saved = read((key) -> lease.checkpoint(key).readAsync());
+			Optional<Checkpoint.Saved> saved = Futures.await(this.job.ledger().readItem(lease));
 			seen = resultOf(saved, round, steps);
 			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, whenAStepBegins);
 		}
@@ -189,19 +188,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			List<ItemStep.Id> done, @Nullable String error) {
 		Instant now = this.host.time().now();
 		String instance = HistoryEntry.firstLine(this.host.store().instance(), HistoryEntry.MAX_INSTANCE_BYTES);
-		String text = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
-				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error)
-			.text();
+		ItemRecord last = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
+				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error);
 		Duration retention = RETENTION.plus(this.job.job().pauseAfter(now));
-		return RepeatedSave
-			.start(lease, this.host.time(),
-					() -> Futures.all(this.job.keys().runs(),
-							(key) -> lease.checkpoint(key).saveAsync(text, retention)))
+		return RepeatedSave.start(lease, this.host.time(), () -> this.job.ledger().saveItem(lease, last, retention))
 			.saved();
-	}
-
-	private Optional<Checkpoint.Saved> read(Function<String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		return JobView.latestRun(Futures.await(Futures.all(this.job.keys().runs(), reader)));
 	}
 
 	/**

@@ -2,17 +2,11 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
-import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.lease.QuorumCheckpoint;
-import io.quorumlock.spring.time.Futures;
 
 /**
  * Copies the saved state of a job to the places that lack it, without waiting for the
@@ -49,7 +43,7 @@ final class JobCopier {
 	/** Copies what has been found missing. If that fails, the next call tries again. */
 	CompletableFuture<?> copyIfNeeded() {
 		if (!this.spread && this.host.store().hasSeveralNodes()) {
-			return spread().thenCompose((done) -> {
+			return this.job.ledger().spreadControlTexts().thenCompose((done) -> {
 				this.spread = true;
 				this.job.setUncopied(!this.job.view().isEmpty());
 				return copyIfNeeded();
@@ -60,31 +54,18 @@ final class JobCopier {
 	}
 
 	/**
-	 * Reads the pause and the schedule as the holder of the control locks, which copies
-	 * them to the nodes that lack them.
-	 */
-	private CompletableFuture<?> spread() {
-		List<String> keys = this.job.keys().control();
-		return this.host.store()
-			.locked(keys,
-					(leases) -> Futures.all(keys,
-							(key) -> Futures.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
-									(text) -> leases.apply(key).checkpoint(text).readAsync())));
-	}
-
-	/**
 	 * Copies the last run and the history.
 	 * @return completes with {@code false} if that is not possible now
 	 */
 	private CompletableFuture<Boolean> copy() {
 		if (this.job.hasItems()) {
-			return this.host.store().locked(this.job.keys().control(), (leases) -> copy(leases));
+			return this.job.ledger().underControlLocks(this::copy);
 		}
 		JobTiming timing = this.job.timing(this.job.view());
 		Instant next = timing.next();
 		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE))
 				&& this.job.pauses().current() == null;
-		LockName lock = this.job.lock(this.job.keys().id());
+		LockName lock = this.job.lock();
 		if (lock == null || isNear || this.job.isBusy()) {
 			return CompletableFuture.completedFuture(false);
 		}
@@ -92,37 +73,14 @@ final class JobCopier {
 		CompletableFuture<Optional<Lease>> acquired = (role != null)
 				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
 				: this.host.store().tryLock(lock, Duration.ZERO);
-		return acquired.thenCompose(
-				(found) -> found.map((lease) -> copy((key) -> lease).whenComplete((done, failure) -> lease.release()))
-					.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		return acquired.thenCompose((found) -> found
+			.map((lease) -> copy(this.job.ledger().under(lease)).whenComplete((done, failure) -> lease.release()))
+			.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
-	private CompletableFuture<Boolean> copy(Function<String, Lease> leases) {
-		List<String> keys = this.job.keys().runs();
+	private CompletableFuture<Boolean> copy(HeldLedger ledger) {
 		long version = this.job.version();
-		BooleanSupplier isUnchanged = () -> this.job.version() == version && !this.job.isBusy();
-		return copy(keys, (key) -> leases.apply(key).checkpoint(key), JobView::latestRun, isUnchanged)
-			.thenCombine(copy(keys, (key) -> leases.apply(key).checkpoint(RunHistory.key(key)), JobView::latestHistory,
-					isUnchanged), Boolean::logicalAnd);
-	}
-
-	/**
-	 * Copies the latest of some texts to the first key. It gives up if the job has
-	 * changed since the texts were read, because a leader may begin a run under the same
-	 * lease at any time.
-	 */
-	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
-			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
-			BooleanSupplier isUnchanged) {
-		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((texts) -> {
-			Optional<Checkpoint.Saved> latest = choice.apply(texts);
-			if (latest.isEmpty() || latest.equals(texts.get(0))) {
-				return CompletableFuture.completedFuture(true);
-			}
-			return (checkpoints.apply(keys.get(0)) instanceof QuorumCheckpoint target && isUnchanged.getAsBoolean())
-					? target.copyAsync(latest.get(), SavedRun.RETENTION).thenApply((done) -> true)
-					: CompletableFuture.completedFuture(false);
-		});
+		return ledger.copyToId(() -> this.job.version() == version && !this.job.isBusy());
 	}
 
 }

@@ -65,4 +65,12 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 		return this.control.stream().filter((key) -> !key.startsWith(PREFIX)).toList();
 	}
 
+	/**
+	 * Returns the control key for the id, which alone has the texts that version 0.3 does
+	 * not know.
+	 */
+	String controlOfId() {
+		return this.control.get(0);
+	}
+
 }

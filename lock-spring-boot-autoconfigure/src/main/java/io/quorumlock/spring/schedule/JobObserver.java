@@ -2,14 +2,8 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-import io.quorumlock.Checkpoint;
 import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
@@ -33,19 +27,16 @@ record JobObserver(JobStore store) {
 	}
 
 	private CompletableFuture<JobView> view(JobState job) {
-		LockName lock = job.lock(job.keys().runs().get(0));
+		if (job.hasItems()) {
+			return job.ledger().queryRounds().thenApply((seen) -> conclude(job, seen));
+		}
+		LockName lock = job.lock();
 		if (lock == null) {
 			return CompletableFuture.completedFuture(JobView.EMPTY);
 		}
-		Map<String, Checkpoint.Saved> texts = new ConcurrentHashMap<>();
-		Supplier<CompletableFuture<JobView>> read = () -> JobView.read(job.keys().runs(), (key,
-				text) -> this.store.query(Objects.requireNonNullElse(job.lock(key), lock), text).thenApply((saved) -> {
-					saved.ifPresent((found) -> texts.put(text, found));
-					return saved;
-				}));
-		return read.get().thenCompose((view) -> {
-			compare(job, view, texts);
-			if (job.hasItems() || !view.history().isRunning()) {
+		return job.ledger().queryRuns(lock).thenCompose((seen) -> {
+			JobView view = conclude(job, seen);
+			if (!view.history().isRunning()) {
 				return CompletableFuture.completedFuture(view);
 			}
 			// An instance that died has left its run marked as running, so check that it
@@ -55,33 +46,28 @@ record JobObserver(JobStore store) {
 				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
 					.isEmpty()
 							? CompletableFuture.completedFuture(view)
-							: read.get()
+							: job.ledger()
+								.queryRuns(lock)
+								.thenApply(JobLedger.Sighting::view)
 								.thenApply(
 										(again) -> again.history().equals(view.history()) ? again.settled() : again));
 		});
 	}
 
 	/**
-	 * Draws two conclusions from the texts of a view: whether the last run must be copied
-	 * to the job's id, and how far this instance's clock is ahead.
-	 * @param texts the texts that were read, by their keys
+	 * Draws two conclusions from a sighting: whether the last run must be copied to the
+	 * job's id, and how far this instance's clock is ahead.
 	 */
-	private void compare(JobState job, JobView view, Map<String, Checkpoint.Saved> texts) {
-		Checkpoint.Saved underId = texts.get(job.keys().runs().get(0));
-		SavedRun.Last last = view.last();
-		if (last != null && (underId == null || !underId.text().equals(last.run().text()))) {
+	private JobView conclude(JobState job, JobLedger.Sighting seen) {
+		if (seen.isUncopied()) {
 			job.setUncopied(true);
 		}
-		job.keys()
-			.runs()
-			.stream()
-			.flatMap((key) -> Stream.ofNullable(texts.get(RunHistory.key(key))))
-			.map(Checkpoint.Saved::age)
-			.min(Duration::compareTo)
-			.filter((age) -> view.history().isRunning())
-			.map((age) -> Duration.between(view.history().runs().get(0).startedAt(),
-					this.store.time().now().minus(age)))
-			.ifPresent(job::setClockLead);
+		RunHistory history = seen.view().history();
+		Duration age = seen.historyAge();
+		if (age != null && history.isRunning()) {
+			job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.store.time().now().minus(age)));
+		}
+		return seen.view();
 	}
 
 	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {
@@ -95,8 +81,7 @@ record JobObserver(JobStore store) {
 		if (!job.hasItems() || !this.store.canBeQueried()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return this.store.query(LockName.ofJob(job.keys().control().get(0)), RoundProgress.KEY)
-			.thenAccept((saved) -> job.sawProgress(saved.map((text) -> RoundProgress.read(text.text())).orElse(null)));
+		return job.ledger().queryProgress().thenAccept((seen) -> job.sawProgress(seen.orElse(null)));
 	}
 
 	/**
@@ -121,8 +106,8 @@ record JobObserver(JobStore store) {
 			// No instance has reported on the latest round yet
 			progress = null;
 		}
-		return new JobStatus(job.name(), job.keys().id(), job.declared().role(), job.job().describe(), job.job().zone(),
-				state(view, job.hasItems(), pause, overdue), overdue,
+		return new JobStatus(job.name(), job.ledger().id(), job.declared().role(), job.job().describe(),
+				job.job().zone(), state(view, job.hasItems(), pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
 				view.history().runs());

@@ -126,7 +126,7 @@ final class JobPauses {
 	 */
 	private CompletableFuture<List<Void>> write(PauseCommand command, Function<String, Lease> leases) {
 		JobKeys where = this.keys.get();
-		return leases.apply(where.control().get(0))
+		return leases.apply(where.controlOfId())
 			.checkpoint(COMMAND)
 			.saveAsync(command.text(), Checkpoint.MAX_RETENTION)
 			.toCompletableFuture()
@@ -149,7 +149,7 @@ final class JobPauses {
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
 		JobKeys where = this.keys.get();
 		return Futures.all(where.former(), (key) -> reader.apply(key, PAUSE))
-			.thenCombine(reader.apply(where.control().get(0), COMMAND),
+			.thenCombine(reader.apply(where.controlOfId(), COMMAND),
 					(pauses, command) -> Stored.of(command.orElse(null), pauses, this.store.time().now()));
 	}
 

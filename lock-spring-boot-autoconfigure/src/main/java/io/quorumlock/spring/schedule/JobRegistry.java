@@ -116,7 +116,7 @@ final class JobRegistry {
 			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
 		for (JobWatch watch : all()) {
 			String name = watch.job().declared().name();
-			watch.job().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
+			watch.job().ledger().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
 		}
 	}
 
@@ -167,7 +167,7 @@ final class JobRegistry {
 		List<JobWatch> enabled = enabled();
 		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
 				(job) -> job.job().method().equals(name), (job) -> job.job().method().endsWith("." + name),
-				(job) -> job.keys().id().equals(name));
+				(job) -> job.ledger().id().equals(name));
 		for (Predicate<JobState> way : ways) {
 			List<JobWatch> found = enabled.stream().filter((watch) -> way.test(watch.job())).toList();
 			if (found.size() == 1) {

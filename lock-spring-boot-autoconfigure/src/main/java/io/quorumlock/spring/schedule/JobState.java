@@ -49,11 +49,9 @@ final class JobState {
 
 	private final TimeSource time;
 
-	private final JobPauses pauses;
+	private final JobLedger ledger;
 
 	private final ScheduleRegister register;
-
-	private volatile JobKeys keys;
 
 	private volatile @Nullable LockName lock;
 
@@ -99,10 +97,9 @@ final class JobState {
 		this.declared = declared;
 		this.method = method;
 		this.time = store.time();
-		this.keys = JobKeys.of(job, null);
 		this.lock = declared.lock();
-		this.pauses = new JobPauses(store, job.name(), this::keys);
-		this.register = new ScheduleRegister(store, job, declared, this::keys);
+		this.ledger = new JobLedger(job, store);
+		this.register = this.ledger.newScheduleRegister(declared);
 	}
 
 	JobDefinition job() {
@@ -126,7 +123,7 @@ final class JobState {
 	}
 
 	JobPauses pauses() {
-		return this.pauses;
+		return this.ledger.pauses();
 	}
 
 	/**
@@ -145,20 +142,13 @@ final class JobState {
 		return (this.method != null) ? this.register.isRecovering() : CompletableFuture.completedFuture(false);
 	}
 
-	JobKeys keys() {
-		return this.keys;
+	JobLedger ledger() {
+		return this.ledger;
 	}
 
-	void identifyBy(@Nullable String lockName) {
-		this.keys = JobKeys.of(this.job, lockName);
-	}
-
-	/**
-	 * Returns the lock with which the runs under a key are saved, or {@code null} if the
-	 * lock is not known before the first call.
-	 */
-	@Nullable LockName lock(String key) {
-		return hasItems() ? LockName.ofJob(key) : this.lock;
+	/** Returns the lock or role of the job, or {@code null} if none is known. */
+	@Nullable LockName lock() {
+		return this.lock;
 	}
 
 	void runsUnder(LockName name) {

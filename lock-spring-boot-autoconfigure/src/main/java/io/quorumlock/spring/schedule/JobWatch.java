@@ -171,7 +171,7 @@ final class JobWatch {
 	 * its own lock manager or because the job's lock is not known yet.
 	 */
 	private boolean isBlind() {
-		return !this.host.store().canBeQueried() || this.job.lock(this.job.keys().id()) == null;
+		return !this.host.store().canBeQueried() || (!this.job.hasItems() && this.job.lock() == null);
 	}
 
 	void lookSoon() {
@@ -296,7 +296,7 @@ final class JobWatch {
 	 */
 	private CompletableFuture<Boolean> awaitLock() {
 		JobStore store = this.host.store();
-		LockName lock = this.job.lock(this.job.keys().id());
+		LockName lock = this.job.lock();
 		if (lock == null || isBlind() || this.job.hasItems() || this.job.declared().role() != null) {
 			return CompletableFuture.completedFuture(true);
 		}

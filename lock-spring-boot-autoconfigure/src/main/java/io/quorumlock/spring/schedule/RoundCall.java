@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.job.RunScope;
@@ -98,7 +96,7 @@ final class RoundCall {
 			else if (ScheduledCall.isHeldBack(this.watch, this.host.store())) {
 				return null;
 			}
-			JobView view = Futures.await(this.host.store().locked(this.job.keys().control(), this::open));
+			JobView view = Futures.await(this.job.ledger().underControlLocks(this::open));
 			HistoryEntry entry = view.newerFormat().isEmpty() ? latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
@@ -149,9 +147,8 @@ final class RoundCall {
 		return (round != null && view.latestRun() == null) ? view.history().add(round) : view.history();
 	}
 
-	private CompletableFuture<JobView> open(Function<String, Lease> leases) {
-		JobLedger ledger = new JobLedger(this.job.keys().runs(), leases);
-		FencingToken token = leases.apply(this.job.keys().control().get(0)).fencingToken();
+	private CompletableFuture<JobView> open(HeldLedger ledger) {
+		FencingToken token = ledger.token();
 		return ledger.read().thenCompose((read) -> {
 			JobView view = this.job.sawAsHolder(read, token);
 			JobTiming timing = this.job.timing(view);

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.Lease;
 import io.quorumlock.node.StoredFormat;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +92,7 @@ final class RoundReports {
 			return;
 		}
 		Instant now = this.host.time().now();
-		Futures
-			.attempt(() -> this.host.store().locked(this.job.keys().control(), (leases) -> write(rounds, now, leases)))
+		Futures.attempt(() -> this.job.ledger().underControlLocks((ledger) -> write(rounds, now, ledger)))
 			.whenComplete((saved, failure) -> {
 				if (failure != null) {
 					logger.debug("The history of {} could not be saved", this.job.name(), failure);
@@ -109,17 +107,15 @@ final class RoundReports {
 			});
 	}
 
-	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, Function<String, Lease> leases) {
-		JobLedger ledger = new JobLedger(this.job.keys().runs(), leases);
-		Lease lease = leases.apply(this.job.keys().control().get(0));
-		Checkpoint progress = lease.checkpoint(RoundProgress.KEY);
+	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, HeldLedger ledger) {
+		Checkpoint progress = ledger.progress();
 		CompletionStage<Optional<Checkpoint.Saved>> reading = progress.readAsync();
 		return ledger.read().thenCompose((read) -> reading.thenCompose((savedProgress) -> {
 			List<RoundReport> made = rounds.stream()
 				.map(this.reports)
 				.sorted(Comparator.comparing((report) -> report.entry().startedAt()))
 				.toList();
-			JobView view = this.job.sawAsHolder(read, lease.fencingToken());
+			JobView view = this.job.sawAsHolder(read, ledger.token());
 			RunHistory history = view.history();
 			for (RoundReport report : made) {
 				history = report.addTo(history, now);
@@ -127,7 +123,7 @@ final class RoundReports {
 			RunHistory changedHistory = history;
 			CompletableFuture<?> noted = history.equals(view.history()) ? CompletableFuture.completedFuture(null)
 					: ledger.save(history).thenRun(() -> {
-						this.job.sawAsHolder(view.with(changedHistory), lease.fencingToken());
+						this.job.sawAsHolder(view.with(changedHistory), ledger.token());
 						announceEnds(made, view.history(), changedHistory, now);
 					});
 			return CompletableFuture.allOf(noted, save(made, savedProgress, progress));

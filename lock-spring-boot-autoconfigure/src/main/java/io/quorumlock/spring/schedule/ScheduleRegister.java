@@ -93,7 +93,7 @@ final class ScheduleRegister {
 		if (!this.store.canBeQueried()) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return this.store.query(LockName.ofJob(this.keys.get().control().get(0)), KEY).thenCompose((saved) -> {
+		return this.store.query(LockName.ofJob(this.keys.get().controlOfId()), KEY).thenCompose((saved) -> {
 			ScheduleLog log = log(saved);
 			return saved.isEmpty() ? reassert().thenApply((done) -> true) : CompletableFuture
 				.completedFuture(log != null && log.wasRestored() && saved.get().age().compareTo(RECOVERY) < 0);
@@ -122,7 +122,7 @@ final class ScheduleRegister {
 	 * which is rare.
 	 */
 	private CompletableFuture<ScheduleLog> change(Function<@Nullable ScheduleLog, ScheduleLog> how) {
-		String key = this.keys.get().control().get(0);
+		String key = this.keys.get().controlOfId();
 		return this.store.query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
 			ScheduleLog wanted = how.apply(log(seen));
 			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted)

@@ -38,7 +38,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 
 	private final JobHost host;
 
-	private final JobLedger ledger;
+	private final HeldLedger ledger;
 
 	private final DueRun due;
 
@@ -56,7 +56,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	private @Nullable RunScope scope;
 
 	/** Begins the run, and adds it to the history. */
-	ScheduledLease(Lease lease, JobWatch watch, JobHost host, JobLedger ledger, JobView view, DueRun due) {
+	ScheduledLease(Lease lease, JobWatch watch, JobHost host, HeldLedger ledger, JobView view, DueRun due) {
 		super(lease);
 		this.lease = lease;
 		this.watch = watch;

@@ -40,7 +40,7 @@ enum Mutant {
 	SCHEDULE_APPLIES_TO_THE_PAST("ScheduleRegister.inForceSince", FixedValue.nullValue(), "Past", JobKind.INVOICES,
 			Fault.RESCHEDULE),
 
-	JOB_IS_KNOWN_BY_ITS_CLASS("JobState.identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES, Fault.RENAME),
+	JOB_IS_KNOWN_BY_ITS_CLASS("JobLedger.identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES, Fault.RENAME),
 
 	PAUSE_LETS_QUEUED_ITEMS_RUN("ItemQueue.mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
 
