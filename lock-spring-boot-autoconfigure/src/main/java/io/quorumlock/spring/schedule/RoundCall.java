@@ -1,6 +1,5 @@
 package io.quorumlock.spring.schedule;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -9,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-import io.quorumlock.FencingToken;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.job.RunScope;
@@ -31,11 +28,10 @@ import org.springframework.util.ReflectionUtils;
 /**
  * One call by the scheduler of a method that passes items to {@code forEach}.
  * <p>
- * The constructor takes the job's control locks and asks {@link JobTiming} whether a
- * round is due. If so, it opens the round by saving it. Otherwise it joins the latest
- * round. The control locks ensure that only one instance opens a round, and they are
- * released before the method runs. Each call of {@code forEach} then passes its items to
- * the {@link ItemQueue}.
+ * The constructor takes the job's control locks and lets a {@link RoundOpener} open a
+ * round if one is due. It then joins the latest round. The control locks ensure that only
+ * one instance opens a round, and they are released before the method runs. Each call of
+ * {@code forEach} then passes its items to the {@link ItemQueue}.
  * <p>
  * If there is no round to join, the method still runs, but its items are dropped. The
  * {@link JobWatch} calls the method again once a round is possible. Only the scheduler's
@@ -87,17 +83,19 @@ final class RoundCall {
 
 	private @Nullable ItemRound join() {
 		CallReason reason = this.taskCall.reason();
+		RunDecision decision = new RunDecision(this.host, this.watch, reason);
+		RoundOpener opener = new RoundOpener(this.host, this.job, decision);
 		this.watch.begin();
 		try {
 			Futures.await(this.job.register());
 			if (reason == CallReason.OPERATOR) {
 				Futures.await(this.job.pauses().refresh());
 			}
-			else if (ScheduledCall.isHeldBack(this.watch, this.host.store())) {
+			if (decision.isHeldBack()) {
 				return null;
 			}
-			JobView view = Futures.await(this.job.ledger().underControlLocks(this::open));
-			HistoryEntry entry = view.newerFormat().isEmpty() ? latestRound(view) : null;
+			JobView view = Futures.await(this.job.ledger().underControlLocks(opener::openIfDue));
+			HistoryEntry entry = view.newerFormat().isEmpty() ? opener.latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
 			if (entry == null || (reason == CallReason.CATCH_UP && entry.duration() != null)) {
@@ -109,80 +107,9 @@ final class RoundCall {
 					(failure) -> slot.execute(() -> ReflectionUtils.rethrowRuntimeException(failure)));
 		}
 		catch (LockException ex) {
-			ScheduledCall.refused(this.watch, reason, ex);
+			decision.refused(ex);
 			return null;
 		}
-	}
-
-	/**
-	 * Returns the latest round. If the instance that opened it died before it saved the
-	 * history, this method reconstructs the missed times that the round catches up,
-	 * because only the history records them.
-	 */
-	private @Nullable HistoryEntry latestRound(JobView view) {
-		HistoryEntry round = view.latestRound();
-		if (round == null || view.latestRun() != null) {
-			return round;
-		}
-		JobView before = JobView.EMPTY;
-		if (!view.history().runs().isEmpty()) {
-			HistoryEntry former = view.history().runs().get(0);
-			before = before
-				.with(new SavedRun(former.dueAt(), former.startedAt(), former.startedAt(), null, former.instance()));
-		}
-		else if (view.succeededAt() != null) {
-			// This is not the first round, but the store has lost the earlier ones
-			return round;
-		}
-		Instant missedSince = this.job.timing(before).missedBefore(round.dueAt());
-		return (missedSince != null) ? round.standingFor(missedSince) : round;
-	}
-
-	/**
-	 * Returns the history with the latest round added if it is missing, so that the round
-	 * is not lost when the next one is opened.
-	 */
-	private RunHistory completeHistory(JobView view) {
-		HistoryEntry round = latestRound(view);
-		return (round != null && view.latestRun() == null) ? view.history().add(round) : view.history();
-	}
-
-	private CompletableFuture<JobView> open(HeldLedger ledger) {
-		FencingToken token = ledger.token();
-		return ledger.read().thenCompose((read) -> {
-			JobView view = this.job.sawAsHolder(read, token);
-			JobTiming timing = this.job.timing(view);
-			DueRun due = ScheduledCall.due(this.watch, timing, this.taskCall.reason());
-			ScheduledCall.decided(this.watch, timing);
-			// An operator's run continues a round that a pause has stopped, instead of
-			// opening another round
-			if (due == null || (this.job.pauses().current() != null && view.history().isRunning())) {
-				return CompletableFuture.completedFuture(view);
-			}
-			if (this.taskCall.reason() == CallReason.CATCH_UP) {
-				ScheduledCall.logCatchUp(this.job, due, timing.now());
-			}
-			Instant now = startOfRound(view, timing.now());
-			SavedRun opened = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(),
-					this.host.store().instance());
-			JobView changed = (due.isRepeat() ? view : view.with(opened))
-				.with(due.begin(completeHistory(view), opened));
-			// The round exists as soon as its run is saved. A failure to save the history
-			// is ignored, because the next report adds the missing entry
-			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history()) : ledger.save(opened)
-				.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
-			return saved.thenApply((done) -> this.job.sawAsHolder(changed, token));
-		});
-	}
-
-	/**
-	 * Returns the start of a new round. Rounds are ordered by their start, so it lies
-	 * after the start of the latest round even if this instance's clock is behind.
-	 */
-	private static Instant startOfRound(JobView view, Instant now) {
-		HistoryEntry latest = view.latestRound();
-		Instant earliest = (latest != null) ? latest.startedAt().plusMillis(1) : now;
-		return (earliest.isAfter(now) && earliest.isBefore(now.plus(SavedRun.LARGEST_SKEW))) ? earliest : now;
 	}
 
 	/**
