@@ -5,7 +5,6 @@ import java.util.function.Supplier;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
@@ -56,12 +55,13 @@ class JobConfiguration {
 	@Bean
 	JobCoordinator lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
 			SchedulerTap tap, TimeSource time, ConfigurableApplicationContext context) {
-		Supplier<Optional<LockEngine>> engine = SingletonSupplier.of(() -> Optional.ofNullable(manager.getIfUnique())
+		Supplier<JobStore> store = () -> Optional.ofNullable(manager.getIfUnique())
 			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
-			.map(QuorumLockManager::engine));
+			.map((found) -> JobStore.of(found.engine()))
+			.orElseGet(JobStore::none);
 		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
-		JobHost host = new JobHost(context.getBeanFactory(), new JobStore(() -> engine.get().orElse(null), time), tap,
-				context::isClosed, (role) -> roles.get().leadership(role));
+		JobHost host = new JobHost(context.getBeanFactory(), store, time, tap, context::isClosed,
+				(role) -> roles.get().leadership(role));
 		return new JobCoordinator(host, schedules(context.getBeanFactory()));
 	}
 

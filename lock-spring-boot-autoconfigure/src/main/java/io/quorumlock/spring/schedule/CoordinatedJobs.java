@@ -147,9 +147,7 @@ public final class CoordinatedJobs implements Jobs {
 	}
 
 	private void save(JobWatch job, @Nullable JobPause pause) {
-		Assert.state(this.coordinator.host().store().canBeQueried(),
-				"Job " + job.job().name() + " cannot be paused or resumed, because the application has replaced the "
-						+ "LockManager of the starter. Remove your own LockManager bean to use pauses");
+		this.coordinator.host().store().requirePauses(job.job().name());
 		Futures.await(job.job().pauses().save(pause));
 		job.lookSoon();
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.call.BeanMethod;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * What the jobs of an application share: the store, Spring's scheduler, and the state of
@@ -34,7 +36,9 @@ public final class JobHost {
 
 	private final BeanFactory beans;
 
-	private final JobStore store;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
 
 	private final SchedulerTap tap;
 
@@ -48,13 +52,16 @@ public final class JobHost {
 
 	/**
 	 * Creates the host.
+	 * @param store chooses the store. It is asked at the first use, because the lock
+	 * manager may be a lazy bean
 	 * @param ending tells whether the application is shutting down
 	 * @param roles returns this instance's {@link Leadership} for a role
 	 */
-	public JobHost(BeanFactory beans, JobStore store, SchedulerTap tap, BooleanSupplier ending,
-			Function<String, Leadership> roles) {
+	public JobHost(BeanFactory beans, Supplier<JobStore> store, TimeSource time, SchedulerTap tap,
+			BooleanSupplier ending, Function<String, Leadership> roles) {
 		this.beans = beans;
-		this.store = store;
+		this.store = SingletonSupplier.of(store);
+		this.time = time;
 		this.tap = tap;
 		this.ending = ending;
 		this.roles = roles;
@@ -65,11 +72,11 @@ public final class JobHost {
 	}
 
 	JobStore store() {
-		return this.store;
+		return this.store.get();
 	}
 
 	TimeSource time() {
-		return this.store.time();
+		return this.time;
 	}
 
 	SchedulerTap tap() {

@@ -1,18 +1,21 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +30,20 @@ final class JobLedger {
 
 	private final JobDefinition job;
 
-	private final JobStore store;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
 
 	private final JobPauses pauses;
 
 	private volatile JobKeys keys;
 
-	JobLedger(JobDefinition job, JobStore store) {
+	JobLedger(JobDefinition job, Supplier<JobStore> store, TimeSource time) {
 		this.job = job;
 		this.store = store;
+		this.time = time;
 		this.keys = JobKeys.of(job, null);
-		this.pauses = new JobPauses(store, job.name(), () -> this.keys);
+		this.pauses = new JobPauses(this, job.name());
 	}
 
 	/** Returns the name under which the store knows the job. */
@@ -57,11 +63,16 @@ final class JobLedger {
 		return this.pauses;
 	}
 
-	/**
-	 * Creates the register for the schedule with which this instance has just started.
-	 */
-	ScheduleRegister newScheduleRegister(JobLock lock) {
-		return new ScheduleRegister(this.store, this.job, lock, () -> this.keys);
+	JobKeys keys() {
+		return this.keys;
+	}
+
+	JobStore store() {
+		return this.store.get();
+	}
+
+	Instant now() {
+		return this.time.now();
 	}
 
 	/** Opens the runs for the holder of the job's lock or role. */
@@ -74,7 +85,7 @@ final class JobLedger {
 	 */
 	<T> CompletableFuture<T> underControlLocks(Function<HeldLedger, CompletableFuture<T>> work) {
 		JobKeys where = this.keys;
-		return this.store.locked(where.control(), (leases) -> work.apply(new HeldLedger(where, leases)));
+		return store().locked(where.control(), (leases) -> work.apply(new HeldLedger(where, leases)));
 	}
 
 	/** Queries the runs that are saved with the job's lock or role. */
@@ -90,20 +101,20 @@ final class JobLedger {
 	private CompletableFuture<Sighting> query(Function<String, LockName> locks) {
 		List<String> runs = this.keys.runs();
 		Map<String, Checkpoint.Saved> texts = new ConcurrentHashMap<>();
-		return LatestTexts.read(runs, (key, text) -> this.store.query(locks.apply(key), text).thenApply((saved) -> {
+		return LatestTexts.read(runs, (key, text) -> store().query(locks.apply(key), text).thenApply((saved) -> {
 			saved.ifPresent((found) -> texts.put(text, found));
 			return saved;
 		})).thenApply((view) -> Sighting.of(view, runs, texts));
 	}
 
 	CompletableFuture<Optional<RoundProgress>> queryProgress() {
-		return this.store.query(LockName.ofJob(this.keys.controlOfId()), RoundProgress.KEY)
+		return store().query(LockName.ofJob(this.keys.controlOfId()), RoundProgress.KEY)
 			.thenApply((saved) -> saved.map((text) -> RoundProgress.read(text.text())));
 	}
 
 	/** Queries the text of an {@link ItemRecord}. */
 	CompletableFuture<Optional<Checkpoint.Saved>> queryItem(LockName item) {
-		return Futures.all(this.keys.runs(), (key) -> this.store.query(item, key)).thenApply(LatestTexts::latestRun);
+		return Futures.all(this.keys.runs(), (key) -> store().query(item, key)).thenApply(LatestTexts::latestRun);
 	}
 
 	/** Reads the text of an {@link ItemRecord} as the holder of the item's lock. */
@@ -123,7 +134,7 @@ final class JobLedger {
 	 */
 	CompletableFuture<?> spreadControlTexts() {
 		List<String> control = this.keys.control();
-		return this.store.locked(control,
+		return store().locked(control,
 				(leases) -> Futures.all(control,
 						(key) -> Futures.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
 								(text) -> leases.apply(key).checkpoint(text).readAsync())));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the stored state of jobs without taking their locks, and derives their
  * {@link JobStatus}. No method blocks.
  */
-record JobObserver(JobStore store) {
+record JobObserver(JobHost host) {
 
 	/** Brings a job's pause, runs and progress up to date. */
 	CompletableFuture<?> refresh(JobState job) {
@@ -42,7 +42,8 @@ record JobObserver(JobStore store) {
 			// An instance that died has left its run marked as running, so check that it
 			// still holds the lock. If it does not, read again, because the run may have
 			// ended normally in between
-			return this.store.owner(lock)
+			return this.host.store()
+				.owner(lock)
 				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
 					.isEmpty()
 							? CompletableFuture.completedFuture(view)
@@ -65,7 +66,7 @@ record JobObserver(JobStore store) {
 		RunHistory history = seen.view().history();
 		Duration age = seen.historyAge();
 		if (age != null && history.isRunning()) {
-			job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.store.time().now().minus(age)));
+			job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.host.time().now().minus(age)));
 		}
 		return seen.view();
 	}
@@ -78,7 +79,7 @@ record JobObserver(JobStore store) {
 	}
 
 	private CompletableFuture<?> progress(JobState job) {
-		if (!job.hasItems() || !this.store.canBeQueried()) {
+		if (!job.hasItems() || !this.host.store().canBeQueried()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return job.ledger().queryProgress().thenAccept((seen) -> job.sawProgress(seen.orElse(null)));
@@ -93,7 +94,7 @@ record JobObserver(JobStore store) {
 		JobView view = job.view();
 		JobTiming timing = job.timing(view);
 		JobPause pause = job.pauses().current();
-		Duration overdue = (pause == null && (slot != null || isExpected) && this.store.canBeQueried())
+		Duration overdue = (pause == null && (slot != null || isExpected) && this.host.store().canBeQueried())
 				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, job.clockLead()) : null;
 		SavedRun.Last last = view.last();
 		Instant next = (last != null || job.job().zone() != null) ? timing.nextAfterRunning() : null;

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
@@ -41,11 +40,9 @@ final class JobPauses {
 	 */
 	static final String PAUSE = "pause";
 
-	private final JobStore store;
+	private final JobLedger ledger;
 
 	private final String name;
-
-	private final Supplier<JobKeys> keys;
 
 	private final AtomicBoolean repairing = new AtomicBoolean();
 
@@ -55,10 +52,9 @@ final class JobPauses {
 	/** The command in force, which may also be one that version 0.3 has just given. */
 	private @Nullable PauseCommand current;
 
-	JobPauses(JobStore store, String name, Supplier<JobKeys> keys) {
-		this.store = store;
+	JobPauses(JobLedger ledger, String name) {
+		this.ledger = ledger;
 		this.name = name;
-		this.keys = keys;
 	}
 
 	/** Returns the pause as it was last seen, without asking the store. */
@@ -67,12 +63,12 @@ final class JobPauses {
 		synchronized (this) {
 			command = this.current;
 		}
-		return (command != null) ? command.pauseAt(this.store.time().now()) : null;
+		return (command != null) ? command.pauseAt(this.ledger.now()) : null;
 	}
 
 	/** Reads the pause from the store, and completes with whether the job is paused. */
 	CompletableFuture<Boolean> refresh() {
-		return read((key, text) -> this.store.query(LockName.ofJob(key), text)).thenApply((stored) -> {
+		return read((key, text) -> this.ledger.store().query(LockName.ofJob(key), text)).thenApply((stored) -> {
 			PauseCommand latest = saw(stored);
 			if (latest != null && !stored.has(latest) && !stored.isOfNewerVersion()) {
 				repair();
@@ -84,7 +80,7 @@ final class JobPauses {
 	/** Pauses the job, or resumes it if the pause is {@code null}. */
 	CompletableFuture<?> save(@Nullable JobPause pause) {
 		String text = (pause != null) ? pause.text() : JobPause.NONE;
-		return change((stored) -> PauseCommand.after(saw(stored), text, this.store.time().now()));
+		return change((stored) -> PauseCommand.after(saw(stored), text, this.ledger.now()));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -109,13 +105,14 @@ final class JobPauses {
 	}
 
 	private CompletableFuture<?> change(Function<Stored, @Nullable PauseCommand> decision) {
-		return this.store.locked(this.keys.get().control(),
-				(leases) -> read((key, text) -> leases.apply(key).checkpoint(text).readAsync())
-					.thenCompose((stored) -> {
-						PauseCommand command = decision.apply(stored);
-						return (command != null) ? write(command, leases)
-								: CompletableFuture.completedFuture(List.of());
-					}));
+		return this.ledger.store()
+			.locked(this.ledger.keys().control(),
+					(leases) -> read((key, text) -> leases.apply(key).checkpoint(text).readAsync())
+						.thenCompose((stored) -> {
+							PauseCommand command = decision.apply(stored);
+							return (command != null) ? write(command, leases)
+									: CompletableFuture.completedFuture(List.of());
+						}));
 	}
 
 	/**
@@ -125,7 +122,7 @@ final class JobPauses {
 	 * would reappear from a node that has missed the resume.
 	 */
 	private CompletableFuture<List<Void>> write(PauseCommand command, Function<String, Lease> leases) {
-		JobKeys where = this.keys.get();
+		JobKeys where = this.ledger.keys();
 		return leases.apply(where.controlOfId())
 			.checkpoint(COMMAND)
 			.saveAsync(command.text(), Checkpoint.MAX_RETENTION)
@@ -147,10 +144,10 @@ final class JobPauses {
 
 	private CompletableFuture<Stored> read(
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		JobKeys where = this.keys.get();
+		JobKeys where = this.ledger.keys();
 		return Futures.all(where.former(), (key) -> reader.apply(key, PAUSE))
 			.thenCombine(reader.apply(where.controlOfId(), COMMAND),
-					(pauses, command) -> Stored.of(command.orElse(null), pauses, this.store.time().now()));
+					(pauses, command) -> Stored.of(command.orElse(null), pauses, this.ledger.now()));
 	}
 
 	/**

@@ -57,7 +57,7 @@ final class JobRegistry {
 		boolean isPrototype = isPrototype(method.bean());
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
 			requireUniqueName(job, method.method());
-			return put(new JobState(job, lock, method, this.host.store()));
+			return put(new JobState(job, lock, method, this.host));
 		}
 		this.ambiguous.add(job.method());
 		close(this.jobs.remove(job.method()));
@@ -84,7 +84,7 @@ final class JobRegistry {
 		}
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
-		return put(new JobState(job, new JobLock(null, lock, null, false), null, this.host.store()));
+		return put(new JobState(job, new JobLock(null, lock, null, false), null, this.host));
 	}
 
 	private static void close(@Nullable JobWatch removed) {

@@ -92,14 +92,14 @@ final class JobState {
 	 * Creates the state of a job.
 	 * @param method the method, or {@code null} if the job was registered in code
 	 */
-	JobState(JobDefinition job, JobLock declared, @Nullable BeanMethod method, JobStore store) {
+	JobState(JobDefinition job, JobLock declared, @Nullable BeanMethod method, JobHost host) {
 		this.job = job;
 		this.declared = declared;
 		this.method = method;
-		this.time = store.time();
+		this.time = host.time();
 		this.lock = declared.lock();
-		this.ledger = new JobLedger(job, store);
-		this.register = this.ledger.newScheduleRegister(declared);
+		this.ledger = new JobLedger(job, host::store, this.time);
+		this.register = new ScheduleRegister(this.ledger, job, declared);
 	}
 
 	JobDefinition job() {

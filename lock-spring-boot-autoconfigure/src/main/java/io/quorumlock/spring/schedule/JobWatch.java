@@ -111,7 +111,7 @@ final class JobWatch {
 	JobWatch(JobState job, JobHost host) {
 		this.job = job;
 		this.host = host;
-		this.observer = new JobObserver(host.store());
+		this.observer = new JobObserver(host);
 		this.copier = new JobCopier(job, host);
 		this.timer = new LookTimer(host.time(), this::look);
 	}

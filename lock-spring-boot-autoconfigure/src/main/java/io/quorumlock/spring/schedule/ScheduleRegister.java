@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
@@ -34,24 +33,21 @@ final class ScheduleRegister {
 
 	static final String KEY = "schedule";
 
-	private final JobStore store;
+	private final JobLedger ledger;
 
 	private final JobDefinition job;
 
 	private final JobLock lock;
 
-	private final Supplier<JobKeys> keys;
-
 	private final Instant startedAt;
 
 	private final AtomicReference<@Nullable CompletableFuture<ScheduleLog.Entry>> entry = new AtomicReference<>();
 
-	ScheduleRegister(JobStore store, JobDefinition job, JobLock lock, Supplier<JobKeys> keys) {
-		this.store = store;
+	ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock) {
+		this.ledger = ledger;
 		this.job = job;
 		this.lock = lock;
-		this.keys = keys;
-		this.startedAt = store.time().now();
+		this.startedAt = ledger.now();
 	}
 
 	/**
@@ -90,10 +86,10 @@ final class ScheduleRegister {
 	 * another instance may still have to restore a pause.
 	 */
 	CompletableFuture<Boolean> isRecovering() {
-		if (!this.store.canBeQueried()) {
+		if (!this.ledger.store().canBeQueried()) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return this.store.query(LockName.ofJob(this.keys.get().controlOfId()), KEY).thenCompose((saved) -> {
+		return this.ledger.store().query(LockName.ofJob(this.ledger.keys().controlOfId()), KEY).thenCompose((saved) -> {
 			ScheduleLog log = log(saved);
 			return saved.isEmpty() ? reassert().thenApply((done) -> true) : CompletableFuture
 				.completedFuture(log != null && log.wasRestored() && saved.get().age().compareTo(RECOVERY) < 0);
@@ -107,7 +103,7 @@ final class ScheduleRegister {
 	 */
 	CompletableFuture<?> reassert() {
 		ScheduleLog.Entry own = known();
-		Instant limit = this.store.time().now().minus(ROLLOUT);
+		Instant limit = this.ledger.now().minus(ROLLOUT);
 		return (own == null) ? register() : change((log) -> {
 			if (log == null) {
 				return ScheduleLog.restored(own);
@@ -122,11 +118,11 @@ final class ScheduleRegister {
 	 * which is rare.
 	 */
 	private CompletableFuture<ScheduleLog> change(Function<@Nullable ScheduleLog, ScheduleLog> how) {
-		String key = this.keys.get().controlOfId();
-		return this.store.query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
+		String key = this.ledger.keys().controlOfId();
+		return this.ledger.store().query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
 			ScheduleLog wanted = how.apply(log(seen));
-			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted)
-					: this.store.locked(List.of(key), (leases) -> change(leases.apply(key).checkpoint(KEY), how));
+			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted) : this.ledger.store()
+				.locked(List.of(key), (leases) -> change(leases.apply(key).checkpoint(KEY), how));
 		});
 	}
 

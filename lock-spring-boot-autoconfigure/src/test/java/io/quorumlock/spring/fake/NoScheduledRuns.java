@@ -24,7 +24,7 @@ public final class NoScheduledRuns {
 	 */
 	public static JobCoordinator create() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-		JobHost host = new JobHost(beans, new JobStore(() -> null, new SystemTimeSource(false)),
+		JobHost host = new JobHost(beans, JobStore::none, new SystemTimeSource(false),
 				new SchedulerTap(beans, new TaskOwners(beans)), () -> false, (role) -> null);
 		return new JobCoordinator(host, new JobDefinitionReader((text) -> text));
 	}

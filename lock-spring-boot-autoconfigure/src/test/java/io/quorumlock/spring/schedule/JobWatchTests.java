@@ -60,8 +60,7 @@ class JobWatchTests {
 
 	private LockEngine engine;
 
-	private final JobRegistry registry = new JobRegistry(
-			new JobHost(this.beans, new JobStore(() -> this.engine, this.time), this.tap, () -> false, (role) -> null));
+	private JobRegistry registry = registry(JobStore.none());
 
 	@BeforeEach
 	void controlTime() {
@@ -145,8 +144,13 @@ class JobWatchTests {
 
 	private void useStore(Function<String, CompletableFuture<Optional<Checkpoint.Saved>>> texts) {
 		this.engine = mock(LockEngine.class, RETURNS_DEEP_STUBS);
+		this.registry = registry(JobStore.of(this.engine));
 		LockMonitor monitor = this.engine.monitor();
 		willAnswer((call) -> texts.apply(call.getArgument(1))).given(monitor).queryText(any(), any());
+	}
+
+	private JobRegistry registry(JobStore store) {
+		return new JobRegistry(new JobHost(this.beans, () -> store, this.time, this.tap, () -> false, (role) -> null));
 	}
 
 	private JobWatch add(JobDefinition job, String bean) throws NoSuchMethodException {
