@@ -118,7 +118,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 			this.runsOnGrant.add(new GrantedRun(definition.role(), call));
 		}
 		if (definition.job() != null) {
-			this.coordinator.add(definition.job(), JobLock.ofRole(definition.role()), call);
+			this.coordinator.add(definition.job(), new JobLock.Role(definition.role()), call);
 		}
 	}
 

@@ -149,8 +149,8 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 * {@link JobName}, and that does not seem to call {@code forEach}.
 	 */
 	private void warnIfWithoutForEach(ItemJob job) {
-		BeanMethod method = job.watch().job().method();
-		if (method != null && job.watch().job().job().explicitName() != null && this.checked.add(method)
+		BeanMethod method = job.method();
+		if (job.watch().job().definition().explicitName() != null && this.checked.add(method)
 				&& !ForEachCalls.isIn(method.method())) {
 			logger.atWarn()
 				.addKeyValue("job", job.watch().job().name())
@@ -210,7 +210,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		JobDefinition job = this.reader.read(method.getDeclaringClass(), method, OnMissed.RUN, (mistake) -> {
 			throw new InvalidAnnotationException(List.of(mistake));
 		});
-		JobWatch watch = (job != null) ? this.coordinator.registry().add(job, JobLock.ITEMS, call) : null;
+		JobWatch watch = (job != null) ? this.coordinator.registry().add(job, new JobLock.PerItem(), call) : null;
 		if (job == null || watch == null || !job.isEnabled()) {
 			return Optional.empty();
 		}
@@ -218,7 +218,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		ItemQueue queue = new ItemQueue(watch.job(), host,
 				() -> new ItemRunner(watch.job(), host, this.beans.getBean(LockManager.class), this.requests));
 		watch.watch(queue);
-		return Optional.of(new ItemJob(watch, queue));
+		return Optional.of(new ItemJob(call, watch, queue));
 	}
 
 	LeaseRequest request(LockName item) {
@@ -229,8 +229,11 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		return this.jobs.values().stream().flatMap(Optional::stream).toList();
 	}
 
-	/** A job with items: its watch, and the queue of its items on this instance. */
-	record ItemJob(JobWatch watch, ItemQueue queue) {
+	/**
+	 * A job with items: its method, its watch, and the queue of its items on this
+	 * instance.
+	 */
+	record ItemJob(BeanMethod method, JobWatch watch, ItemQueue queue) {
 	}
 
 }

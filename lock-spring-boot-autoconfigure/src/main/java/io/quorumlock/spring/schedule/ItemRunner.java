@@ -190,7 +190,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		String instance = HistoryEntry.firstLine(this.host.store().instance(), HistoryEntry.MAX_INSTANCE_BYTES);
 		ItemRecord last = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
 				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error);
-		Duration retention = RETENTION.plus(this.job.job().pauseAfter(now));
+		Duration retention = RETENTION.plus(this.job.definition().pauseAfter(now));
 		return RepeatedSave.start(lease, this.host.time(), () -> this.job.ledger().saveItem(lease, last, retention))
 			.saved();
 	}

@@ -58,7 +58,7 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		CompletableFuture<?> ended = Futures.all(busy, (job) -> job.queue().idle());
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		for (ItemJobs.ItemJob job : busy) {
-			TaskSlot slot = job.watch().slot();
+			TaskSlot slot = job.watch().job().origin().slot();
 			if (slot != null) {
 				slot.execute(() -> {
 					begun.complete(null);

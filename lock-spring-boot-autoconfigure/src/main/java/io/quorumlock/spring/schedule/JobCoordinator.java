@@ -13,13 +13,9 @@ import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.tap.TaskOwner;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.tap.TaskTiming;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -50,8 +46,6 @@ import org.springframework.context.SmartLifecycle;
 public final class JobCoordinator
 		implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobCoordinator.class);
-
 	private static final Duration REGISTER_RETRY = Duration.ofSeconds(5);
 
 	private final JobHost host;
@@ -81,10 +75,10 @@ public final class JobCoordinator
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		boolean isScheduling = BootLine.isScheduling(this.host.beans());
 		for (JobWatch watch : this.registry.all()) {
-			if (watch.job().job().isEnabled()) {
+			if (watch.job().definition().isEnabled()) {
 				watch.begin();
 				if (isScheduling) {
-					warnIfUnscheduled(watch);
+					watch.job().origin().warnIfUnscheduled(watch.job().type());
 				}
 			}
 			else if (isScheduling) {
@@ -94,38 +88,12 @@ public final class JobCoordinator
 	}
 
 	/**
-	 * Warns if Spring calls a job's method without its proxy, or if no task was found for
-	 * it. A lazy bean that does not exist yet is not checked, because Spring schedules
-	 * its methods only once it has been created.
-	 */
-	private void warnIfUnscheduled(JobWatch watch) {
-		BeanMethod method = watch.job().method();
-		if (method == null || this.host.tap().beansWithTasks().noneMatch(method.bean()::equals)) {
-			return;
-		}
-		if (!watch.job().hasItems() && !this.host.tap().isScheduledThroughProxy(method.bean())) {
-			logger.atWarn()
-				.addKeyValue("job", watch.job().name())
-				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
-						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
-						method);
-		}
-		if (watch.slot() == null) {
-			logger.atWarn()
-				.addKeyValue("job", watch.job().name())
-				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
-						+ "may run on every instance. Let Spring schedule it, and do not start the "
-						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", method);
-		}
-	}
-
-	/**
 	 * Records in the store that a job's cron is disabled, and retries until that has
 	 * succeeded. The times in this period are then not caught up later.
 	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void registerDisabled(JobState job) {
-		job.register().whenComplete((done, failure) -> {
+		job.origin().register().whenComplete((done, failure) -> {
 			if (failure != null && !this.host.isEnding()) {
 				this.host.time().schedule(REGISTER_RETRY, () -> registerDisabled(job));
 			}
@@ -138,7 +106,7 @@ public final class JobCoordinator
 	 */
 	public void granted(String role) {
 		for (JobWatch watch : this.registry.enabled()) {
-			if (role.equals(watch.job().declared().role())) {
+			if (role.equals(watch.job().type().role())) {
 				watch.begin();
 				watch.refused();
 			}
@@ -154,23 +122,13 @@ public final class JobCoordinator
 	public @Nullable ScheduledCall claim(JobDefinition job) {
 		TaskCall taskCall = TaskCall.current();
 		JobWatch watch = this.registry.get(job);
-		if (taskCall == null || watch == null || !isFor(taskCall.slot(), watch)) {
+		if (taskCall == null || watch == null || taskCall.slot().timing().kind() == TaskTiming.Kind.ONCE
+				|| !watch.job().origin().owns(taskCall.slot())) {
 			return null;
 		}
 		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
 				() -> new ScheduledCall(this.host, watch, job, taskCall));
 		return call.isUsedUp() ? null : call;
-	}
-
-	private static boolean isFor(TaskSlot slot, JobWatch watch) {
-		TaskOwner owner = slot.owner();
-		BeanMethod method = watch.job().method();
-		if (slot.timing().kind() == TaskTiming.Kind.ONCE || method == null) {
-			return false;
-		}
-		// A task without a known owner may be the method's own task, but only if no other
-		// task was recognized as the method's
-		return (owner != null) ? owner.is(method.bean(), method.method()) : watch.slot() == null;
 	}
 
 	/**

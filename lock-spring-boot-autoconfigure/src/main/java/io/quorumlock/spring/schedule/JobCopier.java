@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LockName;
 
 /**
  * Copies the saved state of a job to the places that lack it, without waiting for the
@@ -50,32 +50,33 @@ final class JobCopier {
 			});
 		}
 		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
-				: copy().exceptionally((failure) -> false).thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
+				: this.job.type()
+					.copyRuns(this)
+					.exceptionally((failure) -> false)
+					.thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
+	}
+
+	/** Copies the last round and the history of a job with items. */
+	CompletableFuture<Boolean> copyUnderControlLocks() {
+		return this.job.ledger().underControlLocks(this::copy);
 	}
 
 	/**
-	 * Copies the last run and the history.
+	 * Copies the last run and the history under the lease that a run needs too.
 	 * @return completes with {@code false} if that is not possible now
 	 */
-	private CompletableFuture<Boolean> copy() {
-		if (this.job.hasItems()) {
-			return this.job.ledger().underControlLocks(this::copy);
-		}
+	CompletableFuture<Boolean> copyBetweenRuns(Supplier<CompletableFuture<Optional<Lease>>> acquisition) {
 		JobTiming timing = this.job.timing(this.job.view());
 		Instant next = timing.next();
 		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE))
 				&& this.job.pauses().current() == null;
-		LockName lock = this.job.lock();
-		if (lock == null || isNear || this.job.isBusy()) {
+		if (isNear || this.job.isBusy()) {
 			return CompletableFuture.completedFuture(false);
 		}
-		String role = this.job.declared().role();
-		CompletableFuture<Optional<Lease>> acquired = (role != null)
-				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
-				: this.host.store().tryLock(lock, Duration.ZERO);
-		return acquired.thenCompose((found) -> found
-			.map((lease) -> copy(this.job.ledger().under(lease)).whenComplete((done, failure) -> lease.release()))
-			.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		return acquisition.get()
+			.thenCompose((found) -> found
+				.map((lease) -> copy(this.job.ledger().under(lease)).whenComplete((done, failure) -> lease.release()))
+				.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
 	private CompletableFuture<Boolean> copy(HeldLedger ledger) {

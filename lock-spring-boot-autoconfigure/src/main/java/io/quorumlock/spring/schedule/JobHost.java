@@ -8,16 +8,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
-import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.tap.SchedulerTap;
-import io.quorumlock.spring.schedule.tap.TaskOwner;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.time.TimeSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -31,8 +25,6 @@ public final class JobHost {
 	 * those that run items.
 	 */
 	public static final String THREADS = "lock-job-";
-
-	private static final Logger logger = LoggerFactory.getLogger(JobHost.class);
 
 	private final BeanFactory beans;
 
@@ -106,28 +98,6 @@ public final class JobHost {
 
 	void ended(JobState job, HistoryEntry.Outcome outcome, Duration duration) {
 		this.listeners.forEach((listener) -> listener.ended(job.name(), outcome, duration));
-	}
-
-	/**
-	 * Returns a slot that calls a method on a new thread. It is used for an operator's
-	 * run if Spring does not schedule the method on this instance.
-	 */
-	TaskSlot withoutScheduler(JobState job, BeanMethod method) {
-		return this.tap.withoutScheduler(new TaskOwner(method.bean(), method, method.method()), () -> {
-			try {
-				method.call(this.beans);
-			}
-			catch (Throwable ex) {
-				ReflectionUtils.rethrowRuntimeException(ex);
-			}
-		}, (task) -> time().start(THREADS, () -> {
-			try {
-				task.run();
-			}
-			catch (RuntimeException ex) {
-				logger.atError().addKeyValue("job", job.name()).setCause(ex).log("{} failed", method);
-			}
-		}));
 	}
 
 }

@@ -4,31 +4,70 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is known about the lock of a job before its first call.
- *
- * @param name the name of the lock or role, which becomes the job's id unless another job
- * uses it too, or {@code null} if it cannot be an id
- * @param lock the lock, or {@code null} if it is only known once the method is called
- * @param role the role whose leader runs the job, or {@code null} if any instance does
- * @param hasItems whether the job has no lock, but passes items to {@code forEach}
- */
-public record JobLock(@Nullable String name, @Nullable LockName lock, @Nullable String role, boolean hasItems) {
+/** What a job's annotations say about its lock, before its first call. */
+public sealed interface JobLock {
 
-	static final JobLock ITEMS = new JobLock(null, null, null, true);
+	/**
+	 * Returns the name of the lock or role, which becomes the job's id unless another job
+	 * uses it too, or {@code null} if it cannot be an id.
+	 */
+	@Nullable String name();
+
+	/**
+	 * Returns the lock, or {@code null} if there is none or if it is only known once the
+	 * method is called.
+	 */
+	@Nullable LockName lock();
+
+	/** Returns whether each call adds a key to the lock. */
+	default boolean hasKeyExpression() {
+		return false;
+	}
 
 	/**
 	 * Describes the lock of a job. The name of a global lock never becomes a job's id,
 	 * because the jobs of other applications may use that lock too.
-	 * @param hasKeyExpression whether each call adds a key to the lock
 	 */
-	public static JobLock of(LockName lock, boolean hasKeyExpression) {
+	static JobLock of(LockName lock, boolean hasKeyExpression) {
 		boolean isOwn = lock.scope() == LockScope.APPLICATION && lock.keys().isEmpty();
-		return new JobLock(isOwn ? lock.name() : null, hasKeyExpression ? null : lock, null, false);
+		return new Plain(isOwn ? lock.name() : null, hasKeyExpression ? null : lock);
 	}
 
-	public static JobLock ofRole(String role) {
-		return new JobLock(role, LockName.ofRole(role), role, false);
+	/** Any instance runs the job, under a lock. */
+	record Plain(@Nullable String name, @Nullable LockName lock) implements JobLock {
+
+		@Override
+		public boolean hasKeyExpression() {
+			return this.lock == null;
+		}
+
+	}
+
+	/** The leader of a role runs the job. */
+	record Role(String name) implements JobLock {
+
+		@Override
+		public LockName lock() {
+			return LockName.ofRole(this.name);
+		}
+
+	}
+
+	/**
+	 * The job has no lock, but passes items to {@code forEach}, which locks each of them.
+	 */
+	record PerItem() implements JobLock {
+
+		@Override
+		public @Nullable String name() {
+			return null;
+		}
+
+		@Override
+		public @Nullable LockName lock() {
+			return null;
+		}
+
 	}
 
 }

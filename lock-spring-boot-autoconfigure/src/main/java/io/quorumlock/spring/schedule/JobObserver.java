@@ -15,27 +15,31 @@ import org.jspecify.annotations.Nullable;
  * Reads the stored state of jobs without taking their locks, and derives their
  * {@link JobStatus}. No method blocks.
  */
-record JobObserver(JobHost host) {
+record JobObserver(JobState job, JobHost host) {
 
-	/** Brings a job's pause, runs and progress up to date. */
-	CompletableFuture<?> refresh(JobState job) {
+	/** Brings the job's pause, runs and progress up to date. */
+	CompletableFuture<?> refresh() {
 		return Futures.attempt(() -> {
-			long version = job.version();
-			return CompletableFuture.allOf(job.pauses().refresh(),
-					view(job).thenAccept((view) -> job.sawAsObserver(view, version)), progress(job));
+			long version = this.job.version();
+			return CompletableFuture.allOf(this.job.pauses().refresh(), this.job.type().observe(this, version));
 		});
 	}
 
-	private CompletableFuture<JobView> view(JobState job) {
-		if (job.hasItems()) {
-			return job.ledger().queryRounds().thenApply((seen) -> conclude(job, seen));
-		}
-		LockName lock = job.lock();
-		if (lock == null) {
-			return CompletableFuture.completedFuture(JobView.EMPTY);
-		}
-		return job.ledger().queryRuns(lock).thenCompose((seen) -> {
-			JobView view = conclude(job, seen);
+	/**
+	 * Reads the runs that are saved with a lock.
+	 * @param version the version of the job's state when the refresh began
+	 */
+	CompletableFuture<?> readRuns(LockName lock, long version) {
+		return view(lock).thenAccept((view) -> this.job.sawAsObserver(view, version));
+	}
+
+	CompletableFuture<?> readRounds(long version) {
+		return this.job.ledger().queryRounds().thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version));
+	}
+
+	private CompletableFuture<JobView> view(LockName lock) {
+		return this.job.ledger().queryRuns(lock).thenCompose((seen) -> {
+			JobView view = conclude(seen);
 			if (!view.history().isRunning()) {
 				return CompletableFuture.completedFuture(view);
 			}
@@ -47,7 +51,7 @@ record JobObserver(JobHost host) {
 				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
 					.isEmpty()
 							? CompletableFuture.completedFuture(view)
-							: job.ledger()
+							: this.job.ledger()
 								.queryRuns(lock)
 								.thenApply(JobLedger.Sighting::view)
 								.thenApply(
@@ -59,14 +63,15 @@ record JobObserver(JobHost host) {
 	 * Draws two conclusions from a sighting: whether the last run must be copied to the
 	 * job's id, and how far this instance's clock is ahead.
 	 */
-	private JobView conclude(JobState job, JobLedger.Sighting seen) {
+	private JobView conclude(JobLedger.Sighting seen) {
 		if (seen.isUncopied()) {
-			job.setUncopied(true);
+			this.job.setUncopied(true);
 		}
 		RunHistory history = seen.view().history();
 		Duration age = seen.historyAge();
 		if (age != null && history.isRunning()) {
-			job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.host.time().now().minus(age)));
+			this.job
+				.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.host.time().now().minus(age)));
 		}
 		return seen.view();
 	}
@@ -78,53 +83,48 @@ record JobObserver(JobHost host) {
 				|| !HistoryEntry.firstLine(holder.instanceId(), HistoryEntry.MAX_INSTANCE_BYTES).equals(run.instance());
 	}
 
-	private CompletableFuture<?> progress(JobState job) {
-		if (!job.hasItems() || !this.host.store().canBeQueried()) {
+	CompletableFuture<?> readProgress() {
+		if (!this.host.store().canBeQueried()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return job.ledger().queryProgress().thenAccept((seen) -> job.sawProgress(seen.orElse(null)));
+		return this.job.ledger().queryProgress().thenAccept((seen) -> this.job.sawProgress(seen.orElse(null)));
 	}
 
 	/**
 	 * Describes a job from what this instance has last seen.
-	 * @param slot the job's schedule in Spring, or {@code null} if it has none here
-	 * @param isExpected whether the job can be overdue even without a slot
 	 */
-	JobStatus status(JobState job, @Nullable TaskSlot slot, boolean isExpected) {
-		JobView view = job.view();
-		JobTiming timing = job.timing(view);
-		JobPause pause = job.pauses().current();
-		Duration overdue = (pause == null && (slot != null || isExpected) && this.host.store().canBeQueried())
-				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, job.clockLead()) : null;
+	JobStatus status() {
+		TaskSlot slot = this.job.origin().slot();
+		JobView view = this.job.view();
+		JobTiming timing = this.job.timing(view);
+		JobPause pause = this.job.pauses().current();
+		Duration overdue = (pause == null && this.job.origin().isExpected() && this.host.store().canBeQueried())
+				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
+				: null;
 		SavedRun.Last last = view.last();
-		Instant next = (last != null || job.job().zone() != null) ? timing.nextAfterRunning() : null;
-		if (job.method() == null && slot != null && slot.planned() != null) {
-			next = slot.planned();
-		}
-		RoundProgress progress = job.progress();
+		Instant next = (last != null || this.job.definition().zone() != null) ? timing.nextAfterRunning() : null;
+		next = this.job.origin().plannedByTrigger().orElse(next);
+		RoundProgress progress = this.job.progress();
 		HistoryEntry round = view.latestRound();
 		if (progress != null && round != null && round.startedAt().isAfter(progress.startedAt())) {
 			// No instance has reported on the latest round yet
 			progress = null;
 		}
-		return new JobStatus(job.name(), job.ledger().id(), job.declared().role(), job.job().describe(),
-				job.job().zone(), state(view, job.hasItems(), pause, overdue), overdue,
+		return new JobStatus(this.job.name(), this.job.ledger().id(), this.job.type().role(),
+				this.job.definition().describe(), this.job.definition().zone(), state(view, pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
 				view.history().runs());
 	}
 
-	private static JobStatus.State state(JobView view, boolean hasItems, @Nullable JobPause pause,
-			@Nullable Duration overdue) {
+	private JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {
 		if (pause != null) {
 			return JobStatus.State.PAUSED;
 		}
 		if (overdue != null) {
 			return JobStatus.State.OVERDUE;
 		}
-		// A round is open once its run is saved, which comes before its entry in the
-		// history
-		HistoryEntry latest = hasItems ? view.latestRound() : view.latestRun();
+		HistoryEntry latest = this.job.type().runKind().latest(view);
 		if (view.history().isRunning() || (latest != null && latest.outcome() == HistoryEntry.Outcome.RUNNING)) {
 			return JobStatus.State.RUNNING;
 		}

@@ -50,14 +50,14 @@ final class JobRegistry {
 	 */
 	synchronized @Nullable JobWatch add(JobDefinition job, JobLock lock, BeanMethod method) {
 		JobWatch former = this.jobs.get(job.method());
-		BeanMethod formerMethod = (former != null) ? former.job().method() : null;
-		if (formerMethod != null && formerMethod.bean().equals(method.bean())) {
+		if (former != null && former.job().origin().isDeclaredBy(method.bean())) {
 			return former;
 		}
 		boolean isPrototype = isPrototype(method.bean());
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
 			requireUniqueName(job, method.method());
-			return put(new JobState(job, lock, method, this.host));
+			return put(new JobState(job, lock, this.host, (ledger) -> new ScheduledMethod(job.name(), method,
+					new ScheduleRegister(ledger, job, lock), this.host)));
 		}
 		this.ambiguous.add(job.method());
 		close(this.jobs.remove(job.method()));
@@ -79,12 +79,12 @@ final class JobRegistry {
 	 */
 	synchronized JobWatch addFromCode(JobDefinition job, LockName lock) {
 		JobWatch former = this.jobs.get(job.method());
-		if (former != null && former.job().job().isEnabled()) {
+		if (former != null && former.job().definition().isEnabled()) {
 			return former;
 		}
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
-		return put(new JobState(job, new JobLock(null, lock, null, false), null, this.host));
+		return put(new JobState(job, new JobLock.Plain(null, lock), this.host, (ledger) -> new TaskFromCode()));
 	}
 
 	private static void close(@Nullable JobWatch removed) {
@@ -95,11 +95,11 @@ final class JobRegistry {
 
 	private JobWatch put(JobState job) {
 		JobWatch watch = new JobWatch(job, this.host);
-		close(this.jobs.put(job.job().method(), watch));
-		if (job.declared().name() != null || job.job().explicitName() != null) {
+		close(this.jobs.put(job.definition().method(), watch));
+		if (job.lockName() != null || job.definition().explicitName() != null) {
 			identify();
 		}
-		if (job.job().isEnabled()) {
+		if (job.definition().isEnabled()) {
 			this.host.listeners().forEach((listener) -> listener.added(job.name()));
 		}
 		return watch;
@@ -111,11 +111,11 @@ final class JobRegistry {
 	private void identify() {
 		Map<String, Long> uses = all().stream()
 			.map(JobWatch::job)
-			.flatMap((job) -> Stream.of(job.declared().name(), job.job().explicitName()).distinct())
+			.flatMap((job) -> Stream.of(job.lockName(), job.definition().explicitName()).distinct())
 			.filter(Objects::nonNull)
 			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
 		for (JobWatch watch : all()) {
-			String name = watch.job().declared().name();
+			String name = watch.job().lockName();
 			watch.job().ledger().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
 		}
 	}
@@ -124,7 +124,7 @@ final class JobRegistry {
 		for (JobWatch other : all()) {
 			if (other.job().name().equals(job.name())) {
 				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
-						"its job has the name \"" + job.name() + "\", and so has " + other.job().job().method(),
+						"its job has the name \"" + job.name() + "\", and so has " + other.job().definition().method(),
 						"Give each job a @JobName of its own")));
 			}
 		}
@@ -144,7 +144,7 @@ final class JobRegistry {
 	/** Returns the job of a method, or {@code null} if it runs on every instance. */
 	@Nullable JobWatch get(JobDefinition job) {
 		JobWatch watch = this.jobs.get(job.method());
-		return (watch != null && watch.job().job().isEnabled()) ? watch : null;
+		return (watch != null && watch.job().definition().isEnabled()) ? watch : null;
 	}
 
 	Collection<JobWatch> all() {
@@ -154,7 +154,7 @@ final class JobRegistry {
 	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
 	List<JobWatch> enabled() {
 		return all().stream()
-			.filter((watch) -> watch.job().job().isEnabled())
+			.filter((watch) -> watch.job().definition().isEnabled())
 			.sorted(Comparator.comparing((watch) -> watch.job().name()))
 			.toList();
 	}
@@ -166,8 +166,8 @@ final class JobRegistry {
 	JobWatch find(String name) {
 		List<JobWatch> enabled = enabled();
 		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
-				(job) -> job.job().method().equals(name), (job) -> job.job().method().endsWith("." + name),
-				(job) -> job.ledger().id().equals(name));
+				(job) -> job.definition().method().equals(name),
+				(job) -> job.definition().method().endsWith("." + name), (job) -> job.ledger().id().equals(name));
 		for (Predicate<JobState> way : ways) {
 			List<JobWatch> found = enabled.stream().filter((watch) -> way.test(watch.job())).toList();
 			if (found.size() == 1) {

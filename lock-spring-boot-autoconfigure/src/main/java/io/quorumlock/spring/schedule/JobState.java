@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.LockName;
-import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
@@ -43,17 +41,15 @@ final class JobState {
 
 	private final JobDefinition job;
 
-	private final JobLock declared;
+	private final @Nullable String lockName;
 
-	private final @Nullable BeanMethod method;
+	private final JobType type;
+
+	private final JobOrigin origin;
 
 	private final TimeSource time;
 
 	private final JobLedger ledger;
-
-	private final ScheduleRegister register;
-
-	private volatile @Nullable LockName lock;
 
 	private volatile @Nullable RoundProgress progress;
 
@@ -88,21 +84,16 @@ final class JobState {
 	/** The view of the latest holder on this instance. Queries never replace it. */
 	private @Nullable HeldView held;
 
-	/**
-	 * Creates the state of a job.
-	 * @param method the method, or {@code null} if the job was registered in code
-	 */
-	JobState(JobDefinition job, JobLock declared, @Nullable BeanMethod method, JobHost host) {
+	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobLedger, JobOrigin> origin) {
 		this.job = job;
-		this.declared = declared;
-		this.method = method;
+		this.lockName = lock.name();
+		this.type = JobType.of(lock, host);
 		this.time = host.time();
-		this.lock = declared.lock();
 		this.ledger = new JobLedger(job, host::store, this.time);
-		this.register = new ScheduleRegister(this.ledger, job, declared);
+		this.origin = origin.apply(this.ledger);
 	}
 
-	JobDefinition job() {
+	JobDefinition definition() {
 		return this.job;
 	}
 
@@ -110,49 +101,25 @@ final class JobState {
 		return this.job.name();
 	}
 
-	JobLock declared() {
-		return this.declared;
+	/** Returns the name of the lock or role if it can become the job's id. */
+	@Nullable String lockName() {
+		return this.lockName;
 	}
 
-	boolean hasItems() {
-		return this.declared.hasItems();
+	JobType type() {
+		return this.type;
 	}
 
-	@Nullable BeanMethod method() {
-		return this.method;
+	JobOrigin origin() {
+		return this.origin;
 	}
 
 	JobPauses pauses() {
 		return this.ledger.pauses();
 	}
 
-	/**
-	 * Records the job's schedule in the store. This does nothing for a job that was
-	 * registered in code, whose schedule is only known from its trigger.
-	 */
-	CompletableFuture<?> register() {
-		return (this.method != null) ? this.register.register() : CompletableFuture.completedFuture(null);
-	}
-
-	CompletableFuture<?> reassert() {
-		return (this.method != null) ? this.register.reassert() : CompletableFuture.completedFuture(null);
-	}
-
-	CompletableFuture<Boolean> isRecovering() {
-		return (this.method != null) ? this.register.isRecovering() : CompletableFuture.completedFuture(false);
-	}
-
 	JobLedger ledger() {
 		return this.ledger;
-	}
-
-	/** Returns the lock or role of the job, or {@code null} if none is known. */
-	@Nullable LockName lock() {
-		return this.lock;
-	}
-
-	void runsUnder(LockName name) {
-		this.lock = name;
 	}
 
 	boolean isUncopied() {
@@ -310,10 +277,8 @@ final class JobState {
 
 	/** Returns the timing for the schedules of one call. */
 	JobTiming timing(JobDefinition scheduled, JobView seen) {
-		// A task that was registered in code has no recorded schedule, and is never
-		// caught up
-		Instant since = (this.method != null) ? this.register.inForceSince(seen.last()) : null;
-		return new JobTiming(scheduled, hasItems(), seen, since, this.time.now());
+		Instant since = this.origin.inForceSince(seen.last());
+		return new JobTiming(scheduled, this.type.runKind(), seen, since, this.time.now());
 	}
 
 	private record HeldView(JobView view, FencingToken token, long seenAt) {

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param inForceSince the time before which the schedules do not apply, or {@code null}
  * if they have applied since the last run
  */
-record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable Instant inForceSince, Instant now) {
+record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable Instant inForceSince, Instant now) {
 
 	/** A job is overdue when it is late by more than this. */
 	static final Duration GRACE = Duration.ofSeconds(10);
@@ -63,9 +63,8 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 	 * progress.
 	 */
 	@Nullable Instant nextAfterRunning() {
-		HistoryEntry latest = this.view.latestRun();
-		return (latest != null && !this.hasItems && latest.outcome() == HistoryEntry.Outcome.RUNNING)
-				? earliest((schedule) -> schedule.following(latest)) : next();
+		HistoryEntry running = this.kind.unsaved(this.view, HistoryEntry.Outcome.RUNNING);
+		return (running != null) ? earliest((schedule) -> schedule.following(running)) : next();
 	}
 
 	private @Nullable Instant next(Schedule schedule) {
@@ -128,7 +127,7 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 		if (repeat != null) {
 			return repeat;
 		}
-		Instant due = afterLastRound(this.now);
+		Instant due = this.kind.scheduledTime(this.now, this.view, this.now);
 		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : firstSkipped());
 	}
 
@@ -180,13 +179,9 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 				false, null);
 	}
 
-	/**
-	 * Returns the latest run if it was cut short. A round is never repeated for that
-	 * reason, because other instances continue it.
-	 */
+	/** Returns the latest run if it was cut short. */
 	private @Nullable HistoryEntry unfinished() {
-		HistoryEntry latest = this.view.latestRun();
-		return (latest != null && !this.hasItems && latest.outcome() == HistoryEntry.Outcome.CUT_SHORT) ? latest : null;
+		return this.kind.unsaved(this.view, HistoryEntry.Outcome.CUT_SHORT);
 	}
 
 	/**
@@ -198,9 +193,7 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 		Instant skipped = null;
 		for (Schedule schedule : this.job.schedules()) {
 			Instant next = next(schedule);
-			// A round with a rate or a delay is not opened early, because the instance
-			// that opened it would do all the items before the others join
-			boolean mayBeEarly = isTick && (!this.hasItems || schedule instanceof Schedule.Cron);
+			boolean mayBeEarly = isTick && !this.kind.needsExactTime(schedule);
 			Instant limit = this.now.plus(mayBeEarly ? schedule.tolerance() : Duration.ZERO);
 			if (next != null && !next.isAfter(limit)) {
 				boolean beginsNow = this.view.last() == null && schedule.isRelative();
@@ -214,21 +207,8 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 		if (due == null) {
 			return null;
 		}
-		due = afterLastRound(due);
+		due = this.kind.scheduledTime(due, this.view, this.now);
 		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : skipped);
-	}
-
-	/**
-	 * Moves the scheduled time of a round behind that of the last round, which matters if
-	 * this instance's clock is behind. Items do not run for a round that is older than
-	 * their last run.
-	 */
-	private Instant afterLastRound(Instant due) {
-		SavedRun.Last last = this.view.last();
-		if (!this.hasItems || last == null || last.run().dueAt().isAfter(this.now.plus(SavedRun.LARGEST_SKEW))) {
-			return due;
-		}
-		return Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
 	}
 
 	/**
@@ -289,9 +269,7 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 			if (next == null) {
 				return null;
 			}
-			// Spring counts a rate or a delay from the start of each instance. If the
-			// watches waited for Spring's calls, the first instance would get all items
-			boolean isExact = isRefused || (this.hasItems && schedule.isRelative() && this.view.last() != null);
+			boolean isExact = isRefused || (this.kind.needsExactTime(schedule) && this.view.last() != null);
 			if (!isExact && this.view.last() == null) {
 				return next.plus(Schedule.TOLERANCE);
 			}
@@ -314,13 +292,13 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 			.flatMap((run) -> Stream.ofNullable(run.duration()))
 			.max(Duration::compareTo)
 			.orElse(Duration.ZERO);
-		List<HistoryEntry> running = runs.stream().filter((run) -> isRunning(run, this.hasItems)).toList();
+		List<HistoryEntry> running = runs.stream().filter((run) -> this.kind.isRunning(run, this.view)).toList();
 		for (HistoryEntry run : running) {
 			Stream.ofNullable(earliest((schedule) -> schedule.following(run)))
 				.forEach((next) -> limits.add(
 						Collections.max(List.of(next, run.startedAt().plus(longest.multipliedBy(2)))).plus(clockLead)));
 		}
-		if ((running.isEmpty() || this.hasItems) && this.view.newerFormat().isEmpty()) {
+		if ((running.isEmpty() || this.kind.mayOverlap()) && this.view.newerFormat().isEmpty()) {
 			Stream.ofNullable(next()).forEach(limits::add);
 			Stream.ofNullable(catchesUp() ? unfinished() : null).map(HistoryEntry::dueAt).forEach(limits::add);
 		}
@@ -330,15 +308,6 @@ record JobTiming(JobDefinition job, boolean hasItems, JobView view, @Nullable In
 			.filter((late) -> late.compareTo(GRACE) > 0)
 			.map((late) -> late.truncatedTo(ChronoUnit.MILLIS))
 			.orElse(null);
-	}
-
-	/**
-	 * Returns whether a run is in progress. A round that is marked as failed may still be
-	 * in progress, because its other items go on.
-	 */
-	private boolean isRunning(HistoryEntry run, boolean isRound) {
-		return run.outcome() == HistoryEntry.Outcome.RUNNING || (isRound && run.equals(this.view.latestRun())
-				&& run.outcome() == HistoryEntry.Outcome.FAILED && !run.hasEnded());
 	}
 
 	private boolean catchesUp() {

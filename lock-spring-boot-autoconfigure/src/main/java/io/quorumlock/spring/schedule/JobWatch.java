@@ -6,14 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import io.quorumlock.LockException;
-import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.boot.BootLine;
-import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.time.Futures;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -50,13 +46,13 @@ final class JobWatch {
 	private static final Logger logger = LoggerFactory.getLogger(JobWatch.class);
 
 	/** The polling interval while nothing is expected to happen. */
-	private static final Duration IDLE = Duration.ofSeconds(15);
+	static final Duration IDLE = Duration.ofSeconds(15);
 
 	/**
 	 * The polling interval for a job that is due but cannot be called here, and for a job
 	 * with items, whose rounds other instances may open.
 	 */
-	private static final Duration ATTENTIVE = Duration.ofSeconds(3);
+	static final Duration ATTENTIVE = Duration.ofSeconds(3);
 
 	/**
 	 * The polling interval while this instance waits for a call, for items, for a resume
@@ -65,9 +61,6 @@ final class JobWatch {
 	private static final Duration WAITING = Duration.ofSeconds(1);
 
 	private static final Duration FIRST_RETRY = Duration.ofMillis(50);
-
-	/** How long the watch waits for a lock that is taken before it looks again. */
-	private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
 
 	private final JobState job;
 
@@ -80,9 +73,6 @@ final class JobWatch {
 	private final LookTimer timer;
 
 	private volatile Rounds rounds = Rounds.NONE;
-
-	/** The slot of a job that was registered in code. */
-	private volatile @Nullable TaskSlot slotInCode;
 
 	/**
 	 * Whether a call has come without deciding, since the job was last seen not to be
@@ -111,7 +101,7 @@ final class JobWatch {
 	JobWatch(JobState job, JobHost host) {
 		this.job = job;
 		this.host = host;
-		this.observer = new JobObserver(host);
+		this.observer = new JobObserver(job, host);
 		this.copier = new JobCopier(job, host);
 		this.timer = new LookTimer(host.time(), this::look);
 	}
@@ -124,25 +114,8 @@ final class JobWatch {
 		this.rounds = joined;
 	}
 
-	void calledFrom(@Nullable TaskSlot slot) {
-		this.slotInCode = slot;
-	}
-
-	/** Returns the job's schedule in Spring, or {@code null} if it has none here. */
-	@Nullable TaskSlot slot() {
-		BeanMethod method = this.job.method();
-		if (method != null) {
-			return this.host.tap().slot(method.bean(), method.method()).orElse(null);
-		}
-		TaskSlot slot = this.slotInCode;
-		return (slot != null && slot.isRepeating()) ? slot : null;
-	}
-
 	JobStatus status() {
-		// A bean that is lazy, or whose scope was refreshed, has no slot, but its job can
-		// still be overdue
-		boolean isExpected = this.job.method() != null && BootLine.isScheduling(this.host.beans());
-		return this.observer.status(this.job, slot(), isExpected);
+		return this.observer.status();
 	}
 
 	/**
@@ -150,7 +123,7 @@ final class JobWatch {
 	 * status is returned.
 	 */
 	CompletableFuture<JobStatus> readStatus() {
-		return this.observer.refresh(this.job).handle((done, failure) -> status());
+		return this.observer.refresh().handle((done, failure) -> status());
 	}
 
 	/** Starts polling, unless it has been started before. */
@@ -171,7 +144,7 @@ final class JobWatch {
 	 * its own lock manager or because the job's lock is not known yet.
 	 */
 	private boolean isBlind() {
-		return !this.host.store().canBeQueried() || (!this.job.hasItems() && this.job.lock() == null);
+		return !this.host.store().canBeQueried() || !this.job.type().isLockKnown();
 	}
 
 	void lookSoon() {
@@ -220,11 +193,7 @@ final class JobWatch {
 					return;
 				}
 			}
-			TaskSlot slot = slot();
-			BeanMethod method = this.job.method();
-			if (slot == null && method != null) {
-				slot = this.host.withoutScheduler(this.job, method);
-			}
+			TaskSlot slot = this.job.origin().slotForOperator();
 			if (slot == null || !slot.call(CallReason.OPERATOR, this::plan)) {
 				logger.atInfo()
 					.addKeyValue("job", this.job.name())
@@ -285,27 +254,11 @@ final class JobWatch {
 	}
 
 	private CompletableFuture<?> refresh() {
-		return CompletableFuture.allOf(this.observer.refresh(this.job),
-				(slot() != null) ? this.job.reassert() : CompletableFuture.completedFuture(null));
+		return CompletableFuture.allOf(this.observer.refresh(), this.job.origin().reassert());
 	}
 
-	/**
-	 * Completes with whether the job's lock is free. If the lock is taken, this method
-	 * queues for it and releases it at once. A query alone would never find a lock free
-	 * that is in constant use, or that an instance retains.
-	 */
 	private CompletableFuture<Boolean> awaitLock() {
-		JobStore store = this.host.store();
-		LockName lock = this.job.lock();
-		if (lock == null || isBlind() || this.job.hasItems() || this.job.declared().role() != null) {
-			return CompletableFuture.completedFuture(true);
-		}
-		return store.isFree(lock)
-			.thenCompose((isFree) -> isFree ? CompletableFuture.completedFuture(true)
-					: store.tryLock(lock, LOCK_WAIT)
-						.thenCompose((found) -> found
-							.map((lease) -> lease.release().thenCompose((done) -> refresh()).thenApply((done) -> true))
-							.orElseGet(() -> CompletableFuture.completedFuture(false))));
+		return isBlind() ? CompletableFuture.completedFuture(true) : this.job.type().awaitLock(this::refresh);
 	}
 
 	/** Submits a call if one is needed, and returns the time until the next look. */
@@ -329,11 +282,10 @@ final class JobWatch {
 
 	/** Whether this instance should call the method, provided that its lock is free. */
 	private boolean isWanted() {
-		TaskSlot slot = slot();
-		String role = this.job.declared().role();
+		TaskSlot slot = this.job.origin().slot();
 		Instant now = this.host.time().now();
 		if (slot == null || slot.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || (role != null && !this.host.leadership(role).isLeader())) {
+				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()) {
 			return false;
 		}
 		JobView view = this.job.view();
@@ -346,16 +298,16 @@ final class JobWatch {
 			}
 			isRefused = this.refused;
 		}
-		if (isRefused && isBlind() && this.job.job().onMissed() == OnMissed.RUN) {
+		if (isRefused && isBlind() && this.job.definition().onMissed() == OnMissed.RUN) {
 			return true;
 		}
-		Instant at = this.job.timing(this.job.hasItems() ? view : view.settled()).callAt(isRefused);
+		Instant at = this.job.timing(this.job.type().runKind().withoutHolder(view)).callAt(isRefused);
 		Instant ready = slot.timing().notBefore().plus(isRefused ? Duration.ZERO : Schedule.TOLERANCE);
 		return (at != null && !at.isAfter(now) && !ready.isAfter(now)) || this.rounds.isToBeJoined(view);
 	}
 
 	private void call() {
-		TaskSlot slot = slot();
+		TaskSlot slot = this.job.origin().slot();
 		RunHistory history = this.job.view().history();
 		synchronized (this) {
 			this.calling = true;
@@ -385,7 +337,7 @@ final class JobWatch {
 		if (isPaused || this.rounds.hasItems()) {
 			return untilDue(timing, isEarly, WAITING);
 		}
-		return untilDue(timing, isEarly, this.job.hasItems() ? ATTENTIVE : IDLE);
+		return untilDue(timing, isEarly, this.job.type().idleInterval());
 	}
 
 	private Duration untilDue(JobTiming timing, boolean isEarly, Duration longest) {

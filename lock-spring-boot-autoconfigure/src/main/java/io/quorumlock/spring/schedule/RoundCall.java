@@ -87,7 +87,7 @@ final class RoundCall {
 		RoundOpener opener = new RoundOpener(this.host, this.job, decision);
 		this.watch.begin();
 		try {
-			Futures.await(this.job.register());
+			Futures.await(this.job.origin().register());
 			if (reason == CallReason.OPERATOR) {
 				Futures.await(this.job.pauses().refresh());
 			}

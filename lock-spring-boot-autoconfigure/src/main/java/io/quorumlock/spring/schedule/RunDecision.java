@@ -70,7 +70,7 @@ final class RunDecision {
 		if (this.reason == CallReason.OPERATOR) {
 			return false;
 		}
-		CompletableFuture<Boolean> isRecovering = this.job.isRecovering();
+		CompletableFuture<Boolean> isRecovering = this.job.origin().isRecovering();
 		if (Futures.await(this.job.pauses().refresh())) {
 			this.watch.decided();
 			return true;
@@ -98,7 +98,7 @@ final class RunDecision {
 				.addKeyValue("job", this.job.name())
 				.log("Scheduled method {} was due at {} and no instance ran it, so it runs now.{}", this.job.name(),
 						since.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.systemDefault()).toOffsetDateTime(),
-						this.job.hasItems() ? "" : " To skip missed runs instead, set onMissed = SKIP");
+						this.job.type().isAnnotated() ? " To skip missed runs instead, set onMissed = SKIP" : "");
 		}
 	}
 

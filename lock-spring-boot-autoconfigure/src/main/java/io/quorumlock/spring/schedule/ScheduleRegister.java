@@ -156,7 +156,7 @@ final class ScheduleRegister {
 	@Nullable Instant inForceSince(SavedRun.@Nullable Last last) {
 		ScheduleLog.Entry own = known();
 		// With a key from an expression, a missing run may only mean that the key is new
-		if (own == null || (last == null && this.lock.lock() == null && !this.lock.hasItems())) {
+		if (own == null || (last == null && this.lock.hasKeyExpression())) {
 			return this.startedAt;
 		}
 		if (own.isFirst() && last != null

@@ -112,7 +112,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		RepeatedSave save = saveEnd();
 		// A leader keeps its role after the run, so no other instance can repeat the run,
 		// and the caller need not wait for the store
-		boolean isOfLeader = this.watch.job().declared().role() != null;
+		boolean isOfLeader = this.watch.job().type().keepsLockAfterRun();
 		if (isOfLeader) {
 			end();
 		}

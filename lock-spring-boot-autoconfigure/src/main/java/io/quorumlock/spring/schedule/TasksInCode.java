@@ -66,7 +66,7 @@ final class TasksInCode {
 			return null;
 		}
 		JobWatch watch = this.registry.addFromCode(job, lock);
-		watch.calledFrom(taskCall.slot());
+		watch.job().origin().calledFrom(taskCall.slot());
 		Steps steps = taskCall.attachment(this, Steps.class, () -> new Steps(new ArrayList<>()));
 		return taskCall.attachment(watch, ScheduledCall.class,
 				() -> steps.add(new ScheduledCall(this.host, watch, job, taskCall)));
@@ -91,7 +91,7 @@ final class TasksInCode {
 		}
 		JobWatch former = this.registry.get(job);
 		if (former != null) {
-			former.calledFrom(null);
+			former.job().origin().calledFrom(null);
 		}
 		logger.atWarn()
 			.addKeyValue("job", job.name())

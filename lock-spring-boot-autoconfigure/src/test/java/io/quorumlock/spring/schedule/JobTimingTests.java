@@ -163,7 +163,7 @@ class JobTimingTests {
 			""")
 	void newScheduleDoesNotApplyToThePast(String schedule, String now, String due, String missed, String what) {
 		JobView view = view(last("01:00:00", "01:00:00", "01:00:05", now));
-		DueRun run = new JobTiming(job(schedule(schedule), OnMissed.RUN), false, view, at("15:00:00"), at(now))
+		DueRun run = new JobTiming(job(schedule(schedule), OnMissed.RUN), RunKind.SINGLE, view, at("15:00:00"), at(now))
 			.due(CallReason.CATCH_UP);
 		assertThat((run != null) ? run.run() : null).isEqualTo(
 				(due != null) ? new ScheduledRun(at(due), Optional.ofNullable(missed).map(JobTimingTests::at)) : null);
@@ -182,7 +182,8 @@ class JobTimingTests {
 			Boolean isRepeat, String what) {
 		JobView view = view(isSaved ? last("01:00:00", "01:00:00", "01:00:05", "16:00:00") : null,
 				past("01:00:00", isSaved ? Duration.ofSeconds(5) : null, outcome));
-		DueRun run = new JobTiming(job(cron("0 0 2 * * *"), OnMissed.RUN), false, view, at("15:00:00"), at("16:00:00"))
+		DueRun run = new JobTiming(job(cron("0 0 2 * * *"), OnMissed.RUN), RunKind.SINGLE, view, at("15:00:00"),
+				at("16:00:00"))
 			.due(reason);
 		assertThat(run)
 			.isEqualTo((due != null) ? new DueRun(new ScheduledRun(at(due), Optional.empty()), isRepeat, null) : null);
@@ -213,7 +214,7 @@ class JobTimingTests {
 		SavedRun.Last last = last("09:00:00", "09:00:00", "09:00:05", now);
 		JobView view = isRunning ? view(last, past("10:00:00", null, HistoryEntry.Outcome.RUNNING), before)
 				: view(last, before);
-		assertThat(new JobTiming(job(cron("0 0 * * * *"), OnMissed.RUN), false, view, null, at(now))
+		assertThat(new JobTiming(job(cron("0 0 * * * *"), OnMissed.RUN), RunKind.SINGLE, view, null, at(now))
 			.overdue(at(notBefore), Duration.ZERO)).isEqualTo(late);
 	}
 
@@ -235,7 +236,7 @@ class JobTimingTests {
 	}
 
 	private static JobTiming timing(Schedule schedule, OnMissed onMissed, SavedRun.Last last, Instant now) {
-		return new JobTiming(job(schedule, onMissed), false, view(last), null, now);
+		return new JobTiming(job(schedule, onMissed), RunKind.SINGLE, view(last), null, now);
 	}
 
 	private static JobView view(SavedRun.Last last, HistoryEntry... history) {

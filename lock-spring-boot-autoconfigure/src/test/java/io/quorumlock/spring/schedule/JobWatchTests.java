@@ -160,7 +160,7 @@ class JobWatchTests {
 	/** Lets the watch of a job that may be due take several looks. */
 	private void watchWith(Executor scheduler) {
 		JobWatch watch = this.registry.addFromCode(JOB, LOCK);
-		watch.calledFrom(this.tap.withoutScheduler(null, () -> {
+		watch.job().origin().calledFrom(this.tap.withoutScheduler(null, () -> {
 		}, scheduler));
 		watch.begin();
 		for (int i = 0; i < 10; i++) {
