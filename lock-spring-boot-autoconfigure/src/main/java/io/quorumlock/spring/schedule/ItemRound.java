@@ -91,6 +91,16 @@ final class ItemRound {
 		return this.sites;
 	}
 
+	/**
+	 * Returns whether this round supersedes another. A slow call may bring a round that
+	 * is over, and a round from a clock that is far ahead must not block later rounds.
+	 */
+	boolean follows(ItemRound other, Instant now) {
+		return dueAt().isAfter(other.dueAt())
+				|| (dueAt().equals(other.dueAt()) && this.entry.startedAt().isAfter(other.entry().startedAt()))
+				|| other.dueAt().isAfter(now.plus(SavedRun.LARGEST_SKEW));
+	}
+
 	void beginCall() {
 		this.calls++;
 	}

@@ -1,19 +1,16 @@
 package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.time.Futures;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the stored state of jobs without taking their locks, and derives their
- * {@link JobStatus}. No method blocks.
+ * Reads the stored state of a job without taking its lock, and updates the
+ * {@link JobState}. No method blocks.
  */
 record JobObserver(JobState job, JobHost host) {
 
@@ -88,63 +85,6 @@ record JobObserver(JobState job, JobHost host) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.job.ledger().queryProgress().thenAccept((seen) -> this.job.sawProgress(seen.orElse(null)));
-	}
-
-	/**
-	 * Describes a job from what this instance has last seen.
-	 */
-	JobStatus status() {
-		TaskSlot slot = this.job.origin().slot();
-		JobView view = this.job.view();
-		JobTiming timing = this.job.timing(view);
-		JobPause pause = this.job.pauses().current();
-		Duration overdue = (pause == null && this.job.origin().isExpected() && this.host.store().canBeQueried())
-				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
-				: null;
-		SavedRun.Last last = view.last();
-		Instant next = (last != null || this.job.definition().zone() != null) ? timing.nextAfterRunning() : null;
-		next = this.job.origin().plannedByTrigger().orElse(next);
-		RoundProgress progress = this.job.progress();
-		HistoryEntry round = view.latestRound();
-		if (progress != null && round != null && round.startedAt().isAfter(progress.startedAt())) {
-			// No instance has reported on the latest round yet
-			progress = null;
-		}
-		return new JobStatus(this.job.name(), this.job.ledger().id(), this.job.type().role(),
-				this.job.definition().describe(), this.job.definition().zone(), state(view, pause, overdue), overdue,
-				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
-				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
-				view.history().runs());
-	}
-
-	private JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {
-		if (pause != null) {
-			return JobStatus.State.PAUSED;
-		}
-		if (overdue != null) {
-			return JobStatus.State.OVERDUE;
-		}
-		HistoryEntry latest = this.job.type().runKind().latest(view);
-		if (view.history().isRunning() || (latest != null && latest.outcome() == HistoryEntry.Outcome.RUNNING)) {
-			return JobStatus.State.RUNNING;
-		}
-		return (latest != null && latest.outcome() == HistoryEntry.Outcome.FAILED) ? JobStatus.State.FAILED
-				: JobStatus.State.WAITING;
-	}
-
-	/**
-	 * Returns the time since the last success. It uses the age of the last run as the
-	 * store measures it, so the result is right even if this instance's clock is wrong.
-	 */
-	private static @Nullable Duration sinceSuccess(JobView view, Instant now) {
-		Instant succeededAt = view.succeededAt();
-		if (succeededAt == null) {
-			return null;
-		}
-		SavedRun.Last last = view.last();
-		Duration since = (last != null) ? Duration.between(succeededAt, last.run().endedAt()).plus(last.age())
-				: Duration.between(succeededAt, now);
-		return since.isNegative() ? Duration.ZERO : since;
 	}
 
 }

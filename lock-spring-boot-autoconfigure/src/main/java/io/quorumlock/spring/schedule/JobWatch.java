@@ -70,6 +70,8 @@ final class JobWatch {
 
 	private final JobCopier copier;
 
+	private final OperatorRuns operator;
+
 	private final LookTimer timer;
 
 	private volatile Rounds rounds = Rounds.NONE;
@@ -92,9 +94,6 @@ final class JobWatch {
 	/** The delay before the look that follows a refused call. It doubles each time. */
 	private Duration retry = FIRST_RETRY;
 
-	/** Whether an operator has asked for a run while the application was stopped. */
-	private boolean requested;
-
 	/** Whether an error has been logged since the last look that succeeded. */
 	private volatile boolean hasLoggedError;
 
@@ -103,6 +102,7 @@ final class JobWatch {
 		this.host = host;
 		this.observer = new JobObserver(job, host);
 		this.copier = new JobCopier(job, host);
+		this.operator = new OperatorRuns(job, host, this::plan);
 		this.timer = new LookTimer(host.time(), this::look);
 	}
 
@@ -115,7 +115,7 @@ final class JobWatch {
 	}
 
 	JobStatus status() {
-		return this.observer.status();
+		return new StatusReport(this.job, this.host).status();
 	}
 
 	/**
@@ -181,36 +181,14 @@ final class JobWatch {
 		this.timer.lookIn(untilNextLook(this.job.timing(this.job.view()), false));
 	}
 
-	/**
-	 * Submits an operator's run to the scheduler. The timer thread does that, so that the
-	 * run does not inherit the context of the operator's thread.
-	 */
+	/** Submits an operator's run to the scheduler. */
 	void requestRun() {
-		this.host.time().schedule(Duration.ZERO, () -> {
-			synchronized (this) {
-				this.requested = this.host.isStopped();
-				if (this.requested) {
-					return;
-				}
-			}
-			TaskSlot slot = this.job.origin().slotForOperator();
-			if (slot == null || !slot.call(CallReason.OPERATOR, this::plan)) {
-				logger.atInfo()
-					.addKeyValue("job", this.job.name())
-					.log("Job {} does not run now, because Spring no longer schedules it", this.job.name());
-			}
-		});
+		this.operator.request();
 	}
 
 	/** Continues after the application was stopped. */
 	void restart() {
-		boolean again;
-		synchronized (this) {
-			again = this.requested;
-		}
-		if (again) {
-			requestRun();
-		}
+		this.operator.restart();
 		lookSoon();
 	}
 
@@ -359,28 +337,6 @@ final class JobWatch {
 
 	private static Duration shorter(Duration one, Duration other) {
 		return (one.compareTo(other) <= 0) ? one : other;
-	}
-
-	/** The part that this instance takes in the rounds of a job with items. */
-	interface Rounds {
-
-		Rounds NONE = new Rounds() {
-		};
-
-		/** Whether the latest round is open, and this instance has not taken part. */
-		default boolean isToBeJoined(JobView view) {
-			return false;
-		}
-
-		/** Whether items are queued or running. */
-		default boolean hasItems() {
-			return false;
-		}
-
-		/** Starts threads for the queued items, unless the job is paused. */
-		default void proceed() {
-		}
-
 	}
 
 }
