@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
@@ -26,7 +25,6 @@ import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
-import io.quorumlock.spring.schedule.tap.TaskTiming;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,9 +84,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
-		Set<String> users = Stream.of(this.beans.getBeanNamesForType(Jobs.class, false, false))
-			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
-			.collect(Collectors.toSet());
+		Set<String> users = JobCoordinator.usersOfJobs(this.beans);
 		for (String name : Stream.concat(users.stream(), this.coordinator.host().tap().beansWithTasks())
 			.sorted()
 			.toList()) {
@@ -111,7 +107,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 */
 	private void begin(TaskCall taskCall) {
 		TaskOwner owner = taskCall.slot().owner();
-		if (owner != null && taskCall.slot().timing().kind() != TaskTiming.Kind.ONCE) {
+		if (owner != null && !taskCall.isOneTime()) {
 			this.jobs.getOrDefault(new BeanMethod(owner.bean(), owner.method()), Optional.empty())
 				.ifPresent((job) -> begin(job, taskCall));
 		}
@@ -166,8 +162,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 */
 	@Nullable RoundCall current() {
 		TaskCall taskCall = TaskCall.current();
-		if (taskCall == null || taskCall.slot().timing().kind() == TaskTiming.Kind.ONCE
-				|| !LeaseScope.all().isEmpty()) {
+		if (taskCall == null || taskCall.isOneTime() || !LeaseScope.all().isEmpty()) {
 			return null;
 		}
 		TaskOwner owner = taskCall.slot().owner();

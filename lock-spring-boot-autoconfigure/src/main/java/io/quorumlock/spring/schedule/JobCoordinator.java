@@ -2,7 +2,9 @@ package io.quorumlock.spring.schedule;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.LeaseScope;
@@ -13,7 +15,6 @@ import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.tap.TaskTiming;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -122,8 +123,7 @@ public final class JobCoordinator
 	public @Nullable ScheduledCall claim(JobDefinition job) {
 		TaskCall taskCall = TaskCall.current();
 		JobWatch watch = this.registry.get(job);
-		if (taskCall == null || watch == null || taskCall.slot().timing().kind() == TaskTiming.Kind.ONCE
-				|| !watch.job().origin().owns(taskCall.slot())) {
+		if (taskCall == null || watch == null || taskCall.isOneTime() || !watch.job().origin().owns(taskCall.slot())) {
 			return null;
 		}
 		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
@@ -148,8 +148,8 @@ public final class JobCoordinator
 	 */
 	public static boolean isInTaskFromCode() {
 		TaskCall taskCall = TaskCall.current();
-		return taskCall != null && taskCall.slot().owner() == null
-				&& taskCall.slot().timing().kind() != TaskTiming.Kind.ONCE && LeaseScope.all().isEmpty();
+		return taskCall != null && taskCall.slot().owner() == null && !taskCall.isOneTime()
+				&& LeaseScope.all().isEmpty();
 	}
 
 	/**
@@ -180,9 +180,14 @@ public final class JobCoordinator
 	 */
 	public boolean mayHaveItems() {
 		return this.host.beans() instanceof ConfigurableListableBeanFactory beans
-				&& Stream.of(beans.getBeanNamesForType(Jobs.class, false, false))
-					.flatMap((jobs) -> Stream.of(beans.getDependentBeans(jobs)))
-					.anyMatch((user) -> this.host.tap().beansWithTasks().anyMatch(user::equals));
+				&& this.host.tap().beansWithTasks().anyMatch(usersOfJobs(beans)::contains);
+	}
+
+	/** Returns the names of the beans that depend on {@link Jobs}. */
+	static Set<String> usersOfJobs(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanNamesForType(Jobs.class, false, false))
+			.flatMap((name) -> Stream.of(beans.getDependentBeans(name)))
+			.collect(Collectors.toSet());
 	}
 
 	/** Tells a listener about all jobs, including those that are already known. */

@@ -44,6 +44,11 @@ public final class TaskCall {
 		return this.slot;
 	}
 
+	/** Whether Spring runs the task only once. Such a task is not a job. */
+	public boolean isOneTime() {
+		return this.slot.timing().kind() == TaskTiming.Kind.ONCE;
+	}
+
 	public CallReason reason() {
 		return this.reason;
 	}
