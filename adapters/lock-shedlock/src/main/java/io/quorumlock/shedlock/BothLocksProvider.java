@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import io.quorumlock.LockName;
-import io.quorumlock.spring.schedule.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;

@@ -9,10 +9,10 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.shedlock.QuorumLockProvider.LeaseAttempt;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobDefinition;
-import io.quorumlock.spring.schedule.ScheduledCall;
-import io.quorumlock.spring.schedule.ScheduledLease;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.run.ScheduledCall;
+import io.quorumlock.spring.schedule.run.ScheduledLease;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**

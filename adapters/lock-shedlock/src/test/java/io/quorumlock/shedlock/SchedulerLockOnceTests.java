@@ -17,7 +17,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.shedlock.autoconfigure.ShedLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;

@@ -37,7 +37,7 @@ import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.observation.CallObservations;
 import io.quorumlock.spring.observation.LockObservationConvention;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import org.aopalliance.intercept.MethodInterceptor;

@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.listener.UnlockedContainers;
-import io.quorumlock.spring.schedule.UnlockedJobs;
+import io.quorumlock.spring.schedule.item.UnlockedJobs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

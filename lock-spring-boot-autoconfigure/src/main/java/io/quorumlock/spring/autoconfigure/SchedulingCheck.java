@@ -6,8 +6,8 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
-import io.quorumlock.spring.schedule.JobDefinition;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

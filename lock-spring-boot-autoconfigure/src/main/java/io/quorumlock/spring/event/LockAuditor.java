@@ -16,7 +16,7 @@ import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LeaseEvent.Source;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
-import io.quorumlock.spring.schedule.JobCommand;
+import io.quorumlock.spring.schedule.run.JobCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,7 +14,7 @@ import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
-import io.quorumlock.spring.schedule.JobCommand;
+import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,7 +6,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
-import io.quorumlock.spring.schedule.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,9 +6,9 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobDefinition;
-import io.quorumlock.spring.schedule.ScheduledSource;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.run.ScheduledSource;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 
 import org.springframework.util.function.SingletonSupplier;
 

@@ -9,7 +9,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.TimeSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -26,7 +26,7 @@ import io.quorumlock.spring.method.call.Fallback;
 import io.quorumlock.spring.method.call.LossReaction;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.method.call.SkippedResult;
-import io.quorumlock.spring.schedule.JobDefinitionReader;
+import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.convert.DurationStyle;

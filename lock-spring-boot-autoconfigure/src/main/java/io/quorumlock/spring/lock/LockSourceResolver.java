@@ -11,10 +11,10 @@ import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobDefinition;
-import io.quorumlock.spring.schedule.ScheduledCall;
-import io.quorumlock.spring.schedule.ScheduledSource;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.run.ScheduledCall;
+import io.quorumlock.spring.schedule.run.ScheduledSource;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;

@@ -10,11 +10,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobFailures;
-import io.quorumlock.spring.schedule.JobListener;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.spring.schedule.watch.JobListener;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;

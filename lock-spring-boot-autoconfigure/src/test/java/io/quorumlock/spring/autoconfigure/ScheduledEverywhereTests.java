@@ -8,7 +8,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 

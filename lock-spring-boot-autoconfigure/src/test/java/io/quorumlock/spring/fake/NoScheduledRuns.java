@@ -1,11 +1,11 @@
 package io.quorumlock.spring.fake;
 
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobDefinitionReader;
-import io.quorumlock.spring.schedule.JobHost;
-import io.quorumlock.spring.schedule.JobStore;
+import io.quorumlock.spring.schedule.ledger.JobStore;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
+import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.time.SystemTimeSource;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;

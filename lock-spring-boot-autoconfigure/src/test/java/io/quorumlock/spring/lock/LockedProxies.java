@@ -12,7 +12,7 @@ import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.observation.CallObservations;
-import io.quorumlock.spring.schedule.JobDefinitionReader;
+import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.aop.framework.ProxyFactory;

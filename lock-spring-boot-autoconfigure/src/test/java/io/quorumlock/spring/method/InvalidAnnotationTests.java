@@ -19,7 +19,7 @@ import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.Manager;
 import io.quorumlock.spring.lock.LockTimes;
-import io.quorumlock.spring.schedule.JobDefinitionReader;
+import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

@@ -9,7 +9,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 
 import org.springframework.context.ApplicationContext;

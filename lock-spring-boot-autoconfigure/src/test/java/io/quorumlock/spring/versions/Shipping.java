@@ -7,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.ItemProgress;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.ItemProgress;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 
 import org.springframework.scheduling.annotation.Scheduled;

@@ -4,7 +4,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.shedlock.ScheduledTasks;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import io.quorumlock.spring.schedule.ItemProgress;
+import io.quorumlock.spring.schedule.stored.ItemProgress;
 
 /**
  * Renders the progress of a job's latest round of items, for the job's table row.

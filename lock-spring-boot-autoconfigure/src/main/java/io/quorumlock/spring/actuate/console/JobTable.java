@@ -16,12 +16,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
-import io.quorumlock.spring.schedule.ItemProgress;
-import io.quorumlock.spring.schedule.JobFailures;
-import io.quorumlock.spring.schedule.JobPause;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.ItemProgress;
+import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobPause;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.quorum.LockEngine;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 import org.springframework.context.event.EventListener;
 

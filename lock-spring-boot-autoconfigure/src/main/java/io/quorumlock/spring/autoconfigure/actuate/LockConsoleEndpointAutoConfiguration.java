@@ -8,7 +8,7 @@ import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.actuate.console.ConsoleLinks;
 import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
 import io.quorumlock.spring.actuate.console.LockHistory;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

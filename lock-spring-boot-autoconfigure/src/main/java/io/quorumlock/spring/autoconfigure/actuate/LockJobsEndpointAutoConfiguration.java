@@ -4,7 +4,7 @@ import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.actuate.LockJobsEndpoint;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -15,7 +15,7 @@ import io.quorumlock.spring.metrics.LeadershipMetrics;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMetrics;
 import io.quorumlock.spring.observation.LockObservation;
-import io.quorumlock.spring.schedule.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 

@@ -16,7 +16,7 @@ import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.spring.schedule.JobCommand;
+import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

@@ -10,7 +10,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.quorum.LockMonitor;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.schedule.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.beans.factory.annotation.Value;

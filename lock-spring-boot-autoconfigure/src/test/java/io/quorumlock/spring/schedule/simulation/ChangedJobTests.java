@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
-import io.quorumlock.spring.schedule.JobStatus.State;
+import io.quorumlock.spring.schedule.stored.JobStatus.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

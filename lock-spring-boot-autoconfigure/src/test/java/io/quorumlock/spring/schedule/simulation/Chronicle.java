@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 
 /**
  * What was done to the instances and the store in a random history, and what an operator

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 
 /**
  * The rules that compare what an operator sees with the work that has really run. Among

@@ -12,9 +12,9 @@ import java.util.concurrent.Executors;
 
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;

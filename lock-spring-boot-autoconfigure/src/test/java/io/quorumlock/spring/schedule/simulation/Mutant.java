@@ -3,7 +3,6 @@ package io.quorumlock.spring.schedule.simulation;
 import java.lang.reflect.Method;
 import java.util.List;
 
-import io.quorumlock.spring.schedule.JobCoordinator;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import net.bytebuddy.implementation.FixedValue;
@@ -19,32 +18,34 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 enum Mutant {
 
-	FAILURE_IS_NOT_NOTED("ScheduledLease.failed", StubMethod.INSTANCE, "I14", JobKind.INVOICES, Fault.HANG),
+	FAILURE_IS_NOT_NOTED("run.ScheduledLease#failed", StubMethod.INSTANCE, "I14", JobKind.INVOICES, Fault.HANG),
 
-	ROUND_ENDS_WITH_ITS_CALL("ItemRound.isActive", FixedValue.value(false), "I14", JobKind.SYNC, Fault.HANG),
+	ROUND_ENDS_WITH_ITS_CALL("item.ItemRound#isActive", FixedValue.value(false), "I14", JobKind.SYNC, Fault.HANG),
 
-	SAVE_IS_NOT_REPEATED("RepeatedSave.isWorthRepeating", FixedValue.value(false), "Twice", JobKind.POLL, Fault.OUTAGE),
-
-	CALLS_MAY_OVERLAP("JobState.begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
-
-	ITEMS_ARE_NOT_DECORATED("RoundCall.decorated", FixedValue.argument(1), "Thread", JobKind.POLL, Fault.HANG),
-
-	MISSED_TIMES_ARE_NOT_NAMED("JobTiming.missedBefore", FixedValue.nullValue(), "Lost", JobKind.INVOICES,
+	SAVE_IS_NOT_REPEATED("ledger.RepeatedSave#isWorthRepeating", FixedValue.value(false), "Twice", JobKind.POLL,
 			Fault.OUTAGE),
 
-	SKIPPED_TIMES_ARE_NOT_SHOWN("JobTiming.firstWithoutRun", FixedValue.nullValue(), "Lost", JobKind.REMINDERS,
+	CALLS_MAY_OVERLAP("watch.JobState#begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
+
+	ITEMS_ARE_NOT_DECORATED("item.RoundCall#decorated", FixedValue.argument(1), "Thread", JobKind.POLL, Fault.HANG),
+
+	MISSED_TIMES_ARE_NOT_NAMED("timing.JobTiming#missedBefore", FixedValue.nullValue(), "Lost", JobKind.INVOICES,
 			Fault.OUTAGE),
 
-	NOTHING_IS_OVERDUE("JobTiming.overdue", FixedValue.nullValue(), "Overdue", JobKind.REMINDERS, Fault.OUTAGE),
+	SKIPPED_TIMES_ARE_NOT_SHOWN("timing.JobTiming#firstWithoutRun", FixedValue.nullValue(), "Lost", JobKind.REMINDERS,
+			Fault.OUTAGE),
 
-	SCHEDULE_APPLIES_TO_THE_PAST("ScheduleRegister.inForceSince", FixedValue.nullValue(), "Past", JobKind.INVOICES,
-			Fault.RESCHEDULE),
+	NOTHING_IS_OVERDUE("timing.JobTiming#overdue", FixedValue.nullValue(), "Overdue", JobKind.REMINDERS, Fault.OUTAGE),
 
-	JOB_IS_KNOWN_BY_ITS_CLASS("JobLedger.identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES, Fault.RENAME),
+	SCHEDULE_APPLIES_TO_THE_PAST("ledger.ScheduleRegister#inForceSince", FixedValue.nullValue(), "Past",
+			JobKind.INVOICES, Fault.RESCHEDULE),
 
-	PAUSE_LETS_QUEUED_ITEMS_RUN("ItemQueue.mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
+	JOB_IS_KNOWN_BY_ITS_CLASS("ledger.JobLedger#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+			Fault.RENAME),
 
-	LOST_PAUSE_IS_NOT_RESTORED("JobPauses.repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES, Fault.PAUSE,
+	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
+
+	LOST_PAUSE_IS_NOT_RESTORED("ledger.JobPauses#repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES, Fault.PAUSE,
 			Fault.CRASH, Fault.RESTART);
 
 	private final String method;
@@ -79,8 +80,8 @@ enum Mutant {
 
 	/** Changes the library, and returns what changes it back. */
 	AutoCloseable apply() throws ClassNotFoundException {
-		String[] names = this.method.split("\\.", 2);
-		Class<?> type = Class.forName(JobCoordinator.class.getPackageName() + "." + names[0]);
+		String[] names = this.method.split("#", 2);
+		Class<?> type = Class.forName("io.quorumlock.spring.schedule." + names[0]);
 		assertThat(type.getDeclaredMethods()).extracting(Method::getName).contains(names[1]);
 		BlockingCalls.install();
 		ClassReloadingStrategy loading = ClassReloadingStrategy.fromInstalledAgent();

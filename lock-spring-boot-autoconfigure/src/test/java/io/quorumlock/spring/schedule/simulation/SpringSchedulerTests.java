@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

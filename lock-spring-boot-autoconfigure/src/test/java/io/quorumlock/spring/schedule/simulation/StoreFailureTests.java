@@ -3,7 +3,7 @@ package io.quorumlock.spring.schedule.simulation;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

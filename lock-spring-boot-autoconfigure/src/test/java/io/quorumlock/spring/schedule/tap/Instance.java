@@ -6,9 +6,9 @@ import java.util.List;
 import io.quorumlock.HeldLock;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.schedule.HistoryEntry;
-import io.quorumlock.spring.schedule.JobCoordinator;
-import io.quorumlock.spring.schedule.JobStatus;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 
 import org.springframework.boot.SpringApplication;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +117,7 @@ class ScheduledMethodKindsTests {
 
 	@Test
 	void methodWithParametersRunsEverywhereAndSaysSo() throws ClassNotFoundException {
-		try (Warnings warnings = new Warnings(Class.forName("io.quorumlock.spring.schedule.TasksInCode"))) {
+		try (Warnings warnings = new Warnings(Class.forName("io.quorumlock.spring.schedule.run.TasksInCode"))) {
 			for (int i = 0; i < 2; i++) {
 				this.deployment.start(Setup.BOOT, (context) -> {
 					context.register(Tasks.class);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;

@@ -1,0 +1,173 @@
+package io.quorumlock.spring.schedule.item;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockManager;
+import io.quorumlock.LockName;
+import io.quorumlock.annotation.LockInterruptedException;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.lock.key.KeyText;
+import io.quorumlock.spring.schedule.run.JobCommand;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.JobPause;
+import io.quorumlock.spring.schedule.stored.ShortDigest;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.Assert;
+
+/**
+ * The {@link Jobs} bean of an application whose locks are switched on.
+ * {@link UnlockedJobs} takes its place with {@code lock.enabled=false}.
+ */
+public final class CoordinatedJobs implements Jobs {
+
+	private static final Logger logger = LoggerFactory.getLogger(CoordinatedJobs.class);
+
+	private static final int SITE_LENGTH = 6;
+
+	private final JobCoordinator coordinator;
+
+	private final ItemJobs items;
+
+	private final ApplicationContext context;
+
+	private final Supplier<List<String>> pauseWarnings;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	public CoordinatedJobs(JobCoordinator coordinator, ItemJobs items, ApplicationContext context,
+			Supplier<List<String>> pauseWarnings) {
+		this.coordinator = coordinator;
+		this.items = items;
+		this.context = context;
+		this.pauseWarnings = pauseWarnings;
+	}
+
+	@Override
+	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {
+		Assert.isTrue(threads > 0, "'threads' must be at least 1");
+		LockName.requireLegal("lock name", name);
+		// Building the request validates the properties for this lock name, so that an
+		// invalid property fails the method once instead of failing every item
+		this.items.request(LockName.of(name));
+		Map<LockName, Runnable> work = new LinkedHashMap<>();
+		List<IllegalArgumentException> illegal = new ArrayList<>();
+		for (T item : items) {
+			try {
+				work.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item));
+			}
+			catch (IllegalArgumentException ex) {
+				illegal.add(ex);
+			}
+		}
+		RoundCall call = this.items.current();
+		if (call != null) {
+			illegal.forEach((refusal) -> call.refuse(name, refusal));
+			call.offer(callSite(), work, action, threads);
+			return;
+		}
+		warnIfScheduledElsewhere(name);
+		if (!illegal.isEmpty()) {
+			throw illegal.get(0);
+		}
+		LockManager locks = this.context.getBean(LockManager.class);
+		UnlockedJobs.runAll(work.entrySet(), (item) -> runLocked(locks, item.getKey(), item.getValue()));
+	}
+
+	/**
+	 * Warns once if {@code forEach} runs in a scheduled method whose call has no
+	 * {@link TaskCall}. That happens when the scheduler of a child context calls it.
+	 */
+	private void warnIfScheduledElsewhere(String name) {
+		if (TaskCall.current() == null && LeaseScope.all().isEmpty()
+				&& StackWalker.getInstance()
+					.walk((frames) -> frames
+						.anyMatch((frame) -> frame.getClassName().equals(ScheduledMethodRunnable.class.getName())))
+				&& this.warned.compareAndSet(false, true)) {
+			logger.warn("The items of '{}' run on every instance, because their method is not scheduled by the "
+					+ "application context that has the locks. Move the method's bean into that context", name);
+		}
+	}
+
+	/**
+	 * Returns a short digest of the place in the code that has called {@code forEach}. It
+	 * is the same on all instances that run the same build.
+	 */
+	private static String callSite() {
+		String site = StackWalker.getInstance()
+			.walk((frames) -> frames.dropWhile((frame) -> !frame.getMethodName().equals("forEach"))
+				.dropWhile((frame) -> frame.getMethodName().equals("forEach"))
+				.findFirst())
+			.map((frame) -> frame.getClassName() + "." + frame.getMethodName() + "@" + frame.getByteCodeIndex())
+			.orElse("");
+		return ShortDigest.of(site).substring(0, SITE_LENGTH);
+	}
+
+	private void runLocked(LockManager locks, LockName item, Runnable action) {
+		try {
+			locks.execute(this.items.request(item), (lease) -> {
+				action.run();
+				return item;
+			});
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new LockInterruptedException(item, ex);
+		}
+	}
+
+	@Override
+	public List<String> pause(String name, @Nullable Instant until) {
+		JobWatch job = this.coordinator.registry().find(name);
+		Instant now = this.coordinator.host().time().now().truncatedTo(ChronoUnit.MILLIS);
+		Assert.isTrue(until == null || until.isAfter(now), () -> "'until' must lie after " + now + ", or be left out");
+		save(job, new JobPause(now, until, this.coordinator.host().store().instance()));
+		publish(JobCommand.Type.JOB_PAUSED, job, until, "is paused until " + Objects.toString(until, "it is resumed"));
+		return this.pauseWarnings.get();
+	}
+
+	@Override
+	public void resume(String name) {
+		JobWatch job = this.coordinator.registry().find(name);
+		save(job, null);
+		publish(JobCommand.Type.JOB_RESUMED, job, null, "is resumed");
+	}
+
+	private void save(JobWatch job, @Nullable JobPause pause) {
+		this.coordinator.host().store().requirePauses(job.job().name());
+		Futures.await(job.job().pauses().save(pause));
+		job.lookSoon();
+	}
+
+	@Override
+	public void run(String name) {
+		JobWatch job = this.coordinator.registry().find(name);
+		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
+		job.requestRun();
+	}
+
+	private void publish(JobCommand.Type type, JobWatch job, @Nullable Instant until, String phrase) {
+		String name = job.job().name();
+		logger.atInfo().addKeyValue("job", name).log("Scheduled method {} {}", name, phrase);
+		this.context.publishEvent(new JobCommand(type, name, until));
+	}
+
+}

@@ -1,0 +1,310 @@
+package io.quorumlock.spring.schedule.item;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.quorumlock.LockName;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.ItemStep;
+import io.quorumlock.spring.schedule.stored.JobPause;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.RoundProgress;
+import io.quorumlock.spring.schedule.stored.RoundReport;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.schedule.watch.Rounds;
+import io.quorumlock.time.Entropy;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Works off the {@link OpenItems} of one job on this instance: it accepts the items of
+ * each call, starts the threads that run them, and has the progress reported.
+ * <p>
+ * The design note is in the description of this package, under "The item queue".
+ * Thread-safe.
+ */
+final class ItemQueue implements Rounds {
+
+	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
+
+	private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	private final Supplier<ItemRunner> runner;
+
+	private final RoundReports reports;
+
+	private final OpenItems open;
+
+	private final Set<Thread> workers = new HashSet<>();
+
+	private @Nullable ItemRound latest;
+
+	/** The pause that an operator's run ignores. A later pause stops the items again. */
+	private @Nullable JobPause overruled;
+
+	private Consumer<Throwable> errorHandler = (failure) -> {
+	};
+
+	/** The round whose first failure has been passed to the error handler. */
+	private @Nullable ItemRound handled;
+
+	private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
+
+	private boolean reporting;
+
+	ItemQueue(JobState job, JobHost host, Supplier<ItemRunner> runner) {
+		this.job = job;
+		this.host = host;
+		this.runner = SingletonSupplier.of(runner);
+		this.open = new OpenItems(host.time(), this::lookAgain);
+		this.reports = new RoundReports(job, host, this::reportOf, this::worker);
+	}
+
+	/**
+	 * Registers a call of the method, and returns this instance's part in its round.
+	 * @param pause the pause that an operator's run ignores, or {@code null}
+	 */
+	synchronized ItemRound beginCall(HistoryEntry entry, JobView view, @Nullable JobPause pause,
+			Consumer<Throwable> handler) {
+		ItemRound round = this.latest;
+		if (round == null || !round.entry().isSameRun(entry)) {
+			SavedRun.Last last = view.last();
+			// A round that has succeeded is opened again only if the store has lost it
+			boolean isRepeat = view.history()
+				.runs()
+				.stream()
+				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry)
+						&& run.outcome() != HistoryEntry.Outcome.SUCCEEDED);
+			ItemRound former = round;
+			round = new ItemRound(entry, isRepeat,
+					this.host.time().nanos() - ((last != null) ? last.age().toNanos() : 0));
+			this.latest = (former == null || round.follows(former, this.host.time().now())) ? round : former;
+		}
+		this.overruled = (pause != null) ? pause : this.overruled;
+		this.errorHandler = handler;
+		round.beginCall();
+		return round;
+	}
+
+	void endCall(ItemRound round, @Nullable Throwable failure) {
+		boolean isDue;
+		synchronized (this) {
+			boolean isCutShort = failure != null && this.host.isEnding();
+			round.endCall(failure == null, (failure != null && !isCutShort) ? HistoryEntry.describe(failure) : null);
+			isDue = failure != null || !round.isActive();
+		}
+		if (isDue) {
+			this.reports.report(List.of(round));
+		}
+	}
+
+	/**
+	 * Records an item that cannot run, unless an earlier call has recorded it.
+	 * @param number the position among the refused items of this call, from 1
+	 */
+	void refuse(ItemRound round, int number, String item, RuntimeException refusal) {
+		synchronized (this) {
+			if (!round.refuse(number, item, HistoryEntry.describe(refusal))) {
+				return;
+			}
+		}
+		ItemRunner.logFailure(this.job, item, refusal);
+		handle(round, refusal);
+	}
+
+	/** Adds items to a round in random order, behind the open items of earlier rounds. */
+	void offer(ItemRound round, Map<LockName, ItemStep> steps, int mostThreads) {
+		List<LockName> names = new ArrayList<>(steps.keySet());
+		Entropy entropy = this.host.time().entropy();
+		for (int i = names.size() - 1; i > 0; i--) {
+			Collections.swap(names, i, (int) (entropy.fraction() * (i + 1)));
+		}
+		synchronized (this) {
+			for (LockName name : names) {
+				ItemStep step = Objects.requireNonNull(steps.get(name));
+				if (round.add(name, step.id())) {
+					this.open.add(round, name, step, mostThreads);
+				}
+			}
+		}
+		proceed();
+	}
+
+	@Override
+	public synchronized boolean isToBeJoined(JobView view) {
+		HistoryEntry entry = view.latestRound();
+		return entry != null && entry.duration() == null
+				&& (this.latest == null || !this.latest.entry().isSameRun(entry));
+	}
+
+	@Override
+	public synchronized boolean hasItems() {
+		return !this.open.isEmpty();
+	}
+
+	@Override
+	public void proceed() {
+		List<Integer> missing;
+		boolean beginsReporting;
+		synchronized (this) {
+			boolean wasIdle = !this.open.lanes().hasThreads();
+			missing = mayBegin() ? this.open.lanes().addThreads() : List.of();
+			if (wasIdle && !missing.isEmpty()) {
+				this.idle = new CompletableFuture<>();
+			}
+			beginsReporting = !missing.isEmpty() && !this.reporting;
+			this.reporting |= beginsReporting;
+		}
+		missing.forEach((lane) -> this.host.time().start(JobHost.THREADS, () -> work(lane)));
+		if (beginsReporting) {
+			this.host.time().schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
+		}
+	}
+
+	private boolean mayBegin() {
+		JobPause pause = this.job.pauses().current();
+		return !this.host.isStopped() && (pause == null || pause.equals(this.overruled));
+	}
+
+	private void work(int lane) {
+		for (OpenItems.Turn turn = next(lane); turn != null; turn = next(lane)) {
+			ItemRunner.Result result = run(turn);
+			List<ItemRound> changed = finish(turn, result);
+			Throwable failure = (result != null) ? result.failure() : null;
+			if (failure != null) {
+				handle(turn.round(), failure);
+			}
+			this.reports.report(changed);
+			// The item may have gone back into another lane
+			proceed();
+			// An interrupt was meant for that item, not for the next one
+			Thread.interrupted();
+		}
+	}
+
+	private OpenItems.@Nullable Turn next(int lane) {
+		CompletableFuture<Void> ended;
+		synchronized (this) {
+			OpenItems.Turn turn = mayBegin() ? this.open.take(lane) : null;
+			if (turn != null) {
+				this.workers.add(Thread.currentThread());
+				return turn;
+			}
+			this.workers.remove(Thread.currentThread());
+			this.open.lanes().removeThread(lane);
+			ended = this.open.lanes().hasThreads() ? null : this.idle;
+		}
+		if (ended != null) {
+			ended.complete(null);
+		}
+		return null;
+	}
+
+	private ItemRunner.@Nullable Result run(OpenItems.Turn turn) {
+		try {
+			ItemRunner.Result result = this.runner.get()
+				.run(turn.round(), turn.name(), turn.steps(), () -> begins(turn));
+			this.job.recordSuccess();
+			return result;
+		}
+		catch (IllegalArgumentException ex) {
+			// A policy has refused the lock, and would refuse every retry too
+			ItemRunner.logFailure(this.job, turn.name().toString(), ex);
+			return new ItemRunner.Result(HistoryEntry.describe(ex), ex, true, true);
+		}
+		catch (InterruptedException | RuntimeException ex) {
+			if (!this.host.isEnding() && this.job.recordFailure()) {
+				logger.atWarn()
+					.addKeyValue("job", this.job.name())
+					.log("Item {} waits until an instance can run it: {}", turn.name(), ex.getMessage());
+			}
+			return null;
+		}
+	}
+
+	private synchronized void begins(OpenItems.Turn turn) {
+		this.open.begins(turn);
+	}
+
+	private synchronized List<ItemRound> finish(OpenItems.Turn turn, ItemRunner.@Nullable Result result) {
+		return this.open.finish(turn, result);
+	}
+
+	private void lookAgain() {
+		synchronized (this) {
+			this.open.readyPostponed();
+		}
+		proceed();
+	}
+
+	/**
+	 * Passes a round's first failure to the scheduler's error handler, where the
+	 * exception of a plain scheduled method would go.
+	 */
+	private void handle(ItemRound round, Throwable failure) {
+		Consumer<Throwable> handler;
+		synchronized (this) {
+			if (this.handled == round) {
+				return;
+			}
+			this.handled = round;
+			handler = this.errorHandler;
+		}
+		handler.accept(failure);
+	}
+
+	private void reportProgress() {
+		ItemRound round;
+		boolean goesOn;
+		synchronized (this) {
+			round = this.latest;
+			goesOn = !this.host.isEnding() && (this.open.lanes().hasThreads() || this.open.hasPostponed());
+			this.reporting = goesOn;
+			round = (round != null && (round.isActive() || !this.open.isEmpty())) ? round : null;
+		}
+		if (round != null) {
+			this.reports.report(List.of(round));
+		}
+		if (goesOn) {
+			this.host.time().schedule(REPORT_INTERVAL, this::reportProgress);
+		}
+	}
+
+	private synchronized RoundReport reportOf(ItemRound round) {
+		return round.report();
+	}
+
+	private synchronized RoundProgress.@Nullable Worker worker() {
+		return this.open.worker(this.host.store().instance());
+	}
+
+	/**
+	 * Completes when no thread works on an item, and their results have been reported.
+	 */
+	synchronized CompletableFuture<Void> idle() {
+		return this.idle.thenCompose((done) -> this.reports.written());
+	}
+
+	synchronized void interrupt() {
+		this.workers.forEach(Thread::interrupt);
+	}
+
+}

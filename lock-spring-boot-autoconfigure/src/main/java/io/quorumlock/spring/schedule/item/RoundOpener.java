@@ -1,0 +1,94 @@
+package io.quorumlock.spring.schedule.item;
+
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.FencingToken;
+import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.run.RunDecision;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.RunHistory;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a round of a job by saving it, while the caller holds the job's control locks.
+ */
+record RoundOpener(JobHost host, JobState job, RunDecision decision) {
+
+	/** Completes with the stored rounds, including the new round if one was due. */
+	CompletableFuture<JobView> openIfDue(HeldLedger ledger) {
+		FencingToken token = ledger.token();
+		return ledger.read().thenCompose((read) -> {
+			JobView view = this.job.sawAsHolder(read, token);
+			JobTiming timing = this.job.timing(view);
+			DueRun due = this.decision.due(timing);
+			this.decision.decided(timing);
+			// An operator's run continues a round that a pause has stopped, instead of
+			// opening another round
+			if (due == null || (this.job.pauses().current() != null && view.history().isRunning())) {
+				return CompletableFuture.completedFuture(view);
+			}
+			this.decision.logIfCatchUp(due, timing.now());
+			Instant now = startOfRound(view, timing.now());
+			SavedRun opened = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(),
+					this.host.store().instance());
+			JobView changed = (due.isRepeat() ? view : view.with(opened))
+				.with(due.begin(completeHistory(view), opened));
+			// The round exists as soon as its run is saved. A failure to save the history
+			// is ignored, because the next report adds the missing entry
+			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history()) : ledger.save(opened)
+				.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
+			return saved.thenApply((done) -> this.job.sawAsHolder(changed, token));
+		});
+	}
+
+	/**
+	 * Returns the latest round. If the instance that opened it died before it saved the
+	 * history, this method reconstructs the missed times that the round catches up,
+	 * because only the history records them.
+	 */
+	@Nullable HistoryEntry latestRound(JobView view) {
+		HistoryEntry round = view.latestRound();
+		if (round == null || view.latestRun() != null) {
+			return round;
+		}
+		JobView before = JobView.EMPTY;
+		if (!view.history().runs().isEmpty()) {
+			HistoryEntry former = view.history().runs().get(0);
+			before = before
+				.with(new SavedRun(former.dueAt(), former.startedAt(), former.startedAt(), null, former.instance()));
+		}
+		else if (view.succeededAt() != null) {
+			// This is not the first round, but the store has lost the earlier ones
+			return round;
+		}
+		Instant missedSince = this.job.timing(before).missedBefore(round.dueAt());
+		return (missedSince != null) ? round.standingFor(missedSince) : round;
+	}
+
+	/**
+	 * Returns the history with the latest round added if it is missing, so that the round
+	 * is not lost when the next one is opened.
+	 */
+	private RunHistory completeHistory(JobView view) {
+		HistoryEntry round = latestRound(view);
+		return (round != null && view.latestRun() == null) ? view.history().add(round) : view.history();
+	}
+
+	/**
+	 * Returns the start of a new round. Rounds are ordered by their start, so it lies
+	 * after the start of the latest round even if this instance's clock is behind.
+	 */
+	private static Instant startOfRound(JobView view, Instant now) {
+		HistoryEntry latest = view.latestRound();
+		Instant earliest = (latest != null) ? latest.startedAt().plusMillis(1) : now;
+		return (earliest.isAfter(now) && earliest.isBefore(now.plus(SavedRun.LARGEST_SKEW))) ? earliest : now;
+	}
+
+}

@@ -1,0 +1,268 @@
+package io.quorumlock.spring.schedule.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockName;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.spring.schedule.tap.CallReason;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
+import io.quorumlock.spring.schedule.timing.JobLock;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobListener;
+import io.quorumlock.spring.schedule.watch.JobRegistry;
+import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * The entry point to the jobs of an application, that is, to its scheduled methods that
+ * run once for all instances.
+ * <p>
+ * The coordinator has three tasks:
+ * <ul>
+ * <li>At startup, it collects the jobs in the {@link JobRegistry}, which creates a
+ * {@link JobState} and a {@link JobWatch} for each. It starts the watches when the
+ * application is ready.</li>
+ * <li>When a locked method is called, {@link #claim} tells a call by the scheduler from a
+ * call by application code. Only the scheduler's call gets a {@link ScheduledCall}, and
+ * can be skipped because another instance has run the job.</li>
+ * <li>It gives the status of the jobs to the endpoint, the console and the meters.</li>
+ * </ul>
+ * <p>
+ * The coordinator does not decide whether a job is due ({@link JobTiming} does), and it
+ * has no thread of its own. Its only state is whether the application context is running
+ * or stopped. While the context is stopped, the watches submit no calls and no item
+ * begins. Thread-safe.
+ */
+public final class JobCoordinator
+		implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
+
+	private static final Duration REGISTER_RETRY = Duration.ofSeconds(5);
+
+	private final JobHost host;
+
+	private final JobRegistry registry;
+
+	private final TasksInCode tasksInCode;
+
+	private volatile boolean running = true;
+
+	public JobCoordinator(JobHost host, JobDefinitionReader reader) {
+		this.host = host;
+		this.registry = new JobRegistry(host);
+		this.tasksInCode = new TasksInCode(host, this.registry, reader);
+	}
+
+	/** Adds a scheduled method that has a lock or a role. */
+	public void add(JobDefinition job, JobLock lock, BeanMethod method) {
+		this.registry.add(job, lock, method);
+	}
+
+	/**
+	 * Starts the watches of the jobs, which then catch up the runs that all instances
+	 * have missed.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		boolean isScheduling = BootLine.isScheduling(this.host.beans());
+		for (JobWatch watch : this.registry.all()) {
+			if (watch.job().definition().isEnabled()) {
+				watch.begin();
+				if (isScheduling) {
+					watch.job().origin().warnIfUnscheduled(watch.job().type());
+				}
+			}
+			else if (isScheduling) {
+				registerDisabled(watch.job());
+			}
+		}
+	}
+
+	/**
+	 * Records in the store that a job's cron is disabled, and retries until that has
+	 * succeeded. The times in this period are then not caught up later.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void registerDisabled(JobState job) {
+		job.origin().register().whenComplete((done, failure) -> {
+			if (failure != null && !this.host.isEnding()) {
+				this.host.time().schedule(REGISTER_RETRY, () -> registerDisabled(job));
+			}
+		});
+	}
+
+	/**
+	 * Wakes the watches of a role's jobs when this instance has become its leader, so
+	 * that they catch up the runs that were missed while the role had no leader.
+	 */
+	public void granted(String role) {
+		for (JobWatch watch : this.registry.enabled()) {
+			if (role.equals(watch.job().type().role())) {
+				watch.begin();
+				watch.refused();
+			}
+		}
+	}
+
+	/**
+	 * Returns the {@link ScheduledCall} if the scheduler is calling a job's method on
+	 * this thread.
+	 * @return the call, or {@code null} if application code has called the method, or if
+	 * the method runs on every instance
+	 */
+	public @Nullable ScheduledCall claim(JobDefinition job) {
+		TaskCall taskCall = TaskCall.current();
+		JobWatch watch = this.registry.get(job);
+		if (taskCall == null || watch == null || taskCall.isOneTime() || !watch.job().origin().owns(taskCall.slot())) {
+			return null;
+		}
+		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
+				() -> new ScheduledCall(this.host, watch, job, taskCall));
+		return call.isUsedUp() ? null : call;
+	}
+
+	/**
+	 * Returns the call for a subscription to a scheduled {@code Mono} or {@code Flux}.
+	 * The subscription counts as a tick even if other advice has moved it away from the
+	 * scheduler's thread.
+	 */
+	@Nullable ScheduledCall claimSubscription(JobDefinition job) {
+		JobWatch watch = this.registry.get(job);
+		return (TaskCall.current() != null || watch == null) ? claim(job)
+				: new ScheduledCall(this.host, watch, job, null);
+	}
+
+	/**
+	 * Returns whether this thread runs a repeating task that was registered in code, and
+	 * holds no lease yet.
+	 */
+	public static boolean isInTaskFromCode() {
+		TaskCall taskCall = TaskCall.current();
+		return taskCall != null && taskCall.slot().owner() == null && !taskCall.isOneTime()
+				&& LeaseScope.all().isEmpty();
+	}
+
+	/**
+	 * Returns the {@link ScheduledCall} for a locked method that is called by a task
+	 * which was registered in code.
+	 * @param lock the lock, or {@code null} if it has permits or a key from an expression
+	 * @return the call, or {@code null} if the method runs on every instance
+	 */
+	public @Nullable ScheduledCall claimFromCode(MethodCall call, @Nullable LockName lock) {
+		TaskCall taskCall = TaskCall.current();
+		return (taskCall != null) ? this.tasksInCode.claim(taskCall, call, lock) : null;
+	}
+
+	/**
+	 * Returns whether this thread is about to take a lock for a call that the library has
+	 * initiated: a catch-up, an operator's run or an item. A lock that such work takes
+	 * while it holds a lease does not count.
+	 */
+	public static boolean isStandingBy() {
+		TaskCall taskCall = TaskCall.current();
+		return LeaseScope.all().isEmpty() && ((taskCall != null && taskCall.reason() != CallReason.TICK)
+				|| Thread.currentThread().getName().startsWith(JobHost.THREADS));
+	}
+
+	/**
+	 * Returns whether a bean with scheduled methods depends on {@link Jobs}, and may
+	 * therefore lock items under names that no annotation declares.
+	 */
+	public boolean mayHaveItems() {
+		return this.host.beans() instanceof ConfigurableListableBeanFactory beans
+				&& this.host.tap().beansWithTasks().anyMatch(usersOfJobs(beans)::contains);
+	}
+
+	/** Returns the names of the beans that depend on {@link Jobs}. */
+	public static Set<String> usersOfJobs(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanNamesForType(Jobs.class, false, false))
+			.flatMap((name) -> Stream.of(beans.getDependentBeans(name)))
+			.collect(Collectors.toSet());
+	}
+
+	/** Tells a listener about all jobs, including those that are already known. */
+	public void addListener(JobListener listener) {
+		synchronized (this.registry) {
+			this.host.listeners().add(listener);
+			this.registry.enabled().forEach((watch) -> listener.added(watch.job().name()));
+		}
+	}
+
+	/** Returns what this instance knows about the jobs, in the order of their names. */
+	public List<JobStatus> status() {
+		return this.registry.enabled().stream().map(JobWatch::status).toList();
+	}
+
+	/** Returns what this instance knows about a job, without asking the store. */
+	public JobStatus status(String name) {
+		return this.registry.find(name).status();
+	}
+
+	/**
+	 * Reads the status of all jobs from the store. If the store does not answer for a
+	 * job, its last known status is returned.
+	 */
+	public CompletableFuture<List<JobStatus>> readStatus() {
+		return Futures.all(this.registry.enabled(), JobWatch::readStatus);
+	}
+
+	public CompletableFuture<JobStatus> readStatus(String name) {
+		return this.registry.find(name).readStatus();
+	}
+
+	public JobHost host() {
+		return this.host;
+	}
+
+	public JobRegistry registry() {
+		return this.registry;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		this.host.setStopped(false);
+		this.registry.enabled().forEach(JobWatch::restart);
+	}
+
+	/**
+	 * Holds back further calls and items, just as Spring's scheduler holds back its tasks
+	 * while the context is stopped.
+	 */
+	@Override
+	public void stop() {
+		this.running = false;
+		this.host.setStopped(true);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public void destroy() {
+		this.registry.all().forEach(JobWatch::close);
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.quorumlock.spring.schedule.run;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.LockException;
+import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.spring.schedule.tap.CallReason;
+import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.timing.Schedule;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether one call of a job begins a run, and tells the {@link JobWatch} and the
+ * log. A call of a locked method and a call that opens a round take the same steps, but
+ * in a different order: a round checks the pause first, because a paused job must not
+ * join a round either.
+ */
+public final class RunDecision {
+
+	private static final Logger logger = LoggerFactory.getLogger(RunDecision.class);
+
+	private final JobHost host;
+
+	private final JobWatch watch;
+
+	private final JobState job;
+
+	private final CallReason reason;
+
+	public RunDecision(JobHost host, JobWatch watch, CallReason reason) {
+		this.host = host;
+		this.watch = watch;
+		this.job = watch.job();
+		this.reason = reason;
+	}
+
+	/**
+	 * Returns the run that is due, or {@code null} if there is none. If a newer version
+	 * has saved the last run, this instance cannot tell whether the job is due, and would
+	 * overwrite data that it does not understand. It then leaves the job to the instances
+	 * of that version, unless an operator has asked for the run.
+	 */
+	public @Nullable DueRun due(JobTiming timing) {
+		OptionalInt newer = timing.view().newerFormat();
+		if (newer.isEmpty() || this.reason == CallReason.OPERATOR) {
+			return timing.due(this.reason);
+		}
+		if (this.job.recordFailure()) {
+			logger.atWarn()
+				.addKeyValue("job", this.job.name())
+				.log("Scheduled method {} does not run on this instance, as its last run was saved by a newer "
+						+ "version (format {}). Update this instance. If no instance of that version is left, run "
+						+ "the method once by hand, with the endpoint 'lockjobs'", this.job.name(), newer.getAsInt());
+		}
+		return null;
+	}
+
+	/**
+	 * Asks the store whether the job must wait, and tells the watch if so. A job must
+	 * wait if it is paused, or if the store has just lost its data and a pause may still
+	 * have to be restored. It also waits while leases are too short for long work. An
+	 * operator's run never waits.
+	 */
+	public boolean isHeldBack() {
+		if (this.reason == CallReason.OPERATOR) {
+			return false;
+		}
+		CompletableFuture<Boolean> isRecovering = this.job.origin().isRecovering();
+		if (Futures.await(this.job.pauses().refresh())) {
+			this.watch.decided();
+			return true;
+		}
+		if (Futures.await(isRecovering) || this.host.store().grantsShortLeases()) {
+			this.watch.refused();
+			return true;
+		}
+		return false;
+	}
+
+	/** Notes that the call has found out whether a run is due. */
+	public void decided(JobTiming timing) {
+		if (timing.view().newerFormat().isEmpty()) {
+			this.job.recordSuccess();
+		}
+		this.watch.decided();
+	}
+
+	/** Logs that a run begins, if it catches up a missed time. */
+	public void logIfCatchUp(DueRun due, Instant now) {
+		Instant since = due.run().missedSince().orElse(due.run().dueAt());
+		if (this.reason == CallReason.CATCH_UP && since.isBefore(now.minus(Schedule.TOLERANCE))) {
+			logger.atInfo()
+				.addKeyValue("job", this.job.name())
+				.log("Scheduled method {} was due at {} and no instance ran it, so it runs now.{}", this.job.name(),
+						since.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.systemDefault()).toOffsetDateTime(),
+						this.job.type().isAnnotated() ? " To skip missed runs instead, set onMissed = SKIP" : "");
+		}
+	}
+
+	/**
+	 * Notes that the call could not decide, because a lock is taken or the store does not
+	 * answer.
+	 */
+	public void refused(LockException refusal) {
+		if (this.reason == CallReason.OPERATOR) {
+			logger.atInfo()
+				.addKeyValue("job", this.job.name())
+				.log("Scheduled method {} does not run now: {}", this.job.name(), refusal.getMessage());
+			return;
+		}
+		if (!(refusal instanceof LockNotAcquiredException) && this.job.recordFailure()) {
+			logger.atWarn()
+				.addKeyValue("job", this.job.name())
+				.log("Scheduled method {} waits until an instance can run it: {}", this.job.name(),
+						refusal.getMessage());
+		}
+		this.watch.refused();
+	}
+
+}

@@ -1,0 +1,224 @@
+package io.quorumlock.spring.schedule.run;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LockException;
+import io.quorumlock.LockName;
+import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.tap.CallReason;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call by the scheduler of a method with a lock or a role. The method either runs or
+ * is skipped.
+ * <p>
+ * {@link #acquire} takes these steps on the calling thread, which it blocks. The call is
+ * skipped as soon as one of them fails:
+ * <ol>
+ * <li>Mark the {@link JobState} as busy.</li>
+ * <li>Acquire the job's lock, or a work lease of its role.</li>
+ * <li>Read the last run and the history as the holder.</li>
+ * <li>Ask the {@link RunDecision} whether a run is due.</li>
+ * <li>Check that the job is not paused, unless an operator has asked for the run.</li>
+ * </ol>
+ * <p>
+ * The lock alone only prevents runs at the same time. It is the saved run that keeps an
+ * instance whose tick comes later from running the job again. The run is read after the
+ * lock is taken, and the {@link ScheduledLease} saves it before the lock is released.
+ * <p>
+ * A call that cannot decide, because the lock is taken or the store does not answer,
+ * throws nothing. It tells the {@link JobWatch}, which submits another call if the job
+ * stays due. The object lasts for the whole {@link TaskCall}, so that retry advice around
+ * the method can repeat a failed run with the same scheduled time.
+ */
+public final class ScheduledCall {
+
+	private final JobHost host;
+
+	private final JobWatch watch;
+
+	private final JobState job;
+
+	private final JobDefinition scheduled;
+
+	private final @Nullable TaskCall taskCall;
+
+	private final CallReason reason;
+
+	private final RunDecision decision;
+
+	private volatile boolean attempted;
+
+	private volatile @Nullable ScheduledLease lease;
+
+	/**
+	 * Creates a call.
+	 * @param scheduled the job with the schedules that apply to this call
+	 * @param taskCall the scheduler's call, or {@code null} if a publisher is subscribed
+	 * to on another thread
+	 */
+	ScheduledCall(JobHost host, JobWatch watch, JobDefinition scheduled, @Nullable TaskCall taskCall) {
+		this.host = host;
+		this.watch = watch;
+		this.job = watch.job();
+		this.scheduled = scheduled;
+		this.taskCall = taskCall;
+		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
+		this.decision = new RunDecision(host, watch, this.reason);
+	}
+
+	/** Returns how long the call waits for the lock, or {@code null} for the default. */
+	public @Nullable Duration waitTime() {
+		return switch (this.reason) {
+			case TICK -> Duration.ZERO;
+			case CATCH_UP -> this.host.store().catchUpWait();
+			case OPERATOR -> null;
+		};
+	}
+
+	/**
+	 * Returns whether the method is running or has run for this call. A further
+	 * invocation is then an ordinary call by application code. After a failure, the call
+	 * is not used up, and a further invocation is a retry.
+	 */
+	boolean isUsedUp() {
+		ScheduledLease former = this.lease;
+		return former != null && !former.hasFailed();
+	}
+
+	boolean wasSkipped() {
+		return this.attempted && this.lease == null;
+	}
+
+	/** Skips the method without asking the store. */
+	void skip() {
+		this.attempted = true;
+	}
+
+	/**
+	 * Acquires the lease if the job is due.
+	 * @param source acquires the lease, or returns {@code null} on a follower
+	 * @return the lease, which saves the run when it is released, or {@code null} if the
+	 * method must be skipped
+	 */
+	public @Nullable ScheduledLease acquire(LockName lock, Supplier<? extends @Nullable Lease> source) {
+		ScheduledLease failed = this.lease;
+		if (this.attempted && failed == null) {
+			return null;
+		}
+		this.attempted = true;
+		if (failed != null) {
+			failed.awaitEnd();
+		}
+		this.job.type().runsUnder(lock);
+		this.watch.begin();
+		if (!this.job.begin(this.reason)) {
+			return null;
+		}
+		Lease acquired = null;
+		ScheduledLease started = null;
+		try {
+			acquired = source.get();
+			started = (acquired != null) ? start(acquired, failed != null) : null;
+			return started;
+		}
+		catch (LockException ex) {
+			this.decision.refused(ex);
+			return null;
+		}
+		catch (IllegalStateException ex) {
+			// A scheduler may begin a queued call while the lock manager is being closed
+			if (this.host.isEnding()) {
+				return null;
+			}
+			throw ex;
+		}
+		finally {
+			if (started == null) {
+				end(acquired);
+			}
+		}
+	}
+
+	/**
+	 * Acquires the lease for a {@code Mono} or {@code Flux}. If Spring subscribes on the
+	 * scheduler's thread, this method blocks that thread, so that the work begins there
+	 * as it would without a lock. Any other thread might not be allowed to block, so a
+	 * new thread is used.
+	 */
+	CompletionStage<@Nullable Lease> acquireAsync(LockName lock, Supplier<? extends @Nullable Lease> source) {
+		CompletableFuture<@Nullable Lease> result = new CompletableFuture<>();
+		Runnable acquisition = () -> {
+			try {
+				ScheduledLease acquired = acquire(lock, source);
+				// The subscription may have been cancelled meanwhile
+				if (!result.complete(acquired) && acquired != null) {
+					acquired.abandon();
+				}
+			}
+			catch (RuntimeException ex) {
+				result.completeExceptionally(ex);
+			}
+		};
+		if (this.taskCall != null && this.taskCall.isOnThread()) {
+			acquisition.run();
+		}
+		else {
+			this.host.time().start(JobHost.THREADS, acquisition);
+		}
+		return result;
+	}
+
+	private @Nullable ScheduledLease start(Lease acquired, boolean isRetry) {
+		HeldLedger ledger = this.job.ledger().under(acquired);
+		JobView view = this.job.viewUnder(acquired.fencingToken());
+		if (view == null) {
+			Futures.await(this.job.origin().register());
+			view = this.job.sawAsHolder(Futures.await(ledger.read()).settled(), acquired.fencingToken());
+		}
+		JobTiming timing = this.job.timing(this.scheduled, view.settled());
+		DueRun due = isRetry ? timing.afterFailure() : this.decision.due(timing);
+		if (due != null && !isRetry && this.decision.isHeldBack()) {
+			return null;
+		}
+		this.decision.decided(timing);
+		if (due == null) {
+			return null;
+		}
+		if (!isRetry) {
+			this.decision.logIfCatchUp(due, timing.now());
+		}
+		this.lease = new ScheduledLease(acquired, this.watch, this.host, ledger, view.settled(), due);
+		return this.lease;
+	}
+
+	private void end(@Nullable Lease acquired) {
+		try {
+			if (acquired != null) {
+				acquired.close();
+			}
+			else {
+				this.job.type().endedWithoutLease(this.watch);
+			}
+		}
+		finally {
+			if (this.job.end()) {
+				this.watch.requestRun();
+			}
+		}
+	}
+
+}

@@ -1,0 +1,232 @@
+package io.quorumlock.spring.schedule.run;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.job.RunScope;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.spring.method.call.ForwardingLease;
+import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.ledger.RepeatedSave;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.schedule.watch.JobWatch;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * The lease under which a scheduled run executes. It records the start of the run in the
+ * history, and saves its end before the underlying lease is released.
+ * <p>
+ * That order is what keeps the next holder from repeating the run. If the store does not
+ * answer, the method's thread goes on after the first attempt to save, and the lease is
+ * kept until the run is saved or the lease is lost. A run that was cut short is only
+ * recorded in the history, and is not saved as the last run, so that it stays due.
+ */
+public final class ScheduledLease extends ForwardingLease implements RunScope.Carrier {
+
+	private static final Logger logger = LoggerFactory.getLogger(ScheduledLease.class);
+
+	private final Lease lease;
+
+	private final JobWatch watch;
+
+	private final JobHost host;
+
+	private final HeldLedger ledger;
+
+	private final DueRun due;
+
+	private final SavedRun started;
+
+	private final AtomicBoolean ending = new AtomicBoolean();
+
+	/** Completes when the next call of the job may begin. */
+	private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+	private volatile HistoryEntry.Outcome outcome = HistoryEntry.Outcome.SUCCEEDED;
+
+	private volatile @Nullable String error;
+
+	private @Nullable RunScope scope;
+
+	/** Begins the run, and adds it to the history. */
+	ScheduledLease(Lease lease, JobWatch watch, JobHost host, HeldLedger ledger, JobView view, DueRun due) {
+		super(lease);
+		this.lease = lease;
+		this.watch = watch;
+		this.host = host;
+		this.ledger = ledger;
+		this.due = due;
+		Instant now = host.time().now();
+		this.started = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
+		watch.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
+		if (due.skipped() != null) {
+			host.ended(watch.job(), HistoryEntry.Outcome.SKIPPED, Duration.ZERO);
+		}
+		// The method does not wait for this save, because the end of the run saves the
+		// history again
+		save(null, () -> !this.ending.get());
+	}
+
+	@Override
+	public ScheduledRun run() {
+		return this.due.run();
+	}
+
+	/**
+	 * Prepares the lease for ShedLock, which runs the method on this thread and then
+	 * closes the lease without reporting whether the method has failed.
+	 */
+	public Lease unobserved() {
+		this.outcome = HistoryEntry.Outcome.ENDED;
+		this.scope = new RunScope(run());
+		return this;
+	}
+
+	@Override
+	public void failed(Throwable failure) {
+		this.error = HistoryEntry.describe(failure);
+		this.outcome = this.host.isEnding() ? HistoryEntry.Outcome.CUT_SHORT : HistoryEntry.Outcome.FAILED;
+	}
+
+	boolean hasFailed() {
+		return this.ending.get() && this.outcome == HistoryEntry.Outcome.FAILED;
+	}
+
+	void awaitEnd() {
+		this.ended.join();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public CompletionStage<Void> release() {
+		if (!this.ending.compareAndSet(false, true)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		RepeatedSave save = saveEnd();
+		// A leader keeps its role after the run, so no other instance can repeat the run,
+		// and the caller need not wait for the store
+		boolean isOfLeader = this.watch.job().type().keepsLockAfterRun();
+		if (isOfLeader) {
+			end();
+		}
+		else if (this.lease instanceof CallerLease held) {
+			// The method's thread may end before the lease does
+			held.expectFrom(null);
+		}
+		CompletableFuture<Void> released = save.saved()
+			.handle((done, failure) -> logIfUnsaved(failure))
+			.thenCompose((done) -> super.release())
+			.whenComplete((done, failure) -> end());
+		return isOfLeader ? CompletableFuture.completedFuture(null)
+				: released.acceptEither(save.postponed(), (either) -> {
+				});
+	}
+
+	@Override
+	public void close() {
+		if (this.scope != null) {
+			this.scope.close();
+			this.scope = null;
+		}
+		release().toCompletableFuture().join();
+	}
+
+	/** Releases the lease of a call that did not run the method. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void abandon() {
+		this.outcome = HistoryEntry.Outcome.CUT_SHORT;
+		release();
+	}
+
+	/**
+	 * Begins to save the end of the run. A run that was cut short is not saved as the
+	 * last run, so that it is repeated.
+	 */
+	private RepeatedSave saveEnd() {
+		JobState job = this.watch.job();
+		Instant now = this.host.time().now();
+		if (!isHeld()) {
+			this.outcome = HistoryEntry.Outcome.CUT_SHORT;
+		}
+		HistoryEntry.Outcome how = this.outcome;
+		JobView view = Objects.requireNonNullElseGet(job.viewUnder(fencingToken()), job::view);
+		view = view.with(view.history().end(now, how, this.error));
+		SavedRun run = null;
+		if (how != HistoryEntry.Outcome.CUT_SHORT && !this.due.isRepeat()) {
+			run = new SavedRun(this.started.dueAt(), this.started.startedAt(), now,
+					(how == HistoryEntry.Outcome.SUCCEEDED) ? now : this.started.succeededAt(),
+					this.started.instance());
+			view = view.with(run);
+		}
+		job.sawAsHolder(view, fencingToken());
+		this.host.ended(job, how, Duration.between(this.started.startedAt(), now).abs());
+		return save(run, () -> true);
+	}
+
+	/**
+	 * Begins to save the history and, if a run is given, the last run. Each attempt saves
+	 * the latest view, because a leader may have begun another run in the meantime.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private RepeatedSave save(@Nullable SavedRun run, BooleanSupplier isNeeded) {
+		JobState job = this.watch.job();
+		job.beginSaving();
+		RepeatedSave save = RepeatedSave.start(this.lease, this.host.time(), () -> {
+			JobView view = job.viewUnder(fencingToken());
+			if (view == null || !isNeeded.getAsBoolean()) {
+				return CompletableFuture.completedFuture(null);
+			}
+			SavedRun.Last last = view.last();
+			return (run == null || last == null) ? this.ledger.save(view.history())
+					: CompletableFuture.allOf(this.ledger.save(last.run()), this.ledger.save(view.history()));
+		});
+		save.saved().whenComplete((done, failure) -> job.endSaving());
+		return save;
+	}
+
+	private boolean logIfUnsaved(@Nullable Throwable failure) {
+		JobState job = this.watch.job();
+		boolean isLogged = failure != null && this.outcome != HistoryEntry.Outcome.CUT_SHORT && job.recordFailure();
+		if (failure != null && isLogged) {
+			logger.atWarn()
+				.addKeyValue("job", job.name())
+				.log("Scheduled method {} has run, but that could not be saved, so another instance may repeat it: {}",
+						job.name(), NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+		}
+		return isLogged;
+	}
+
+	private void end() {
+		if (this.ended.isDone()) {
+			return;
+		}
+		boolean isRequested = this.watch.job().end();
+		this.ended.complete(null);
+		if (isRequested) {
+			this.watch.requestRun();
+		}
+		if (this.outcome == HistoryEntry.Outcome.CUT_SHORT) {
+			this.watch.refused();
+		}
+		else {
+			this.watch.plan();
+		}
+	}
+
+}

@@ -1,0 +1,179 @@
+package io.quorumlock.spring.schedule.stored;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
+
+import io.quorumlock.node.Words;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * One run in the history of a job, as the endpoint and the console show it. For a job
+ * with items, an entry describes a round. The scheduled time and the start together
+ * identify the run.
+ *
+ * @param dueAt the scheduled time of the run
+ * @param duration how long the run took, or {@code null} if its end is not known
+ * @param missedSince the first missed time that this run catches up, or {@code null} if
+ * it catches up none
+ */
+public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration,
+		Outcome outcome, @Nullable String error, @Nullable Instant missedSince) {
+
+	public static final int MAX_INSTANCE_BYTES = 100;
+
+	static final int MAX_ERROR_BYTES = 200;
+
+	/**
+	 * The prefix of a round's error if the scheduled method itself has failed, rather
+	 * than an item.
+	 */
+	static final String METHOD_FAILED = "Method failed: ";
+
+	/** The prefix of a round's error if both the method and an item have failed. */
+	static final String METHOD_AND_ITEM_FAILED = "Method failed, and ";
+
+	/**
+	 * The most bytes that an outer exception may take, so that there is room for its root
+	 * cause.
+	 */
+	private static final int MAX_WRAPPER_BYTES = 70;
+
+	public HistoryEntry {
+		dueAt = dueAt.truncatedTo(ChronoUnit.MILLIS);
+		startedAt = startedAt.truncatedTo(ChronoUnit.MILLIS);
+		instance = firstLine(instance, MAX_INSTANCE_BYTES);
+		error = (error != null && !error.isBlank()) ? firstLine(error, MAX_ERROR_BYTES) : null;
+	}
+
+	public HistoryEntry(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration, Outcome outcome,
+			@Nullable String error) {
+		this(dueAt, startedAt, instance, duration, outcome, error, null);
+	}
+
+	public static HistoryEntry begun(SavedRun run, @Nullable Instant missedSince) {
+		return new HistoryEntry(run.dueAt(), run.startedAt(), run.instance(), null, Outcome.RUNNING, null, missedSince);
+	}
+
+	/**
+	 * Returns the first line of a text that is not blank, cut to a number of UTF-8 bytes.
+	 * Control characters are replaced by question marks.
+	 */
+	public static String firstLine(String text, int maxBytes) {
+		CharBuffer line = CharBuffer.wrap(text.lines()
+			.filter((each) -> !each.isBlank())
+			.findFirst()
+			.orElse("")
+			.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?")
+			.strip());
+		// The encoder stops before the first character that does not fit
+		StandardCharsets.UTF_8.newEncoder().encode(line, ByteBuffer.allocate(maxBytes), true);
+		return line.flip().toString().strip();
+	}
+
+	/** Describes an exception and its root cause in one line. */
+	public static String describe(Throwable failure) {
+		Throwable thrown = Futures.cause(failure);
+		Throwable root = thrown;
+		Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+		for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
+			root = cause;
+		}
+		return (seen.size() == 1) ? name(thrown)
+				: firstLine(name(thrown), MAX_WRAPPER_BYTES) + ", caused by " + name(root);
+	}
+
+	private static String name(Throwable failure) {
+		return ClassUtils.getShortName(failure.getClass())
+				+ ((failure.getMessage() != null) ? ": " + failure.getMessage().strip() : "");
+	}
+
+	public boolean isSameRun(HistoryEntry other) {
+		return this.dueAt.equals(other.dueAt) && this.startedAt.equals(other.startedAt);
+	}
+
+	boolean hasMethodFailed() {
+		return this.error != null
+				&& (this.error.startsWith(METHOD_FAILED) || this.error.startsWith(METHOD_AND_ITEM_FAILED));
+	}
+
+	/**
+	 * Returns the error of the first item that failed in this round, or {@code null} if
+	 * no item has failed.
+	 */
+	@Nullable String itemError() {
+		if (this.error != null && this.error.startsWith(METHOD_AND_ITEM_FAILED)) {
+			return this.error.substring(METHOD_AND_ITEM_FAILED.length());
+		}
+		return hasMethodFailed() ? null : this.error;
+	}
+
+	/**
+	 * Returns whether a round is over, because all its items have a result or because its
+	 * method has failed.
+	 */
+	public boolean hasEnded() {
+		return this.duration != null || hasMethodFailed();
+	}
+
+	/** Returns a copy that catches up the missed times since the given one. */
+	public HistoryEntry standingFor(Instant since) {
+		return new HistoryEntry(this.dueAt, this.startedAt, this.instance, this.duration, this.outcome, this.error,
+				since);
+	}
+
+	static @Nullable HistoryEntry read(String line) {
+		return Words.read(line,
+				(words) -> new HistoryEntry(Instant.ofEpochMilli(words.number()), Instant.ofEpochMilli(words.number()),
+						words.next(), words.optional().map(Long::parseLong).map(Duration::ofMillis).orElse(null),
+						Outcome.valueOf(words.next()), words.rest()));
+	}
+
+	String text() {
+		return Words.join(this.dueAt.toEpochMilli(), this.startedAt.toEpochMilli(), this.instance,
+				(this.duration != null) ? this.duration.toMillis() : null, this.outcome,
+				Objects.toString(this.error, ""));
+	}
+
+	HistoryEntry ended(@Nullable Instant at, Outcome how, @Nullable String why) {
+		return new HistoryEntry(this.dueAt, this.startedAt, this.instance,
+				(at != null) ? Duration.ofMillis(Math.max(0, Duration.between(this.startedAt, at).toMillis())) : null,
+				how, why, this.missedSince);
+	}
+
+	/** The outcome of a run. */
+	public enum Outcome {
+
+		RUNNING, SUCCEEDED, FAILED,
+
+		/**
+		 * The run did not finish, because its instance died, was shut down or lost the
+		 * lease.
+		 */
+		CUT_SHORT,
+
+		/**
+		 * The run has ended, but it is not known whether it succeeded. ShedLock, for
+		 * example, does not report whether a method has failed.
+		 */
+		ENDED,
+
+		/**
+		 * No instance ran the job at this time, and the job does not catch up missed
+		 * runs.
+		 */
+		SKIPPED
+
+	}
+
+}

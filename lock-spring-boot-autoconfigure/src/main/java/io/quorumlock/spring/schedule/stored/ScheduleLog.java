@@ -1,0 +1,85 @@
+package io.quorumlock.spring.schedule.stored;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import io.quorumlock.node.Words;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored record of which schedule of a job is in force, and since when. Earlier times
+ * of that schedule are not caught up. The former schedule is kept as well, because
+ * instances with different schedules may start in turns during a deployment.
+ */
+public record ScheduleLog(Entry current, @Nullable Entry former) {
+
+	/** The marker that is saved as the schedule of a job whose cron is disabled. */
+	public static final String DISABLED = "off";
+
+	/** The marker that is saved as the former schedule if the store had lost the log. */
+	private static final String LOST = "lost";
+
+	public static ScheduleLog restored(Entry current) {
+		return new ScheduleLog(current, new Entry(LOST, current.since(), false));
+	}
+
+	public boolean wasRestored() {
+		return this.former != null && this.former.schedule().equals(LOST);
+	}
+
+	public static @Nullable ScheduleLog read(String text) {
+		List<Entry> entries = text.lines().map(Entry::read).takeWhile(Objects::nonNull).toList();
+		return entries.isEmpty() ? null : new ScheduleLog(entries.get(0), (entries.size() > 1) ? entries.get(1) : null);
+	}
+
+	/**
+	 * Returns the log as it is after an instance with the given schedule has started.
+	 * @param wasDueSince tells whether the schedule had a scheduled time between a given
+	 * instant and now
+	 */
+	public static ScheduleLog after(@Nullable ScheduleLog log, String schedule, Instant now,
+			Predicate<Instant> wasDueSince) {
+		if (log == null) {
+			return new ScheduleLog(new Entry(schedule, now, true), null);
+		}
+		if (log.current.schedule().equals(schedule)) {
+			return log;
+		}
+		Entry former = log.former;
+		boolean continues = former != null && former.schedule().equals(schedule)
+				&& !wasDueSince.test(log.current.since());
+		return new ScheduleLog((former != null && continues) ? former : new Entry(schedule, now, false), log.current);
+	}
+
+	public String text() {
+		return this.current.text() + ((this.former != null) ? "\n" + this.former.text() : "");
+	}
+
+	/**
+	 * A schedule that came into force.
+	 *
+	 * @param schedule a digest of the schedule and the lock
+	 * @param isFirst whether no other schedule was recorded before. Runs that versions up
+	 * to 0.3 have saved may then belong to this schedule
+	 */
+	public record Entry(String schedule, Instant since, boolean isFirst) {
+
+		public Entry {
+			since = since.truncatedTo(ChronoUnit.MILLIS);
+		}
+
+		static @Nullable Entry read(String line) {
+			return Words.read(line, (words) -> new Entry(words.next(), Instant.ofEpochMilli(words.number()),
+					words.optional().isPresent()));
+		}
+
+		String text() {
+			return Words.join(this.schedule, this.since.toEpochMilli(), this.isFirst ? "first" : null);
+		}
+
+	}
+
+}

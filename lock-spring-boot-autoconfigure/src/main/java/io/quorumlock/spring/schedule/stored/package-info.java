@@ -1,0 +1,10 @@
+/**
+ * The values that describe a job, and the texts in which the store keeps them. Nothing
+ * here does I/O. Released versions read these texts, so their formats must not change.
+ * Begin with {@code JobView}, which combines the {@code SavedRun} and the
+ * {@code RunHistory}. Internal: may change in any version.
+ */
+@NullMarked
+package io.quorumlock.spring.schedule.stored;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package io.quorumlock.spring.schedule.timing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.JobName;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scheduled method that runs once for all instances, as its annotations describe it.
+ *
+ * @param method the names of the class and the method, with a replacement for each
+ * character that the store does not allow
+ * @param explicitName the value of {@link JobName}, or {@code null} if there is none
+ * @param schedules the repeating schedules. The list is empty if the cron is disabled
+ * @param onMissed what to do if no instance has run the method at a scheduled time
+ */
+public record JobDefinition(String method, @Nullable String explicitName, List<Schedule> schedules, OnMissed onMissed) {
+
+	/** Returns the name under which logs, meters and the endpoint show the job. */
+	public String name() {
+		return Objects.requireNonNullElse(this.explicitName, this.method);
+	}
+
+	/**
+	 * Returns whether the job has a repeating schedule, that is, whether its cron is not
+	 * disabled.
+	 */
+	public boolean isEnabled() {
+		return !this.schedules.isEmpty();
+	}
+
+	/**
+	 * Returns the time until the next run, assuming that a run is due now and takes no
+	 * time.
+	 */
+	public Duration pauseAfter(Instant now) {
+		Instant due = now.plus(Schedule.TIMER_ERROR);
+		SavedRun.Last last = new SavedRun.Last(new SavedRun(due, due, due, null, ""), Duration.ZERO);
+		return this.schedules.stream()
+			.flatMap((schedule) -> Stream.ofNullable(schedule.next(last, now)))
+			.min(Instant::compareTo)
+			.map((next) -> Duration.between(now, next))
+			.orElse(SavedRun.RETENTION);
+	}
+
+	public String describe() {
+		return this.schedules.stream().map(Schedule::describe).collect(Collectors.joining(", "));
+	}
+
+	/** Returns the time zones of the cron expressions, or {@code null} without any. */
+	public @Nullable String zone() {
+		String zones = this.schedules.stream()
+			.flatMap((each) -> (each instanceof Schedule.Cron cron) ? Stream.of(cron.zone().getId()) : Stream.empty())
+			.distinct()
+			.collect(Collectors.joining(", "));
+		return zones.isEmpty() ? null : zones;
+	}
+
+	/** Returns a text that changes if a schedule or its time zone does. */
+	public String signature() {
+		return this.schedules.stream()
+			.map((each) -> each.describe()
+					+ ((each instanceof Schedule.Cron cron) ? " " + cron.zone().normalized() : ""))
+			.sorted()
+			.collect(Collectors.joining(","));
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.quorumlock.spring.schedule.watch;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.Claim;
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.spring.schedule.ledger.JobLedger;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.RunHistory;
+import io.quorumlock.spring.time.Futures;
+
+/**
+ * Reads the stored state of a job without taking its lock, and updates the
+ * {@link JobState}. No method blocks.
+ */
+record JobObserver(JobState job, JobHost host) {
+
+	/** Brings the job's pause, runs and progress up to date. */
+	CompletableFuture<?> refresh() {
+		return Futures.attempt(() -> {
+			long version = this.job.version();
+			return CompletableFuture.allOf(this.job.pauses().refresh(), this.job.type().observe(this, version));
+		});
+	}
+
+	/**
+	 * Reads the runs that are saved with a lock.
+	 * @param version the version of the job's state when the refresh began
+	 */
+	CompletableFuture<?> readRuns(LockName lock, long version) {
+		return view(lock).thenAccept((view) -> this.job.sawAsObserver(view, version));
+	}
+
+	CompletableFuture<?> readRounds(long version) {
+		return this.job.ledger().queryRounds().thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version));
+	}
+
+	private CompletableFuture<JobView> view(LockName lock) {
+		return this.job.ledger().queryRuns(lock).thenCompose((seen) -> {
+			JobView view = conclude(seen);
+			if (!view.history().isRunning()) {
+				return CompletableFuture.completedFuture(view);
+			}
+			// An instance that died has left its run marked as running, so check that it
+			// still holds the lock. If it does not, read again, because the run may have
+			// ended normally in between
+			return this.host.store()
+				.owner(lock)
+				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
+					.isEmpty()
+							? CompletableFuture.completedFuture(view)
+							: this.job.ledger()
+								.queryRuns(lock)
+								.thenApply(JobLedger.Sighting::view)
+								.thenApply(
+										(again) -> again.history().equals(view.history()) ? again.settled() : again));
+		});
+	}
+
+	/**
+	 * Draws two conclusions from a sighting: whether the last run must be copied to the
+	 * job's id, and how far this instance's clock is ahead.
+	 */
+	private JobView conclude(JobLedger.Sighting seen) {
+		if (seen.isUncopied()) {
+			this.job.setUncopied(true);
+		}
+		RunHistory history = seen.view().history();
+		Duration age = seen.historyAge();
+		if (age != null && history.isRunning()) {
+			this.job
+				.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.host.time().now().minus(age)));
+		}
+		return seen.view();
+	}
+
+	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {
+		Claim holder = report.holder();
+		// The history has only the beginning of a long id
+		return holder == null
+				|| !HistoryEntry.firstLine(holder.instanceId(), HistoryEntry.MAX_INSTANCE_BYTES).equals(run.instance());
+	}
+
+	CompletableFuture<?> readProgress() {
+		if (!this.host.store().canBeQueried()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.job.ledger().queryProgress().thenAccept((seen) -> this.job.sawProgress(seen.orElse(null)));
+	}
+
+}

@@ -1,0 +1,184 @@
+package io.quorumlock.spring.schedule.watch;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LockName;
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+
+/** The jobs of an application, and the names by which they are known. Thread-safe. */
+public final class JobRegistry {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
+
+	private final JobHost host;
+
+	/** The jobs by class and method name, including those whose cron is disabled. */
+	private final ConcurrentMap<String, JobWatch> jobs = new ConcurrentSkipListMap<>();
+
+	/** The methods that cannot be jobs, because more than one object may have them. */
+	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
+
+	public JobRegistry(JobHost host) {
+		this.host = host;
+	}
+
+	/**
+	 * Adds a job. The method of a prototype, or of several beans with the same class,
+	 * does not become a job, because the store could not tell the beans apart.
+	 * @return the job's watch, or {@code null} if the method runs on every instance
+	 */
+	public synchronized @Nullable JobWatch add(JobDefinition job, JobLock lock, BeanMethod method) {
+		JobWatch former = this.jobs.get(job.method());
+		if (former != null && former.job().origin().isDeclaredBy(method.bean())) {
+			return former;
+		}
+		boolean isPrototype = isPrototype(method.bean());
+		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
+			requireUniqueName(job, method.method());
+			return put(new JobState(job, lock, this.host, (ledger) -> new ScheduledMethod(job.name(), method,
+					new ScheduleRegister(ledger, job, lock), this.host)));
+		}
+		this.ambiguous.add(job.method());
+		close(this.jobs.remove(job.method()));
+		if (job.isEnabled()) {
+			logger.warn(
+					isPrototype
+							? "Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
+									+ "Make the bean a singleton"
+							: "Several beans, one of which is '{}', have the scheduled method {}, so it runs on every "
+									+ "instance. Give each of these beans a class of its own",
+					method.bean(), job.method());
+		}
+		return null;
+	}
+
+	/**
+	 * Adds a job that was registered in code, unless the method is a job already. It
+	 * replaces a job whose cron is disabled.
+	 */
+	public synchronized JobWatch addFromCode(JobDefinition job, LockName lock) {
+		JobWatch former = this.jobs.get(job.method());
+		if (former != null && former.job().definition().isEnabled()) {
+			return former;
+		}
+		// The lock's name does not become the id, because other jobs from code may use
+		// the same lock and are not known before their first call
+		return put(new JobState(job, new JobLock.Plain(null, lock), this.host, (ledger) -> new TaskFromCode()));
+	}
+
+	private static void close(@Nullable JobWatch removed) {
+		if (removed != null) {
+			removed.close();
+		}
+	}
+
+	private JobWatch put(JobState job) {
+		JobWatch watch = new JobWatch(job, this.host);
+		close(this.jobs.put(job.definition().method(), watch));
+		if (job.lockName() != null || job.definition().explicitName() != null) {
+			identify();
+		}
+		if (job.definition().isEnabled()) {
+			this.host.listeners().forEach((listener) -> listener.added(job.name()));
+		}
+		return watch;
+	}
+
+	/**
+	 * Makes the name of each job's lock its id, unless another job uses the same name.
+	 */
+	private void identify() {
+		Map<String, Long> uses = all().stream()
+			.map(JobWatch::job)
+			.flatMap((job) -> Stream.of(job.lockName(), job.definition().explicitName()).distinct())
+			.filter(Objects::nonNull)
+			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+		for (JobWatch watch : all()) {
+			String name = watch.job().lockName();
+			watch.job().ledger().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
+		}
+	}
+
+	private void requireUniqueName(JobDefinition job, Method method) {
+		for (JobWatch other : all()) {
+			if (other.job().name().equals(job.name())) {
+				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
+						"its job has the name \"" + job.name() + "\", and so has " + other.job().definition().method(),
+						"Give each job a @JobName of its own")));
+			}
+		}
+	}
+
+	/**
+	 * Returns whether a bean is a prototype. An extra call of its method would create,
+	 * and schedule, another instance of the bean.
+	 */
+	private boolean isPrototype(String bean) {
+		BeanFactory beans = this.host.beans();
+		String target = ScopedProxyUtils.getTargetBeanName(bean);
+		return beans.containsBean(target) ? beans.isPrototype(target)
+				: beans.containsBean(bean) && beans.isPrototype(bean);
+	}
+
+	/** Returns the job of a method, or {@code null} if it runs on every instance. */
+	public @Nullable JobWatch get(JobDefinition job) {
+		JobWatch watch = this.jobs.get(job.method());
+		return (watch != null && watch.job().definition().isEnabled()) ? watch : null;
+	}
+
+	public Collection<JobWatch> all() {
+		return this.jobs.values();
+	}
+
+	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
+	public List<JobWatch> enabled() {
+		return all().stream()
+			.filter((watch) -> watch.job().definition().isEnabled())
+			.sorted(Comparator.comparing((watch) -> watch.job().name()))
+			.toList();
+	}
+
+	/**
+	 * Finds a job by its name, by its class and method name or a unique suffix of them,
+	 * or by its id.
+	 */
+	public JobWatch find(String name) {
+		List<JobWatch> enabled = enabled();
+		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
+				(job) -> job.definition().method().equals(name),
+				(job) -> job.definition().method().endsWith("." + name), (job) -> job.ledger().id().equals(name));
+		for (Predicate<JobState> way : ways) {
+			List<JobWatch> found = enabled.stream().filter((watch) -> way.test(watch.job())).toList();
+			if (found.size() == 1) {
+				return found.get(0);
+			}
+		}
+		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
+				+ "Name one of the scheduled methods " + enabled.stream().map((watch) -> watch.job().name()).toList());
+	}
+
+}

@@ -1,0 +1,133 @@
+package io.quorumlock.spring.schedule.watch;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.tap.TaskOwner;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.util.ReflectionUtils;
+
+/** The origin of a job whose method is {@code @Scheduled}. */
+record ScheduledMethod(String job, BeanMethod method, ScheduleRegister schedule, JobHost host) implements JobOrigin {
+
+	private static final Logger logger = LoggerFactory.getLogger(ScheduledMethod.class);
+
+	@Override
+	public @Nullable TaskSlot slot() {
+		return this.host.tap().slot(this.method.bean(), this.method.method()).orElse(null);
+	}
+
+	@Override
+	public @Nullable TaskSlot slotForOperator() {
+		return Objects.requireNonNullElseGet(slot(), this::withoutScheduler);
+	}
+
+	@Override
+	public void calledFrom(@Nullable TaskSlot slot) {
+		// The method's own task remains its slot
+	}
+
+	@Override
+	public boolean owns(TaskSlot slot) {
+		TaskOwner owner = slot.owner();
+		// A task without a known owner may be the method's own task, but only if no other
+		// task was recognized as the method's
+		return (owner != null) ? owner.is(this.method.bean(), this.method.method()) : slot() == null;
+	}
+
+	@Override
+	public boolean isDeclaredBy(String bean) {
+		return this.method.bean().equals(bean);
+	}
+
+	@Override
+	public boolean isExpected() {
+		// A bean that is lazy, or whose scope was refreshed, has no slot
+		return slot() != null || BootLine.isScheduling(this.host.beans());
+	}
+
+	@Override
+	public Optional<Instant> plannedByTrigger() {
+		return Optional.empty();
+	}
+
+	@Override
+	public CompletableFuture<?> register() {
+		return this.schedule.register();
+	}
+
+	@Override
+	public CompletableFuture<?> reassert() {
+		return (slot() != null) ? this.schedule.reassert() : CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> isRecovering() {
+		return this.schedule.isRecovering();
+	}
+
+	@Override
+	public @Nullable Instant inForceSince(SavedRun.@Nullable Last last) {
+		return this.schedule.inForceSince(last);
+	}
+
+	/**
+	 * Warns if Spring calls a job's method without its proxy, or if no task was found for
+	 * it. A lazy bean that does not exist yet is not checked, because Spring schedules
+	 * its methods only once it has been created.
+	 */
+	@Override
+	public void warnIfUnscheduled(JobType type) {
+		if (this.host.tap().beansWithTasks().noneMatch(this.method.bean()::equals)) {
+			return;
+		}
+		if (type.isAnnotated() && !this.host.tap().isScheduledThroughProxy(this.method.bean())) {
+			logger.atWarn()
+				.addKeyValue("job", this.job)
+				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
+						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
+						this.method);
+		}
+		if (slot() == null) {
+			logger.atWarn()
+				.addKeyValue("job", this.job)
+				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
+						+ "may run on every instance. Let Spring schedule it, and do not start the "
+						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", this.method);
+		}
+	}
+
+	/**
+	 * Returns a slot that calls a method on a new thread. It is used for an operator's
+	 * run if Spring does not schedule the method on this instance.
+	 */
+	private TaskSlot withoutScheduler() {
+		return this.host.tap()
+			.withoutScheduler(new TaskOwner(this.method.bean(), this.method, this.method.method()), () -> {
+				try {
+					this.method.call(this.host.beans());
+				}
+				catch (Throwable ex) {
+					ReflectionUtils.rethrowRuntimeException(ex);
+				}
+			}, (task) -> this.host.time().start(JobHost.THREADS, () -> {
+				try {
+					task.run();
+				}
+				catch (RuntimeException ex) {
+					logger.atError().addKeyValue("job", this.job).setCause(ex).log("{} failed", this.method);
+				}
+			}));
+	}
+
+}

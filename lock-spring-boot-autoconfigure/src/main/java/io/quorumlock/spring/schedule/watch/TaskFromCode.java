@@ -1,0 +1,76 @@
+package io.quorumlock.spring.schedule.watch;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The origin of a job whose method is called by a task that was registered in code. Its
+ * schedule is only known from its trigger, so it is not recorded, and the job is never
+ * caught up.
+ */
+final class TaskFromCode implements JobOrigin {
+
+	private volatile @Nullable TaskSlot caller;
+
+	@Override
+	public @Nullable TaskSlot slot() {
+		TaskSlot latest = this.caller;
+		return (latest != null && latest.isRepeating()) ? latest : null;
+	}
+
+	@Override
+	public @Nullable TaskSlot slotForOperator() {
+		return slot();
+	}
+
+	@Override
+	public void calledFrom(@Nullable TaskSlot slot) {
+		this.caller = slot;
+	}
+
+	@Override
+	public boolean owns(TaskSlot slot) {
+		return false;
+	}
+
+	@Override
+	public boolean isDeclaredBy(String bean) {
+		return false;
+	}
+
+	@Override
+	public boolean isExpected() {
+		return slot() != null;
+	}
+
+	@Override
+	public Optional<Instant> plannedByTrigger() {
+		return Optional.ofNullable(slot()).map(TaskSlot::planned);
+	}
+
+	@Override
+	public CompletableFuture<?> register() {
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public CompletableFuture<?> reassert() {
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> isRecovering() {
+		return CompletableFuture.completedFuture(false);
+	}
+
+	@Override
+	public @Nullable Instant inForceSince(SavedRun.@Nullable Last last) {
+		return null;
+	}
+
+}
