@@ -3,7 +3,6 @@ package io.quorumlock.spring.observation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
@@ -14,6 +13,7 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.spring.observation.LockObservation.LockEvent;
 import io.quorumlock.spring.observation.LockObservationContext.Outcome;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,8 +95,7 @@ final class ObservedCall implements CallObservation {
 	@Override
 	public synchronized void failed(Throwable failure) {
 		if (this.state == State.STARTED) {
-			Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : null;
-			Throwable error = (cause != null) ? cause : failure;
+			Throwable error = Futures.cause(failure);
 			if (error instanceof LeaseLostException) {
 				this.context.setOutcome(Outcome.LOST);
 			}

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -45,6 +46,8 @@ class ArchitectureTests {
 
 	private static final String AUTOCONFIGURE = "io.quorumlock.spring.autoconfigure";
 
+	private static final String SCHEDULE = "io.quorumlock.spring.schedule";
+
 	static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 		.withImportOption(new ImportOption.DoNotIncludeJars())
 		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.spring");
@@ -69,6 +72,47 @@ class ArchitectureTests {
 			.mayOnlyBeAccessedByLayers("meaning")
 			.whereLayer("method")
 			.mayNotAccessAnyLayer());
+	}
+
+	@Test
+	void eachLayerOfJobsUsesOnlyTheLayersBelowIt() {
+		List<String> layers = Stream.of("tap", "stored", "timing", "ledger", "watch", "run", "item")
+			.map((layer) -> SCHEDULE + "." + layer)
+			.toList();
+		check(classes().that()
+			.resideInAPackage(SCHEDULE + "..")
+			.and()
+			.doNotHaveSimpleName("package-info")
+			.should()
+			.resideInAnyPackage(layers.toArray(String[]::new)));
+		for (int i = 1; i < layers.size(); i++) {
+			check(noClasses().that()
+				.resideInAPackage(layers.get(i - 1))
+				.should()
+				.dependOnClassesThat()
+				.resideInAnyPackage(layers.subList(i, layers.size()).toArray(String[]::new)));
+		}
+	}
+
+	@Test
+	void onlyTheLedgerKnowsWhereTheTextsOfAJobAre() {
+		check(noClasses().that()
+			.resideInAPackage(SCHEDULE + "..")
+			.and()
+			.resideOutsideOfPackage(SCHEDULE + ".ledger")
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("a key of a job is used", (access) -> access.getTarget()
+				.getFullName()
+				.matches(".*\\.(JobKeys\\..*|(checkpoint|ofJob|JobStore\\.(query|locked|controlLock))\\(.*)"))));
+	}
+
+	@Test
+	void onlyTheWiringDependsOnTheEndpoints() {
+		check(noClasses().that()
+			.resideOutsideOfPackages(AUTOCONFIGURE + "..", "io.quorumlock.spring.actuate..", "io.quorumlock.spring.aot")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("io.quorumlock.spring.actuate.."));
 	}
 
 	@Test

@@ -18,7 +18,7 @@ import org.springframework.scheduling.support.CronExpression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for how a job, its schedule and the steps of its items are recognized. */
+/** Tests for how a job and its schedule are recognized. */
 class JobIdentityTests {
 
 	private static final Instant NOON = Instant.parse("2030-01-31T12:00:00Z");
