@@ -1,5 +1,6 @@
 /**
- * Extension functions for Kotlin. They need {@code kotlinx-coroutines-core}.
+ * Extension functions for Kotlin. Begin with {@link LockManagerExtensions}. They need
+ * {@code kotlinx-coroutines-core}.
  */
 @NullMarked
 package io.quorumlock.kotlin;

@@ -1,6 +1,6 @@
 /**
  * Test support for locks and leader election. It runs the production code with an
- * in-memory store and virtual time. Start with {@link TestLocks}.
+ * in-memory store and virtual time. Begin with {@link TestLocks}.
  */
 @NullMarked
 package io.quorumlock.test;

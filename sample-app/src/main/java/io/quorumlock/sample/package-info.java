@@ -1,5 +1,5 @@
 /**
- * The console, to which all parts of the sample print.
+ * The console, to which all parts of the sample print. Begin with {@link Console}.
  */
 @NullMarked
 package io.quorumlock.sample;

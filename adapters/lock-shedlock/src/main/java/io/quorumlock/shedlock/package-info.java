@@ -1,6 +1,6 @@
 /**
- * A ShedLock provider whose locks are leases of this library. Internal: may change in any
- * version.
+ * A ShedLock provider whose locks are leases of this library. Begin with
+ * {@link QuorumLockProvider}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.shedlock;

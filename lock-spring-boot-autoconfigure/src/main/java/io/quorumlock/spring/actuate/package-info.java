@@ -1,5 +1,6 @@
 /**
- * Actuator endpoints for locks, jobs and roles. Internal: may change in any version.
+ * Actuator endpoints for locks, jobs and roles. Begin with {@link LocksEndpoint}.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.actuate;

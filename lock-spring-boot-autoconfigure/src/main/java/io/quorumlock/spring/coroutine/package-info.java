@@ -1,6 +1,6 @@
 /**
- * Carries leases from thread to thread with Kotlin coroutines. Internal: may change in
- * any version.
+ * Carries leases from thread to thread with Kotlin coroutines. Begin with
+ * {@link LeaseElement}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.coroutine;

@@ -1,6 +1,7 @@
 /**
  * Publishes application events and audit events for locks, roles and the store, and keeps
- * audit events in tamper-evident repositories. Internal: may change in any version.
+ * audit events in tamper-evident repositories. Begin with {@link LockEventPublisher}.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.event;

@@ -1,6 +1,6 @@
 /**
  * Campaigns for the roles of annotated methods, and runs these methods on the leader
- * only. Internal: may change in any version.
+ * only. Begin with {@code LeaderWorkSource}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.leader;

@@ -1,6 +1,6 @@
 /**
  * Finds annotated methods, and reports mistakes in their annotations when the application
- * starts. Internal: may change in any version.
+ * starts. Begin with {@link AnnotatedMethodScanner}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.method;

@@ -1,6 +1,6 @@
 /**
- * The one source of time, randomness and threads for the Spring layer. Internal: may
- * change in any version.
+ * The one source of time, randomness and threads for the Spring layer, and helpers for
+ * futures. Begin with {@link TimeSource}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.time;

@@ -1,6 +1,6 @@
 /**
  * The control room: a page that shows the store and the instances, and has buttons to
- * cause failures.
+ * cause failures. Begin with {@link ControlRoom}.
  */
 @NullMarked
 package io.quorumlock.sample.control;

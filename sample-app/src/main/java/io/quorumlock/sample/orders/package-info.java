@@ -1,5 +1,6 @@
 /**
- * A small order service, as a user of the starter would write it. Copy from here.
+ * A small order service, as a user of the starter would write it. Begin with
+ * {@link OrderService}. Copy from here.
  */
 @NullMarked
 package io.quorumlock.sample.orders;

@@ -1,5 +1,6 @@
 /**
- * The reports that the instances send to the control room, one per line of output.
+ * The reports that the instances send to the control room, one per line of output. Begin
+ * with {@link Report}.
  */
 @NullMarked
 package io.quorumlock.sample.report;

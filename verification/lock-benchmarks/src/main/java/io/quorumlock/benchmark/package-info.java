@@ -1,5 +1,5 @@
 /**
- * Measurements with JMH.
+ * Measurements with JMH. Begin with {@code Benchmarks}.
  */
 @NullMarked
 package io.quorumlock.benchmark;

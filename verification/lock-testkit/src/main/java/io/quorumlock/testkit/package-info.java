@@ -1,5 +1,6 @@
 /**
- * Real servers, faulty networks and patience, for the tests of all modules.
+ * Real servers, faulty networks and patience, for the tests of all modules. Begin with
+ * {@link Patience}.
  */
 @NullMarked
 package io.quorumlock.testkit;

@@ -1,6 +1,7 @@
 /**
  * The console, a web page that shows operators who holds and waits for locks, who leads,
- * how jobs are doing and which leases were lost. Internal: may change in any version.
+ * how jobs are doing and which leases were lost. Begin with {@link LockConsoleEndpoint}.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.actuate.console;

@@ -1,6 +1,6 @@
 /**
- * Health indicators for the store and for leader elections. Internal: may change in any
- * version.
+ * Health indicators for the store and for leader elections. Begin with
+ * {@link LockHealthIndicator}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.actuate.health;

@@ -1,6 +1,6 @@
 /**
- * Parses, checks and evaluates the key expression of a lock. Internal: may change in any
- * version.
+ * Parses, checks and evaluates the key expression of a lock. Begin with
+ * {@link KeyExpression}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.lock.key;

@@ -1,6 +1,6 @@
 /**
  * Runs annotated methods under a lease, whether that is a lock or a leader's work lease.
- * Start reading at {@link LeasedMethodInterceptor}. Internal: may change in any version.
+ * Begin with {@link LeasedMethodInterceptor}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.method.call;

@@ -1,5 +1,6 @@
 /**
- * The same faults for each library, and what they do to the money.
+ * The same faults for each library, and what they do to the money. Begin with
+ * {@link Faults}.
  */
 @NullMarked
 package io.quorumlock.benchmark.faults;

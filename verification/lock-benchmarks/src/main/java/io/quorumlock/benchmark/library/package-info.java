@@ -1,5 +1,6 @@
 /**
- * This library and those that it is compared with, behind one interface.
+ * This library and those that it is compared with, behind one interface. Begin with
+ * {@link LockClient}.
  */
 @NullMarked
 package io.quorumlock.benchmark.library;

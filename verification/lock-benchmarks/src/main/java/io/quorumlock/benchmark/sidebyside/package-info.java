@@ -1,5 +1,5 @@
 /**
- * The same work for each library, on the same nodes.
+ * The same work for each library, on the same nodes. Begin with {@link SideBySide}.
  */
 @NullMarked
 package io.quorumlock.benchmark.sidebyside;

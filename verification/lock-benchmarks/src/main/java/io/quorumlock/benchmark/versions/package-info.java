@@ -1,5 +1,5 @@
 /**
- * This version side by side with the last release.
+ * This version side by side with the last release. Begin with {@link VersionComparison}.
  */
 @NullMarked
 package io.quorumlock.benchmark.versions;

@@ -1,5 +1,6 @@
 /**
  * Annotations that say what a test needs, and the JUnit extensions that all tests get.
+ * Begin with {@link RealTime}.
  */
 @NullMarked
 package io.quorumlock.testkit.junit;

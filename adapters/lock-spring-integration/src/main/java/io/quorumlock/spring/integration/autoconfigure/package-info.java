@@ -1,6 +1,6 @@
 /**
- * Auto-configuration for the Spring Integration lock registry. Internal: may change in
- * any version.
+ * Auto-configuration for the Spring Integration lock registry. Begin with
+ * {@link LockRegistryAutoConfiguration}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.integration.autoconfigure;
