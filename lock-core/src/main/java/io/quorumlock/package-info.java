@@ -1,5 +1,5 @@
 /**
- * The core API for distributed locks. Start with {@link LockManager}, which acquires a
+ * The core API for distributed locks. Begin with {@link LockManager}, which acquires a
  * lock and returns a {@link Lease}. A {@link LeaseRequest} says what to lock and how long
  * to wait, and a {@link LockException} reports that a lock could not be acquired or was
  * lost.

@@ -1,6 +1,6 @@
 /**
  * Leader election, which lets one instance of the application at a time do a certain kind
- * of work. Start with {@link LeaderElection} and {@link Leadership}, or listen for
+ * of work. Begin with {@link LeaderElection} and {@link Leadership}, or listen for
  * {@link LeadershipEvent}.
  * <p>
  * The documentation of this package uses these words:

@@ -1,8 +1,8 @@
 /**
  * The protocol between the lock engine and one node, and the rules by which a node
- * answers. A <em>node</em> is one server of the store: a database or a Redis server. The
- * engine sends batches of {@link Operation} through a {@link LeaseNode}, and receives one
- * {@link Answer} for each operation.
+ * answers. Begin with {@code LeaseNode}. A <em>node</em> is one server of the store: a
+ * database or a Redis server. The engine sends batches of {@link Operation} through a
+ * {@link LeaseNode}, and receives one {@link Answer} for each operation.
  * <p>
  * A node stores three kinds of records:
  * <ul>

@@ -1,7 +1,7 @@
 /**
- * The locking protocol, which is the same for every store. {@link QuorumLockManager} is
- * the entry point. Only {@link QuorumLockManager} is public API. All other types are
- * internal and may change in any version.
+ * The locking protocol, which is the same for every store. Begin with
+ * {@link QuorumLockManager}, the entry point. Only {@link QuorumLockManager} is public
+ * API. All other types are internal and may change in any version.
  * <p>
  * The comments in this package and its subpackages use these words:
  * <ul>

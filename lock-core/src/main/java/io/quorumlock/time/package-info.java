@@ -1,7 +1,7 @@
 /**
- * Clocks, timers, threads and randomness. The engine gets everything that is not
- * deterministic from this package, so that a simulation can replace it. This package is
- * internal and may change in any version.
+ * Clocks, timers, threads and randomness. Begin with {@code Timers}. The engine gets
+ * everything that is not deterministic from this package, so that a simulation can
+ * replace it. This package is internal and may change in any version.
  */
 @NullMarked
 package io.quorumlock.time;

@@ -1,7 +1,7 @@
 /**
  * The campaigns of this instance: when it tries to acquire a role, who it believes leads,
- * and what the instances tell each other about their roles. Start with the design note of
- * {@code Campaign}. Internal: may change in any version.
+ * and what the instances tell each other about their roles. Begin with {@code Campaign}
+ * and its design note. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.election.campaign;

@@ -1,6 +1,6 @@
 /**
  * One term of this instance as a leader, from the grant of the role to an orderly end.
- * Start with the design note of {@link TermLifecycle}. Internal: may change in any
+ * Begin with {@link TermLifecycle} and its design note. Internal: may change in any
  * version.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 /**
  * Detects instances whose lists of nodes differ so much that both could acquire the same
- * lock, and keeps them from using those nodes. Start with the design note of
- * {@link NodeSetGuard}. Internal: may change in any version.
+ * lock, and keeps them from using those nodes. Begin with {@link NodeSetGuard} and its
+ * design note. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.node.set;

@@ -1,5 +1,6 @@
 /**
- * Asks the nodes for a lease. This package is internal and may change in any version.
+ * Asks the nodes for a lease. Begin with {@code Attempt}. This package is internal and
+ * may change in any version.
  * <p>
  * The work has three levels:
  * <ul>

@@ -1,6 +1,6 @@
 /**
- * Keeps track of the leases that the nodes have granted. This package is internal and may
- * change in any version.
+ * Keeps track of the leases that the nodes have granted. Begin with {@code QuorumLease}.
+ * This package is internal and may change in any version.
  * <p>
  * From the application down to the store, the classes are:
  * <ul>

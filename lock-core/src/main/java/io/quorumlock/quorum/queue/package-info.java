@@ -2,8 +2,9 @@
  * Queues the callers of this instance that ask for the same lock, so that the store sees
  * one request for all of them. This package is internal and may change in any version.
  * <p>
- * {@code LockQueues} is the entry point. It sends a caller to the {@code LockQueue} of an
- * ordinary lock, or to the {@code PermitQueue} of a lock with several permits.
+ * Begin with {@code LockQueues}, the entry point. It sends a caller to the
+ * {@code LockQueue} of an ordinary lock, or to the {@code PermitQueue} of a lock with
+ * several permits.
  * <p>
  * A {@code LockQueue} saves round trips in two ways:
  * <ul>

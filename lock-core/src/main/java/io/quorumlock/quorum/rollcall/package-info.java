@@ -1,5 +1,6 @@
 /**
- * The roll call, which ends the quarantine of a node after about two seconds.
+ * The roll call, which ends the quarantine of a node after about two seconds. Begin with
+ * {@code NodeRollCall}.
  * <p>
  * A node that may have lost data is quarantined because some instance might hold a lock
  * that the node has forgotten. The wait can therefore end as soon as every such instance

@@ -1,5 +1,6 @@
 /**
- * Hints for native images. Internal: may change in any version.
+ * Hints for native images. Begin with {@code LockRuntimeHints}. Internal: may change in
+ * any version.
  */
 @NullMarked
 package io.quorumlock.spring.aot;

@@ -1,7 +1,8 @@
 /**
- * Auto-configuration for distributed locks and leader election. Internal, except for
- * {@link LockAutoConfiguration}, {@link LockConnectionDetails} and
- * {@link LockCredentialsProvider}: may change in any version.
+ * Auto-configuration for distributed locks and leader election. Begin with
+ * {@code LockAutoConfiguration}. Internal, except for {@link LockAutoConfiguration},
+ * {@link LockConnectionDetails} and {@link LockCredentialsProvider}: may change in any
+ * version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure;

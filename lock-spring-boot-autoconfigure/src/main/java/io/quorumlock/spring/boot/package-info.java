@@ -1,6 +1,6 @@
 /**
  * Hides the differences between Spring Boot 3.5 and 4, so that one jar runs on both.
- * Internal: may change in any version.
+ * Begin with {@code BootLine}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.boot;

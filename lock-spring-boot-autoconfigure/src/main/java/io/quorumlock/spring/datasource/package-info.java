@@ -1,6 +1,7 @@
 /**
  * Gets connections for locks from the pools and wrappers that an application has, without
- * depending on any of them. Internal: may change in any version.
+ * depending on any of them. Begin with {@code LockConnections}. Internal: may change in
+ * any version.
  */
 @NullMarked
 package io.quorumlock.spring.datasource;

@@ -1,6 +1,7 @@
 /**
  * Starts and stops message listener containers with the leadership of their role, and
- * hands messages back that arrive too late. Internal: may change in any version.
+ * hands messages back that arrive too late. Begin with {@code ContainerControl}.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.listener;

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 
-import io.quorumlock.LockManager;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;

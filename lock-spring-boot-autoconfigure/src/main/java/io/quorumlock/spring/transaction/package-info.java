@@ -1,7 +1,7 @@
 /**
  * Connects locks to Spring transactions: keeps a lock until its transaction ends, and
- * keeps a transaction from committing after its lock was lost. Internal: may change in
- * any version.
+ * keeps a transaction from committing after its lock was lost. Begin with
+ * {@code LeaseTransactionListener}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.transaction;

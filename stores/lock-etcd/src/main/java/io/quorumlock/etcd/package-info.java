@@ -1,6 +1,6 @@
 /**
- * Keeps locks in an etcd cluster, through the JSON gateway that is part of etcd.
- * {@link EtcdRecords} is internal and may change in any version.
+ * Keeps locks in an etcd cluster, through the JSON gateway that is part of etcd. Begin
+ * with {@code EtcdLocks}. {@link EtcdRecords} is internal and may change in any version.
  */
 @NullMarked
 package io.quorumlock.etcd;

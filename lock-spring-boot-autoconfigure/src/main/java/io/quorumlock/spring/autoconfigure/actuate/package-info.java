@@ -1,6 +1,6 @@
 /**
- * Auto-configuration for endpoints, health and metrics. Internal: may change in any
- * version.
+ * Auto-configuration for endpoints, health and metrics. Begin with
+ * {@code LocksEndpointAutoConfiguration}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.actuate;

@@ -1,6 +1,6 @@
 /**
  * Keeps an application that was processed ahead of time from ignoring its properties.
- * Internal: may change in any version.
+ * Begin with {@code FixedSettings}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.aot;

@@ -1,5 +1,6 @@
 /**
- * Auto-configuration for etcd as the store. Internal: may change in any version.
+ * Auto-configuration for etcd as the store. Begin with {@code EtcdLockAutoConfiguration}.
+ * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.etcd;

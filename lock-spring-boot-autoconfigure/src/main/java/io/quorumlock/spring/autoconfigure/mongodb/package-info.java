@@ -1,5 +1,6 @@
 /**
- * Auto-configuration for MongoDB as the store. Internal: may change in any version.
+ * Auto-configuration for MongoDB as the store. Begin with
+ * {@code MongoLockAutoConfiguration}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.mongodb;

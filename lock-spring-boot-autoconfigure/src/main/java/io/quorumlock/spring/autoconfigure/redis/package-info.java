@@ -1,7 +1,8 @@
 /**
  * Redis servers as nodes: how to connect to them, and the auto-configuration that does.
- * Internal, except for {@link LockConnectionDetails} and {@link LockCredentialsProvider}:
- * may change in any version.
+ * Begin with {@code RedisLockAutoConfiguration}. Internal, except for
+ * {@link LockConnectionDetails} and {@link LockCredentialsProvider}: may change in any
+ * version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.redis;

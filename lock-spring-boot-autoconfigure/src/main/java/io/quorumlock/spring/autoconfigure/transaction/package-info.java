@@ -1,6 +1,7 @@
 /**
  * Auto-configuration for fenced MongoDB transactions, whichever store keeps the locks.
- * Applications may exclude it by its name.
+ * Begin with {@code MongoFenceAutoConfiguration}. Applications may exclude it by its
+ * name.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.transaction;

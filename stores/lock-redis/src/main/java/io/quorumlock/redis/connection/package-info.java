@@ -1,6 +1,6 @@
 /**
  * The connections to one Redis server, from the login until they are lost and replaced.
- * Start with the design note of {@link LettuceLeaseNode}. Internal: may change in any
+ * Begin with {@link LettuceLeaseNode} and its design note. Internal: may change in any
  * version.
  */
 @NullMarked

@@ -1,7 +1,8 @@
 /**
  * What the library needs to know about a Redis server: the lock script, its arguments and
- * replies, and the checks that a server is safe to use for locks. Internal, except for
- * {@link RedisNodeSettings}: may change in any version.
+ * replies, and the checks that a server is safe to use for locks. Begin with
+ * {@code LeaseScript}. Internal, except for {@link RedisNodeSettings}: may change in any
+ * version.
  */
 @NullMarked
 package io.quorumlock.redis.server;
