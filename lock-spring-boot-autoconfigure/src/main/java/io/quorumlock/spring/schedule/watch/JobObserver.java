@@ -41,22 +41,24 @@ record JobObserver(JobState job, JobHost host) {
 	private CompletableFuture<JobView> view(LockName lock) {
 		return this.job.ledger().queryRuns(lock).thenCompose((seen) -> {
 			JobView view = conclude(seen);
-			if (!view.history().isRunning()) {
+			return view.history().isRunning() ? confirmRunning(lock, view) : CompletableFuture.completedFuture(view);
+		});
+	}
+
+	/**
+	 * Checks that the instance of the latest run still holds the lock, because an
+	 * instance that died has left its run marked as running.
+	 */
+	private CompletableFuture<JobView> confirmRunning(LockName lock, JobView view) {
+		return this.host.store().owner(lock).thenCompose((owner) -> {
+			if (owner.isEmpty() || !hasLeft(view.history().runs().get(0), owner.get())) {
 				return CompletableFuture.completedFuture(view);
 			}
-			// An instance that died has left its run marked as running, so check that it
-			// still holds the lock. If it does not, read again, because the run may have
-			// ended normally in between
-			return this.host.store()
-				.owner(lock)
-				.thenCompose((owner) -> owner.filter((report) -> hasLeft(view.history().runs().get(0), report))
-					.isEmpty()
-							? CompletableFuture.completedFuture(view)
-							: this.job.ledger()
-								.queryRuns(lock)
-								.thenApply(JobLedger.Sighting::view)
-								.thenApply(
-										(again) -> again.history().equals(view.history()) ? again.settled() : again));
+			// The run may have ended normally in between, so read again
+			return this.job.ledger()
+				.queryRuns(lock)
+				.thenApply(JobLedger.Sighting::view)
+				.thenApply((again) -> again.history().equals(view.history()) ? again.settled() : again);
 		});
 	}
 
