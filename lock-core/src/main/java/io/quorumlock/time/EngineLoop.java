@@ -52,11 +52,8 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	 */
 	private static final int TASKS_IN_A_ROW = 256;
 
-	private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1, (task) -> {
-		Thread thread = new Thread(task, "lock-watchdog");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1,
+			Daemons.named("lock-watchdog"));
 
 	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 

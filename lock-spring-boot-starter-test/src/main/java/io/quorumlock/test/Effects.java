@@ -3,8 +3,8 @@ package io.quorumlock.test;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 
+import io.quorumlock.time.Daemons;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Effects implements AutoCloseable {
 
-	private final ExecutorService callbacks = Executors.newCachedThreadPool(daemons("test-locks-callback"));
+	private final ExecutorService callbacks = Executors.newCachedThreadPool(Daemons.named("test-locks-callback"));
 
-	private final ExecutorService events = Executors.newSingleThreadExecutor(daemons("test-locks-events"));
+	private final ExecutorService events = Executors.newSingleThreadExecutor(Daemons.named("test-locks-events"));
 
 	/**
 	 * The action that the current thread works for. Tracking it keeps a test from waiting
@@ -82,14 +82,6 @@ final class Effects implements AutoCloseable {
 	public void close() {
 		this.callbacks.shutdown();
 		this.events.shutdown();
-	}
-
-	private static ThreadFactory daemons(String name) {
-		return (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		};
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.quorumlock.time.Daemons;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ final class Worker {
 	}
 
 	private Thread newThread(Runnable task) {
-		Thread created = WorkerNode.daemon(task, this.name);
+		Thread created = Daemons.thread(task, this.name);
 		this.thread = created;
 		return created;
 	}

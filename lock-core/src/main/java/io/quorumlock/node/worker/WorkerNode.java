@@ -112,13 +112,6 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 				(other) -> refuses, List::of);
 	}
 
-	/** Creates a thread that does not keep the JVM running. */
-	public static Thread daemon(Runnable task, String name) {
-		Thread thread = new Thread(task, name);
-		thread.setDaemon(true);
-		return thread;
-	}
-
 	/** Opens a connection, and checks that the store is usable. Runs on the worker. */
 	protected abstract C open() throws Exception;
 

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -31,7 +32,7 @@ public final class SystemTimeSource implements TimeSource {
 	private final Entropy entropy = Entropy.system();
 
 	private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1,
-			(task) -> daemon("lock-timer", task));
+			(task) -> Daemons.threadWithoutContext(task, "lock-timer"));
 
 	private final AtomicInteger started = new AtomicInteger();
 
@@ -91,15 +92,9 @@ public final class SystemTimeSource implements TimeSource {
 	public void start(String prefix, Runnable task) {
 		String name = prefix + this.started.incrementAndGet();
 		Thread thread = this.virtualThreads ? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task)
-				: daemon(name, task);
+				: Daemons.threadWithoutContext(task, name);
 		thread.setName(name);
 		thread.start();
-	}
-
-	private static Thread daemon(String name, Runnable task) {
-		Thread thread = new Thread(null, task, name, 0, false);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 }

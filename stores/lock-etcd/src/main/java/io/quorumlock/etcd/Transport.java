@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
+import io.quorumlock.time.Daemons;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +28,7 @@ final class Transport implements AutoCloseable {
 
 	private final HttpClient http;
 
-	private final ExecutorService threads = Executors.newCachedThreadPool((task) -> {
-		Thread thread = new Thread(task, "lock-etcd-request");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("lock-etcd-request"));
 
 	/** The thread of the HTTP client, once it has run a task. */
 	private volatile @Nullable Thread selector;

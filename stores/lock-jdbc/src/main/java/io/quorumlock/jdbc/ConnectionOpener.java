@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.time.Daemons;
 
 /**
  * Opens connections with a timeout. Most drivers wait forever if a server or a pooler
@@ -28,7 +28,7 @@ final class ConnectionOpener {
 	/** Opens a connection in auto-commit mode. */
 	static Connection open(DataSource dataSource, Duration readTimeout) throws SQLException {
 		CompletableFuture<Connection> result = new CompletableFuture<>();
-		WorkerNode.daemon(() -> {
+		Daemons.thread(() -> {
 			try {
 				Connection opened = prepare(dataSource.getConnection(), readTimeout);
 				if (!result.complete(opened)) {

@@ -13,6 +13,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.time.CallbackPool;
+import io.quorumlock.time.Daemons;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -60,7 +61,7 @@ public final class JdbcLocks {
 		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
 		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
 		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
-		CallbackPool callbacks = new CallbackPool((task) -> WorkerNode.daemon(task, "lock-callback"));
+		CallbackPool callbacks = new CallbackPool((task) -> Daemons.thread(task, "lock-callback"));
 		Runnable close = () -> {
 			node.close();
 			thread.close();

@@ -19,6 +19,7 @@ import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -126,7 +127,7 @@ final class Notifications {
 	private void receive() {
 		if (this.available && !this.receiving && !this.closed && !this.channels.isEmpty()) {
 			this.receiving = true;
-			WorkerNode.daemon(this::run, "lock-messages").start();
+			Daemons.thread(this::run, "lock-messages").start();
 		}
 	}
 

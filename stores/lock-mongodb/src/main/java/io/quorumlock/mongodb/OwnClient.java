@@ -20,6 +20,7 @@ import com.mongodb.event.ClusterDescriptionChangedEvent;
 import com.mongodb.event.ClusterListener;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.RecordStoreException;
+import io.quorumlock.time.Daemons;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -148,8 +149,7 @@ final class OwnClient {
 	void close() {
 		this.closed = true;
 		this.firstContact.countDown();
-		Thread closing = new Thread(this.client::close, "lock-mongodb-close");
-		closing.setDaemon(true);
+		Thread closing = Daemons.thread(this.client::close, "lock-mongodb-close");
 		closing.start();
 		try {
 			closing.join(CLOSE_MILLIS);

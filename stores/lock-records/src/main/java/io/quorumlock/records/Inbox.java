@@ -11,6 +11,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +75,7 @@ final class Inbox {
 	private void startListening() {
 		if (!this.isListening && this.isConnected.getAsBoolean()) {
 			this.isListening = true;
-			WorkerNode.daemon(this::listen, "lock-messages").start();
+			Daemons.thread(this::listen, "lock-messages").start();
 		}
 	}
 

@@ -14,6 +14,7 @@ import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.CallbackPool;
+import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -178,7 +179,7 @@ public final class RedisLocks {
 			RedisNodeSettings nodeSettings = (this.rollCall != null) ? this.nodeSettings.withRollCall(this.rollCall)
 					: this.nodeSettings;
 			RedisNodes connected = RedisNodes.connect(this.nodes, nodeSettings, guard(settings));
-			CallbackPool own = new CallbackPool(RedisLocks::callbackThread);
+			CallbackPool own = new CallbackPool(Daemons.named("lock-callback"));
 			Runnable close = () -> {
 				connected.close();
 				own.shutdown();
@@ -203,12 +204,6 @@ public final class RedisLocks {
 					this.onConflict == NodeSetConflict.REFUSE);
 		}
 
-	}
-
-	private static Thread callbackThread(Runnable task) {
-		Thread thread = new Thread(task, "lock-callback");
-		thread.setDaemon(true);
-		return thread;
 	}
 
 }
