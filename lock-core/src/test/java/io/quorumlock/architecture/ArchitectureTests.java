@@ -72,6 +72,16 @@ class ArchitectureTests {
 	}
 
 	@Test
+	void nothingInTheCoreUsesTheAssembly() {
+		String assembly = "io.quorumlock.assembly";
+		check(noClasses().that()
+			.resideOutsideOfPackage(assembly)
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage(assembly));
+	}
+
+	@Test
 	void noConstructorHasMoreThanSevenParameters() {
 		assertThat(CLASSES.stream()
 			.filter((type) -> !type.getSimpleName().endsWith("Settings") && !REPORTS.contains(type.getSimpleName()))

@@ -1,10 +1,10 @@
 package io.quorumlock.etcd;
 
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordLocks;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.time.Entropy;
 
 /**
  * Connects a lock manager to an etcd cluster, without Spring. For example, to let one
@@ -40,8 +40,7 @@ public final class EtcdLocks {
 	 * @return a lock manager, which closes its connections when it is closed
 	 */
 	public static QuorumLockManager connect(String namespace, EtcdSettings etcd) {
-		return connect(settings(namespace, "instance-" + Entropy.system().id().substring(0, 8)), etcd,
-				RecordNodeSettings.defaults());
+		return connect(settings(namespace, LockAssembly.randomInstanceId()), etcd, RecordNodeSettings.defaults());
 	}
 
 	/**

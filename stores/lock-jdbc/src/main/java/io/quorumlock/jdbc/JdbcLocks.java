@@ -1,21 +1,14 @@
 package io.quorumlock.jdbc;
 
 import java.time.Duration;
-import java.util.List;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.node.set.Member;
-import io.quorumlock.node.set.NodeSetGuard;
-import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
-import io.quorumlock.time.CallbackPool;
-import io.quorumlock.time.Daemons;
-import io.quorumlock.time.EngineLoop;
-import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -43,8 +36,7 @@ public final class JdbcLocks {
 	 * @return a lock manager, which closes its connections when it is closed
 	 */
 	public static QuorumLockManager connect(String namespace, DataSource dataSource) {
-		return connect(settings(namespace, "instance-" + Entropy.system().id().substring(0, 8)), dataSource,
-				JdbcNodeSettings.defaults());
+		return connect(settings(namespace, LockAssembly.randomInstanceId()), dataSource, JdbcNodeSettings.defaults());
 	}
 
 	/**
@@ -56,32 +48,11 @@ public final class JdbcLocks {
 	 */
 	public static QuorumLockManager connect(QuorumSettings settings, DataSource dataSource,
 			JdbcNodeSettings nodeSettings) {
-		EngineLoop thread = new EngineLoop();
-		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
-		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
-		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
-		JdbcLeaseNode node = new JdbcLeaseNode("database", dataSource, nodeSettings, guard, Ticker.system(), thread);
-		CallbackPool callbacks = new CallbackPool((task) -> Daemons.thread(task, "lock-callback"));
-		Runnable close = () -> {
-			node.close();
-			thread.close();
-			callbacks.shutdown();
-		};
-		try {
-			node.start().toCompletableFuture().join();
-			QuorumLockManager manager = new QuorumLockManager(List.of(node), settings, Ticker.system(), thread,
-					Entropy.system(), callbacks);
-			// Use the tables at once: they count as new, and need no quarantine, only
-			// until other instances are connected
-			manager.health().toCompletableFuture().join();
-			// Until this instance has a roll, its leases would be short
-			manager.engine().rollCall().introduction().join();
-			return manager.onClose(close);
-		}
-		catch (RuntimeException | Error ex) {
-			close.run();
-			throw ex;
-		}
+		// Use the tables at once: they count as new, and need no quarantine, only
+		// until other instances are connected
+		return new LockAssembly(settings).firstUse((manager) -> manager.health().toCompletableFuture().join())
+			.onWorkerNode((guard, thread) -> new JdbcLeaseNode("database", dataSource, nodeSettings, guard,
+					Ticker.system(), thread));
 	}
 
 	/**

@@ -25,7 +25,8 @@ class JdbcArchitectureTests {
 			.doNotHaveSimpleName("JdbcLocks")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.quorumlock.quorum..", "io.quorumlock.election..", "org.springframework..")
+			.resideInAnyPackage("io.quorumlock.assembly..", "io.quorumlock.quorum..", "io.quorumlock.election..",
+					"org.springframework..")
 			.check(CLASSES);
 	}
 

@@ -4,11 +4,11 @@ import java.time.Duration;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordLocks;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.time.Entropy;
 
 /**
  * Connects a lock manager to MongoDB, without Spring. It needs the driver
@@ -43,7 +43,7 @@ public final class MongoLocks {
 		if (database == null) {
 			throw new IllegalArgumentException("The MongoDB URI must name a database, as in 'mongodb://host/shop'");
 		}
-		return connect(settings(namespace, "instance-" + Entropy.system().id().substring(0, 8)),
+		return connect(settings(namespace, LockAssembly.randomInstanceId()),
 				MongoClientSettings.builder().applyConnectionString(parsed).build(), database,
 				MongoRecords.DEFAULT_COLLECTION);
 	}

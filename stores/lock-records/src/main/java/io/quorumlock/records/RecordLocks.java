@@ -1,19 +1,12 @@
 package io.quorumlock.records;
 
 import java.time.Duration;
-import java.util.List;
 
-import io.quorumlock.node.set.Member;
-import io.quorumlock.node.set.NodeSetGuard;
-import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
-import io.quorumlock.time.CallbackPool;
-import io.quorumlock.time.Daemons;
-import io.quorumlock.time.EngineLoop;
-import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 
 /** Connects a lock manager to a {@link RecordStore}, without Spring. */
@@ -43,26 +36,8 @@ public final class RecordLocks {
 	 */
 	public static QuorumLockManager connect(String name, RecordStore store, QuorumSettings settings,
 			RecordNodeSettings nodeSettings) {
-		EngineLoop thread = new EngineLoop();
-		Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
-		Member member = Member.madeByHand(settings.namespace(), settings.instanceId(), longest);
-		NodeSetGuard guard = new NodeSetGuard(WorkerNode.guardSettings(member, true), thread);
-		RecordLeaseNode node = new RecordLeaseNode(name, store, nodeSettings, guard, Ticker.system(), thread);
-		CallbackPool callbacks = new CallbackPool((task) -> Daemons.thread(task, "lock-callback"));
-		Runnable close = () -> {
-			node.close();
-			thread.close();
-			callbacks.shutdown();
-		};
-		try {
-			node.start().toCompletableFuture().join();
-			return new QuorumLockManager(List.of(node), settings, Ticker.system(), thread, Entropy.system(), callbacks)
-				.onClose(close);
-		}
-		catch (RuntimeException | Error ex) {
-			close.run();
-			throw ex;
-		}
+		return new LockAssembly(settings).onWorkerNode(
+				(guard, thread) -> new RecordLeaseNode(name, store, nodeSettings, guard, Ticker.system(), thread));
 	}
 
 }

@@ -1,22 +1,16 @@
 package io.quorumlock.redis;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 
-import io.quorumlock.node.set.Member;
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.time.CallbackPool;
-import io.quorumlock.time.Daemons;
-import io.quorumlock.time.Entropy;
-import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,33 +169,15 @@ public final class RedisLocks {
 		 */
 		public QuorumLockManager connect() {
 			QuorumSettings settings = (this.settings != null) ? this.settings : QuorumSettings.defaults(this.namespace,
-					"instance-" + Entropy.system().id().substring(0, 8), QuorumSettings.majority(this.nodes.size()));
+					LockAssembly.randomInstanceId(), QuorumSettings.majority(this.nodes.size()));
 			RedisNodeSettings nodeSettings = (this.rollCall != null) ? this.nodeSettings.withRollCall(this.rollCall)
 					: this.nodeSettings;
-			RedisNodes connected = RedisNodes.connect(this.nodes, nodeSettings, guard(settings));
-			CallbackPool own = new CallbackPool(Daemons.named("lock-callback"));
-			Runnable close = () -> {
-				connected.close();
-				own.shutdown();
-			};
-			try {
-				QuorumLockManager manager = new QuorumLockManager(connected.all(), settings, Ticker.system(),
-						connected.timers(), Entropy.system(), Objects.requireNonNullElse(this.callbacks, own))
-					.onClose(close);
-				manager.engine().rollCall().introduction().join();
-				return manager;
-			}
-			catch (RuntimeException ex) {
-				close.run();
-				throw ex;
-			}
-		}
-
-		private NodeSetGuardSettings guard(QuorumSettings settings) {
-			Duration longest = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
-			return NodeSetGuardSettings.of(Member.madeByHand(settings.namespace(), settings.instanceId(), longest),
-					LeaseScript.format(this.nodeSettings.parts()), settings.quorum(),
+			LockAssembly assembly = new LockAssembly(settings).callbacks(this.callbacks);
+			NodeSetGuardSettings guard = NodeSetGuardSettings.of(assembly.member(),
+					LeaseScript.format(nodeSettings.parts()), settings.quorum(),
 					this.onConflict == NodeSetConflict.REFUSE);
+			RedisNodes connected = RedisNodes.connect(this.nodes, nodeSettings, guard);
+			return assembly.onNodes(connected.all(), connected.timers(), connected::close);
 		}
 
 	}

@@ -26,8 +26,8 @@ class RedisArchitectureTests {
 			.haveNameNotMatching(".*\\.RedisLocks(\\$.*)?")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.quorumlock.quorum..", "io.quorumlock.election..", "io.quorumlock.event..",
-					"org.springframework..")
+			.resideInAnyPackage("io.quorumlock.assembly..", "io.quorumlock.quorum..", "io.quorumlock.election..",
+					"io.quorumlock.event..", "org.springframework..")
 			.check(CLASSES);
 	}
 
