@@ -16,6 +16,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.CallbackPool;
 import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -42,6 +43,17 @@ public final class LockAssembly {
 		Duration longestLease = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
 		this.settings = settings;
 		this.member = Member.madeByHand(settings.namespace(), settings.instanceId(), longestLease);
+	}
+
+	/**
+	 * Returns the default settings for a single store that writes to a disk. They differ
+	 * from {@link QuorumSettings#defaults} only in their longer node timeouts.
+	 */
+	public static QuorumSettings defaultsOnDisk(String namespace, String instanceId) {
+		QuorumSettings usual = QuorumSettings.defaults(namespace, instanceId, 1);
+		return new QuorumSettings(namespace, instanceId, usual.quorum(), usual.leaseTime(), usual.waitTime(),
+				usual.maxHold(), DefaultTimes.NODE_TIMEOUT_ON_DISK, usual.drift(), usual.retry(), usual.restartGuard())
+			.withStoreTimeout(usual.storeTimeout());
 	}
 
 	/** Returns an id for an instance that was not given one. */

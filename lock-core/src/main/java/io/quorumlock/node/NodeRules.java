@@ -10,6 +10,7 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.NameRecord.Grant;
 import io.quorumlock.node.NameRecord.Waiter;
+import io.quorumlock.time.DefaultTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,7 @@ public class NodeRules {
 	 * hours.
 	 */
 	public NodeRules() {
-		this(Duration.ofHours(1), Duration.ofHours(2));
+		this(DefaultTimes.MAX_CLOCK_SKEW, DefaultTimes.FENCE_RETENTION);
 	}
 
 	public NodeRules(Duration maxClockSkew, Duration fenceRetention) {

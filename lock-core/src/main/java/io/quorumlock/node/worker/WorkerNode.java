@@ -24,6 +24,7 @@ import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.worker.BatchQueue.Batch;
+import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,8 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	public static final int MAX_OPERATIONS = 512;
 
 	/** The pauses between attempts to connect. A roll call waits for the longest. */
-	public static final IntervalFunction PAUSES = Reconnect.pauses(Duration.ofMillis(50), Duration.ofMillis(500));
+	public static final IntervalFunction PAUSES = Reconnect.pauses(DefaultTimes.FIRST_RECONNECT_PAUSE,
+			DefaultTimes.LONGEST_RECONNECT_PAUSE);
 
 	private static final String COMPARING = "comparing stores with other instances";
 

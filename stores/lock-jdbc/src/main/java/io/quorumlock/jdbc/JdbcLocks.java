@@ -1,14 +1,10 @@
 package io.quorumlock.jdbc;
 
-import java.time.Duration;
-
 import javax.sql.DataSource;
 
 import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -21,9 +17,6 @@ import io.quorumlock.time.Ticker;
  * }</pre>
  */
 public final class JdbcLocks {
-
-	/** The node timeout. It is long, because a database may have to wait for its disk. */
-	private static final Duration NODE_TIMEOUT = Duration.ofSeconds(1);
 
 	private JdbcLocks() {
 	}
@@ -63,9 +56,7 @@ public final class JdbcLocks {
 	 * @return the settings
 	 */
 	public static QuorumSettings settings(String namespace, String instanceId) {
-		return new QuorumSettings(namespace, instanceId, 1, Duration.ofSeconds(30), Duration.ofSeconds(5), null,
-				NODE_TIMEOUT, new ClockDrift(0.01, Duration.ofMillis(2)), RetrySettings.DEFAULTS)
-			.withStoreTimeout(QuorumSettings.DEFAULT_STORE_TIMEOUT);
+		return LockAssembly.defaultsOnDisk(namespace, instanceId);
 	}
 
 }

@@ -3,6 +3,8 @@ package io.quorumlock.jdbc;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
+import io.quorumlock.time.DefaultTimes;
+
 /**
  * The settings with which a node uses its database.
  *
@@ -58,7 +60,8 @@ public record JdbcNodeSettings(String tablePrefix, boolean createTables, Duratio
 	 * @return the settings
 	 */
 	public static JdbcNodeSettings defaults() {
-		return new JdbcNodeSettings("lock_", true, Duration.ofHours(1), Duration.ofHours(2), Duration.ofSeconds(10));
+		return new JdbcNodeSettings("lock_", true, DefaultTimes.MAX_CLOCK_SKEW, DefaultTimes.FENCE_RETENTION,
+				Duration.ofSeconds(10));
 	}
 
 	/**

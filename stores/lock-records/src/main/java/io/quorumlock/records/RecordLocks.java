@@ -1,19 +1,12 @@
 package io.quorumlock.records;
 
-import java.time.Duration;
-
 import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.time.Ticker;
 
 /** Connects a lock manager to a {@link RecordStore}, without Spring. */
 public final class RecordLocks {
-
-	/** The node timeout. It is long, because the store has to wait for its disks. */
-	private static final Duration NODE_TIMEOUT = Duration.ofSeconds(1);
 
 	private RecordLocks() {
 	}
@@ -24,9 +17,7 @@ public final class RecordLocks {
 	 * @param instanceId the public id of this instance
 	 */
 	public static QuorumSettings settings(String namespace, String instanceId) {
-		return new QuorumSettings(namespace, instanceId, 1, Duration.ofSeconds(30), Duration.ofSeconds(5), null,
-				NODE_TIMEOUT, new ClockDrift(0.01, Duration.ofMillis(2)), RetrySettings.DEFAULTS)
-			.withStoreTimeout(QuorumSettings.DEFAULT_STORE_TIMEOUT);
+		return LockAssembly.defaultsOnDisk(namespace, instanceId);
 	}
 
 	/**

@@ -2,6 +2,8 @@ package io.quorumlock.records;
 
 import java.time.Duration;
 
+import io.quorumlock.time.DefaultTimes;
+
 /**
  * The settings with which a node uses MongoDB or etcd.
  *
@@ -28,7 +30,7 @@ public record RecordNodeSettings(Duration maxClockSkew, Duration fenceRetention)
 	 * @return the settings
 	 */
 	public static RecordNodeSettings defaults() {
-		return new RecordNodeSettings(Duration.ofHours(1), Duration.ofHours(2));
+		return new RecordNodeSettings(DefaultTimes.MAX_CLOCK_SKEW, DefaultTimes.FENCE_RETENTION);
 	}
 
 }

@@ -6,6 +6,7 @@ import io.github.resilience4j.core.IntervalFunction;
 import io.quorumlock.InvalidSettingException;
 import io.quorumlock.Require;
 import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.time.DefaultTimes;
 
 /**
  * The settings for the connection to one Redis server. Start with {@link #defaults()},
@@ -84,8 +85,9 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	 * @return the settings
 	 */
 	public static RedisNodeSettings defaults() {
-		return new RedisNodeSettings(Duration.ofHours(1), false, 0, 1, Duration.ofSeconds(2), Duration.ofMillis(50),
-				Duration.ofSeconds(5), Duration.ofMillis(50), Duration.ofMillis(500));
+		return new RedisNodeSettings(DefaultTimes.MAX_CLOCK_SKEW, false, 0, 1, Duration.ofSeconds(2),
+				DefaultTimes.NODE_TIMEOUT_IN_MEMORY, Duration.ofSeconds(5), DefaultTimes.FIRST_RECONNECT_PAUSE,
+				DefaultTimes.LONGEST_RECONNECT_PAUSE);
 	}
 
 	/**
