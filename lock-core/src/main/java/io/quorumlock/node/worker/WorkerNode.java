@@ -44,7 +44,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	public static final int MAX_OPERATIONS = 512;
 
 	/** The pauses between attempts to connect. A roll call waits for the longest. */
-	public static final IntervalFunction PAUSES = Reconnect.pauses(DefaultTimes.FIRST_RECONNECT_PAUSE,
+	static final IntervalFunction PAUSES = Reconnect.pauses(DefaultTimes.FIRST_RECONNECT_PAUSE,
 			DefaultTimes.LONGEST_RECONNECT_PAUSE);
 
 	private static final String COMPARING = "comparing stores with other instances";

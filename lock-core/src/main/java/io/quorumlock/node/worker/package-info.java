@@ -11,7 +11,8 @@
  * <b>Threads.</b> The engine's thread changes the status, schedules reconnects and
  * receives all results. The {@code Worker} opens the connection and sends its requests.
  * Between requests, the worker stands in for the engine's thread, which saves two thread
- * wake-ups.
+ * wake-ups. A store that sends messages receives them on the thread of a
+ * {@link MessageLoop}.
  * <p>
  * <b>States.</b> A node is connecting, connected, disconnected or closed. It counts as
  * connected only after the store has been checked and the guard, which looks for

@@ -16,10 +16,9 @@ import javax.sql.DataSource;
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.worker.WorkerNode;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.node.worker.MessageLoop;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -51,7 +50,7 @@ final class Notifications {
 
 	private final Timers thread;
 
-	private final Reconnect reconnect;
+	private final MessageLoop loop;
 
 	private final FailureLog failures;
 
@@ -68,8 +67,6 @@ final class Notifications {
 	/** The connection that has to show that it still receives messages, if any. */
 	private volatile @Nullable Connection doubted;
 
-	private boolean receiving;
-
 	private volatile @Nullable Connection connection;
 
 	private volatile boolean closed;
@@ -84,13 +81,13 @@ final class Notifications {
 		this.dataSource = dataSource;
 		this.readTimeout = readTimeout;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread, WorkerNode.PAUSES, this::receive);
+		this.loop = new MessageLoop(thread, failures, this::shouldListen, this::receive);
 	}
 
 	/** Adds a channel. On the engine's thread. */
 	void add(String channel, Consumer<String> messages) {
 		this.channels.put(channel, messages);
-		receive();
+		this.loop.start();
 	}
 
 	/**
@@ -102,7 +99,7 @@ final class Notifications {
 	void databaseFound(boolean callsRoll, Runnable wakeUp) {
 		this.available = true;
 		this.callsRoll = callsRoll;
-		this.reconnect.succeeded();
+		this.loop.succeeded();
 		Connection former = this.connection;
 		if (callsRoll && former != null) {
 			this.doubted = former;
@@ -113,7 +110,7 @@ final class Notifications {
 				}
 			});
 		}
-		receive();
+		this.loop.start();
 	}
 
 	/**
@@ -124,14 +121,11 @@ final class Notifications {
 		this.used.set(true);
 	}
 
-	private void receive() {
-		if (this.available && !this.receiving && !this.closed && !this.channels.isEmpty()) {
-			this.receiving = true;
-			Daemons.thread(this::run, "lock-messages").start();
-		}
+	private boolean shouldListen() {
+		return this.available && !this.closed && !this.channels.isEmpty();
 	}
 
-	private void run() {
+	private NodeProblem receive() {
 		boolean hasWorked = false;
 		try (Connection opened = ConnectionOpener.open(this.dataSource, this.readTimeout)) {
 			this.connection = opened;
@@ -154,21 +148,16 @@ final class Notifications {
 		catch (SQLException ex) {
 			if (!this.closed) {
 				// Messages are only hints, and the node reports a database that is down
-				this.failures.failed(Level.INFO, "listening for messages", ex);
+				this.failures.failed(Level.INFO, MessageLoop.ACTIVITY, ex);
 			}
 		}
-		catch (RuntimeException ex) {
-			this.failures.unexpected("listening for messages", ex);
-		}
-		this.connection = null;
-		boolean wasLost = hasWorked && !this.closed;
-		this.thread.later(() -> {
-			this.receiving = false;
-			this.reconnect.later();
-			if (wasLost) {
-				this.onLost.run();
+		finally {
+			this.connection = null;
+			if (hasWorked && !this.closed) {
+				this.thread.later(this.onLost);
 			}
-		});
+		}
+		return MessageLoop.ENDED;
 	}
 
 	/**
@@ -176,7 +165,7 @@ final class Notifications {
 	 * nobody was listening.
 	 */
 	private void catchUp() {
-		this.reconnect.succeeded();
+		this.loop.succeeded();
 		Consumer<String> births = this.channels.get(Incarnation.CHANNEL);
 		if (this.callsRoll && births != null) {
 			births.accept(Incarnation.BORN);
@@ -211,7 +200,7 @@ final class Notifications {
 	/** Closes the connection, which ends the thread. From any thread. */
 	void close() {
 		this.closed = true;
-		this.thread.runOrQueue(this.reconnect::stop);
+		this.thread.runOrQueue(this.loop::stop);
 		Connection current = this.connection;
 		if (current != null) {
 			abort(current);

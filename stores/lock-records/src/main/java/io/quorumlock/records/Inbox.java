@@ -9,9 +9,7 @@ import java.util.function.Consumer;
 import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.node.worker.WorkerNode;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.node.worker.MessageLoop;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,14 +32,9 @@ final class Inbox {
 
 	private final FailureLog failures;
 
-	private final Reconnect reconnect;
+	private final MessageLoop loop;
 
 	private final Runnable onGap;
-
-	private final BooleanSupplier isConnected;
-
-	/** Whether a thread is listening. Engine thread only. */
-	private boolean isListening;
 
 	/**
 	 * Creates an inbox that does not listen yet.
@@ -51,9 +44,8 @@ final class Inbox {
 		this.store = store;
 		this.thread = thread;
 		this.failures = failures;
-		this.isConnected = isConnected;
 		this.onGap = onGap;
-		this.reconnect = new Reconnect(thread, WorkerNode.PAUSES, this::startListening);
+		this.loop = new MessageLoop(thread, failures, isConnected, this::listen);
 	}
 
 	void subscribe(String channel, Consumer<String> messages) {
@@ -62,54 +54,39 @@ final class Inbox {
 
 	/** Starts to listen, unless a thread is listening already. Engine thread only. */
 	void start() {
-		this.reconnect.now();
+		this.loop.start();
 	}
 
 	/**
 	 * Ends the attempts to listen. Closing the store ends listening. Engine thread only.
 	 */
 	void stop() {
-		this.reconnect.stop();
+		this.loop.stop();
 	}
 
-	private void startListening() {
-		if (!this.isListening && this.isConnected.getAsBoolean()) {
-			this.isListening = true;
-			Daemons.thread(this::listen, "lock-messages").start();
-		}
-	}
-
-	private void listen() {
+	private NodeProblem listen() {
 		AtomicBoolean hasStarted = new AtomicBoolean();
-		NodeProblem problem = NodeProblem.unreachable("the connection for messages has ended");
 		try {
 			this.store.listen(() -> {
 				hasStarted.set(true);
-				this.thread.later(this.reconnect::succeeded);
+				this.thread.later(this.loop::succeeded);
 				this.onGap.run();
 			}, (text) -> MessageTexts.unpack(text).forEach(this::deliver));
+			return MessageLoop.ENDED;
 		}
 		catch (RecordStoreException ex) {
 			// Waiting callers ask again by themselves, so only a missing right is news
-			problem = ex.problem();
+			NodeProblem problem = ex.problem();
 			logger.debug("Listening for messages has ended: {}", problem.reason());
 			this.failures.failed((problem.kind() == NodeProblem.Kind.PERMISSION) ? Level.WARN : Level.DEBUG,
-					"listening for messages", ex);
+					MessageLoop.ACTIVITY, ex);
+			return problem;
 		}
-		catch (RuntimeException ex) {
-			this.failures.unexpected("listening for messages", ex);
+		finally {
+			if (hasStarted.get()) {
+				this.onGap.run();
+			}
 		}
-		if (hasStarted.get()) {
-			this.onGap.run();
-		}
-		listenLater(problem);
-	}
-
-	private void listenLater(NodeProblem problem) {
-		this.thread.later(() -> {
-			this.isListening = false;
-			this.reconnect.later(problem);
-		});
 	}
 
 	/** Passes a message to its subscriber, if there is one. Any thread may call this. */
