@@ -1,7 +1,7 @@
 /**
  * Support for connecting to a node, shared by the Redis and database stores: the state of
  * the connection, reconnecting, and the logging of failures. Begin with
- * {@code NodeStatus}. Internal: may change in any version.
+ * {@code NodeLifecycle}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.node.connection;

@@ -16,7 +16,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.NodeStatus;
+import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
@@ -61,7 +61,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	private final Timers thread;
 
-	private final NodeStatus status;
+	private final NodeLifecycle status;
 
 	private final FailureLog failures;
 
@@ -97,7 +97,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.thread = timers;
 		this.worker = new Worker(threadName);
 		this.waiting = new BatchQueue(ticker);
-		this.status = new NodeStatus(name, logger);
+		this.status = new NodeLifecycle(name, logger);
 		this.failures = new FailureLog(name, logger);
 		this.reconnect = new Reconnect(timers, PAUSES, () -> execute(this::connect));
 		this.upkeep = new Upkeep(timers, this.worker, () -> this.connection,

@@ -19,7 +19,7 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.NodeStatus;
+import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.BatchCodec;
@@ -74,7 +74,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Timers thread;
 
-	private final NodeStatus status;
+	private final NodeLifecycle status;
 
 	private final FailureLog failures;
 
@@ -126,7 +126,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.servers = servers;
 		this.thread = timers;
 		this.login = new Login(uris, settings, this.thread);
-		this.status = new NodeStatus(this.name, logger);
+		this.status = new NodeLifecycle(this.name, logger);
 		this.failures = new FailureLog(this.name, logger);
 		this.codec = new BatchCodec(settings, servers.membersKey());
 		this.reconnect = new Reconnect(timers, settings.reconnectPauses(), this::connect);

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
  * The state of the connection to a node. It logs when the connection is made or lost. The
  * state changes on the engine's thread only, and any thread may read it.
  */
-public final class NodeStatus {
+public final class NodeLifecycle {
 
 	private static final String CONNECTED = "connected";
 
@@ -27,7 +27,7 @@ public final class NodeStatus {
 	/** Whether the current outage has been logged. */
 	private boolean toldDown;
 
-	public NodeStatus(String node, Logger logger) {
+	public NodeLifecycle(String node, Logger logger) {
 		this.node = node;
 		this.logger = logger;
 	}
