@@ -1,16 +1,31 @@
 package io.quorumlock.node.connection;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
+import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.Operation;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The state of the connection to a node. It logs when the connection is made or lost. The
- * state changes on the engine's thread only, and any thread may read it.
+ * The life of the connection to a node: its status, the first attempt to connect, and the
+ * attempts after a failure. The node makes each attempt and reports the outcome here.
+ * This class logs when the connection is made or lost.
+ * <p>
+ * Any thread may start the node, set its listeners and read its status. All other methods
+ * belong to the engine's thread.
  */
 public final class NodeLifecycle {
+
+	private static final String NOT_STARTED = "not started";
 
 	private static final String CONNECTED = "connected";
 
@@ -20,25 +35,77 @@ public final class NodeLifecycle {
 
 	private final Logger logger;
 
-	private volatile String text = "not started";
+	private final Timers thread;
+
+	private final Reconnect reconnect;
+
+	/** Completes when the first attempt to connect has succeeded or failed. */
+	private final CompletableFuture<Void> firstAttempt = new CompletableFuture<>();
+
+	private Runnable onConnected = () -> {
+	};
+
+	private volatile String status = NOT_STARTED;
 
 	private volatile @Nullable NodeProblem problem;
 
 	/** Whether the current outage has been logged. */
 	private boolean toldDown;
 
-	public NodeLifecycle(String node, Logger logger) {
+	/**
+	 * Creates the lifecycle of a node that has not been started.
+	 * @param node the name of the node, without credentials
+	 * @param attempt begins one attempt to connect, and must not block
+	 */
+	public NodeLifecycle(String node, Logger logger, Timers thread, IntervalFunction pauses, Runnable attempt) {
 		this.node = node;
 		this.logger = logger;
+		this.thread = thread;
+		this.reconnect = new Reconnect(thread, pauses, attempt);
+	}
+
+	/**
+	 * Begins the first attempt, unless the node is already started or closed.
+	 * @param backgroundWork starts the node's other work, on the engine's thread
+	 * @return a stage that completes when the first attempt has succeeded or failed
+	 */
+	public CompletionStage<Void> start(Runnable backgroundWork) {
+		this.thread.runOrQueue(() -> {
+			if (NOT_STARTED.equals(this.status)) {
+				this.status = "connecting";
+				backgroundWork.run();
+				this.reconnect.now();
+			}
+		});
+		return this.firstAttempt;
+	}
+
+	/** Sets the listener for new connections, and calls it if there is one already. */
+	public void onConnected(Runnable listener) {
+		this.thread.runOrQueue(() -> {
+			this.onConnected = listener;
+			if (isConnected()) {
+				listener.run();
+			}
+		});
+	}
+
+	/** Sets the listener for the first attempt of an outage that fails. */
+	public void onReconnectFailed(Runnable listener) {
+		this.reconnect.onFailed(listener);
 	}
 
 	public boolean isConnected() {
-		return CONNECTED.equals(this.text);
+		return CONNECTED.equals(this.status);
+	}
+
+	public boolean isClosed() {
+		return CLOSED.equals(this.status);
 	}
 
 	/** Returns the state in a few words, without secrets. */
-	public String text() {
-		return this.text;
+	public String status() {
+		return this.status;
 	}
 
 	/** Returns why the node is not connected, if that is known. */
@@ -46,27 +113,30 @@ public final class NodeLifecycle {
 		return Optional.ofNullable(this.problem);
 	}
 
-	/** Records that the first attempt to connect has started. */
-	public void connecting() {
-		this.text = "connecting";
-	}
-
 	/**
 	 * Records that the connection is closed for good. Later connects and disconnects are
 	 * ignored.
 	 */
 	public void closed() {
-		this.text = CLOSED;
+		this.status = CLOSED;
+		this.reconnect.stop();
 	}
 
+	/** Records that there is a usable connection. */
 	public void connected() {
-		if (this.text.equals(CLOSED)) {
+		if (isClosed()) {
 			return;
 		}
-		this.text = CONNECTED;
+		this.status = CONNECTED;
 		this.problem = null;
 		this.toldDown = false;
+		this.reconnect.succeeded();
 		this.logger.atInfo().addKeyValue("node", this.node).log("Connected to the lock store '{}'", this.node);
+	}
+
+	/** Tells the engine about a new connection, which it may use at once. */
+	public void announceConnection() {
+		this.onConnected.run();
 	}
 
 	/**
@@ -74,10 +144,10 @@ public final class NodeLifecycle {
 	 * outage.
 	 */
 	public void disconnected(NodeProblem reason) {
-		if (this.text.equals(CLOSED)) {
+		if (isClosed()) {
 			return;
 		}
-		this.text = reason.reason();
+		this.status = reason.reason();
 		this.problem = reason;
 		if (!this.toldDown) {
 			this.toldDown = true;
@@ -86,6 +156,28 @@ public final class NodeLifecycle {
 				.log("The lock store '{}' is unavailable: {}. {}This instance keeps trying to connect, and cannot "
 						+ "acquire or renew locks there until it succeeds", this.node, reason.reason(), advice(reason));
 		}
+	}
+
+	/**
+	 * Lets the caller of {@link #start} continue. Record the outcome of the attempt
+	 * first, because that caller reads the status.
+	 */
+	public void attemptEnded() {
+		this.firstAttempt.complete(null);
+	}
+
+	/** Returns the schedule on which the node asks for further attempts. */
+	public Reconnect reconnect() {
+		return this.reconnect;
+	}
+
+	/** Answers a batch for which there is no connection, but not within this call. */
+	public void reject(List<Operation> operations, Consumer<BatchResult> result) {
+		Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status + ")");
+		this.thread.later(() -> {
+			this.reconnect.notSent(operations);
+			result.accept(notSent);
+		});
 	}
 
 	/** Returns advice for the problems whose reason does not show what to correct. */

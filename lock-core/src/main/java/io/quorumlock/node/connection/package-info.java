@@ -1,7 +1,7 @@
 /**
- * Support for connecting to a node, shared by the Redis and database stores: the state of
- * the connection, reconnecting, and the logging of failures. Begin with
- * {@code NodeLifecycle}. Internal: may change in any version.
+ * Support for connecting to a node, shared by all stores: the state of the connection,
+ * reconnecting, and the logging of failures. Begin with {@code NodeLifecycle}. Internal:
+ * may change in any version.
  */
 @NullMarked
 package io.quorumlock.node.connection;

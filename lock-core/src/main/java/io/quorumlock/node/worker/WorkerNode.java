@@ -61,22 +61,15 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	private final Timers thread;
 
-	private final NodeLifecycle status;
+	private final NodeLifecycle lifecycle;
 
 	private final FailureLog failures;
-
-	private final Reconnect reconnect;
 
 	private final Worker worker;
 
 	private final BatchQueue waiting;
 
 	private final Upkeep upkeep;
-
-	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
-
-	private Runnable onConnected = () -> {
-	};
 
 	private volatile @Nullable C connection;
 
@@ -97,9 +90,8 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.thread = timers;
 		this.worker = new Worker(threadName);
 		this.waiting = new BatchQueue(ticker);
-		this.status = new NodeLifecycle(name, logger);
 		this.failures = new FailureLog(name, logger);
-		this.reconnect = new Reconnect(timers, PAUSES, () -> execute(this::connect));
+		this.lifecycle = new NodeLifecycle(name, logger, timers, PAUSES, () -> execute(this::connect));
 		this.upkeep = new Upkeep(timers, this.worker, () -> this.connection,
 				(failure) -> log(Level.WARN, "removing unused records", failure));
 	}
@@ -155,12 +147,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 * exceptionally
 	 */
 	public CompletionStage<Void> start() {
-		this.thread.runOrQueue(() -> {
-			this.status.connecting();
-			this.reconnect.now();
-			this.upkeep.start();
-		});
-		return this.attempted;
+		return this.lifecycle.start(this.upkeep::start);
 	}
 
 	@Override
@@ -170,12 +157,12 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	@Override
 	public boolean connected() {
-		return this.status.isConnected();
+		return this.lifecycle.isConnected();
 	}
 
 	@Override
 	public Optional<NodeProblem> problem() {
-		return this.status.problem();
+		return this.lifecycle.problem();
 	}
 
 	/**
@@ -198,27 +185,18 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	@Override
 	public void onConnected(Runnable listener) {
-		this.thread.runOrQueue(() -> {
-			this.onConnected = listener;
-			if (connected()) {
-				listener.run();
-			}
-		});
+		this.lifecycle.onConnected(listener);
 	}
 
 	@Override
 	public void onReconnectFailed(Runnable listener) {
-		this.reconnect.onFailed(listener);
+		this.lifecycle.onReconnectFailed(listener);
 	}
 
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 		if (!connected()) {
-			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
-			this.thread.later(() -> {
-				this.reconnect.notSent(operations);
-				result.accept(notSent);
-			});
+			this.lifecycle.reject(operations, result);
 		}
 		else if (this.waiting.add(new Batch(List.copyOf(operations), result))) {
 			execute(this::runWaiting);
@@ -266,7 +244,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	/** Disconnects, and tries again later. Engine thread only. */
 	final void refuse(NodeProblem problem) {
-		this.status.disconnected(problem);
+		this.lifecycle.disconnected(problem);
 		execute(() -> lost(problem));
 	}
 
@@ -287,14 +265,13 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 				refuse(unexpected(bug));
 			}
 			// Complete only after the guard's last check, which may still refuse
-			execute(() -> this.thread.runOrQueue(() -> this.attempted.complete(null)));
+			execute(() -> this.thread.runOrQueue(this.lifecycle::attemptEnded));
 		});
 	}
 
 	private void connected(C opened) {
-		this.status.connected();
-		this.reconnect.succeeded();
-		this.onConnected.run();
+		this.lifecycle.connected();
+		this.lifecycle.announceConnection();
 		ready(opened);
 	}
 
@@ -306,7 +283,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		catch (Exception | LinkageError ex) {
 			lost("connecting", ex);
 			// Complete after the status is set, because the waiting caller reads it
-			this.thread.runOrQueue(() -> this.attempted.complete(null));
+			this.thread.runOrQueue(this.lifecycle::attemptEnded);
 		}
 	}
 
@@ -399,9 +376,9 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	private void lost(NodeProblem problem) {
 		closeConnection();
 		this.thread.runOrQueue(() -> {
-			this.status.disconnected(problem);
+			this.lifecycle.disconnected(problem);
 			this.guard.lost(this.label, this.registry);
-			this.reconnect.later(problem);
+			this.lifecycle.reconnect().later(problem);
 		});
 	}
 
@@ -422,8 +399,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	@Override
 	public void close() {
 		this.thread.runOrQueue(() -> {
-			this.status.closed();
-			this.reconnect.stop();
+			this.lifecycle.closed();
 			this.guard.release(this.label);
 			this.upkeep.stop();
 		});
@@ -439,7 +415,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	@Override
 	public String toString() {
-		return getClass().getSimpleName() + "[" + this.name + ", " + this.status.text() + "]";
+		return getClass().getSimpleName() + "[" + this.name + ", " + this.lifecycle.status() + "]";
 	}
 
 	/** A request that is not a lock operation. */

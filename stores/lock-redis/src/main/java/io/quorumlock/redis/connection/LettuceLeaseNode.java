@@ -13,14 +13,12 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
-import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
-import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -43,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <li><em>Doubting.</em> The connection is slow to answer, so a replacement is opened
  * beside it. If the old connection answers before the replacement is open, the
  * replacement is discarded, unless a Sentinel has announced another primary.</li>
- * <li><em>Disconnected.</em> Batches are reported as not sent, and {@link Reconnect}
+ * <li><em>Disconnected.</em> Batches are reported as not sent, and {@link NodeLifecycle}
  * schedules the next attempt.</li>
  * </ul>
  * <p>
@@ -74,23 +72,15 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Timers thread;
 
-	private final NodeLifecycle status;
+	private final NodeLifecycle lifecycle;
 
 	private final FailureLog failures;
 
 	private final BatchCodec codec;
 
-	private final Reconnect reconnect;
-
 	private final Subscriptions subscriptions;
 
 	private final SentinelWatch sentinels;
-
-	/** Completes when the first attempt to connect has succeeded or failed. */
-	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
-
-	private Runnable onConnected = () -> {
-	};
 
 	/** The connection that carries the batches, or {@code null} if there is none. */
 	private @Nullable NodeConnection connection;
@@ -107,10 +97,6 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	/** The number of the latest connection. */
 	private long connections;
 
-	private boolean started;
-
-	private boolean closed;
-
 	/**
 	 * Creates a node, which does not connect until it is started.
 	 * @param name the name of the node, without credentials
@@ -126,10 +112,9 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.servers = servers;
 		this.thread = timers;
 		this.login = new Login(uris, settings, this.thread);
-		this.status = new NodeLifecycle(this.name, logger);
 		this.failures = new FailureLog(this.name, logger);
 		this.codec = new BatchCodec(settings, servers.membersKey());
-		this.reconnect = new Reconnect(timers, settings.reconnectPauses(), this::connect);
+		this.lifecycle = new NodeLifecycle(name, logger, timers, settings.reconnectPauses(), this::connect);
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
 		this.sentinels = new SentinelWatch(uris.get(0), client, settings, timers, this::followSwitch);
@@ -142,15 +127,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	 * succeeded or failed. It never completes exceptionally
 	 */
 	public CompletionStage<Void> start() {
-		this.thread.runOrQueue(() -> {
-			if (!this.started && !this.closed) {
-				this.started = true;
-				this.status.connecting();
-				this.sentinels.start();
-				this.reconnect.now();
-			}
-		});
-		return this.attempted;
+		return this.lifecycle.start(this.sentinels::start);
 	}
 
 	@Override
@@ -160,7 +137,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	@Override
 	public boolean connected() {
-		return this.status.isConnected();
+		return this.lifecycle.isConnected();
 	}
 
 	/**
@@ -168,12 +145,12 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	 * contains no secrets.
 	 */
 	public String status() {
-		return this.status.text();
+		return this.lifecycle.status();
 	}
 
 	@Override
 	public Optional<NodeProblem> problem() {
-		return this.status.problem();
+		return this.lifecycle.problem();
 	}
 
 	@Override
@@ -188,17 +165,12 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	@Override
 	public void onConnected(Runnable listener) {
-		this.thread.runOrQueue(() -> {
-			this.onConnected = listener;
-			if (this.connection != null) {
-				listener.run();
-			}
-		});
+		this.lifecycle.onConnected(listener);
 	}
 
 	@Override
 	public void onReconnectFailed(Runnable listener) {
-		this.reconnect.onFailed(listener);
+		this.lifecycle.onReconnectFailed(listener);
 	}
 
 	@Override
@@ -208,11 +180,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 			current.send(operations, result);
 		}
 		else {
-			Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status.text() + ")");
-			this.thread.later(() -> {
-				this.reconnect.notSent(operations);
-				result.accept(notSent);
-			});
+			this.lifecycle.reject(operations, result);
 		}
 	}
 
@@ -240,7 +208,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		if (connected == null) {
 			failed(ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
 		}
-		else if (this.closed || (this.connection != null && this.connection.isAnswering())) {
+		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
 			this.connecting = false;
 			connected.closeAsync();
 		}
@@ -278,17 +246,16 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.connecting = false;
 		this.connection = next;
 		this.latest = next;
-		this.status.connected();
-		this.reconnect.succeeded();
+		this.lifecycle.connected();
 		this.login.succeeded();
-		this.attempted.complete(null);
+		this.lifecycle.attemptEnded();
 		if (former != null && this.login.hasSentinels()) {
 			former.leaveFor(next);
 		}
 		else if (former != null) {
 			former.close();
 		}
-		this.onConnected.run();
+		this.lifecycle.announceConnection();
 		this.subscriptions.serverFound(next.run(), next.forMessages());
 	}
 
@@ -332,23 +299,23 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 			if (this.connection == null) {
 				this.servers.release(this.name);
 			}
-			this.reconnect.now();
+			this.lifecycle.reconnect().now();
 			return;
 		}
 		if (this.connection == null) {
 			disconnected(reason);
 		}
 		else if (isSilent) {
-			this.reconnect.later();
+			this.lifecycle.reconnect().later();
 		}
-		this.attempted.complete(null);
+		this.lifecycle.attemptEnded();
 	}
 
 	private void disconnected(NodeProblem reason) {
-		this.status.disconnected(reason);
+		this.lifecycle.disconnected(reason);
 		if (!this.connecting) {
 			this.servers.release(this.name);
-			this.reconnect.later(reason);
+			this.lifecycle.reconnect().later(reason);
 		}
 	}
 
@@ -378,9 +345,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	private void shut(CompletableFuture<Void> done) {
-		this.closed = true;
-		this.status.closed();
-		this.reconnect.stop();
+		this.lifecycle.closed();
 		this.subscriptions.close();
 		this.sentinels.close();
 		this.servers.leave(this.name);
@@ -396,7 +361,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	@Override
 	public String toString() {
-		return "LettuceLeaseNode[" + this.name + ", " + this.status.text() + "]";
+		return "LettuceLeaseNode[" + this.name + ", " + this.lifecycle.status() + "]";
 	}
 
 }

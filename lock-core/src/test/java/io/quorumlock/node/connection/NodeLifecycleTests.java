@@ -1,0 +1,57 @@
+package io.quorumlock.node.connection;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.testing.ManualTimers;
+import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class NodeLifecycleTests {
+
+	private final ManualTimers timers = new ManualTimers();
+
+	private final AtomicInteger attempts = new AtomicInteger();
+
+	private final NodeLifecycle lifecycle = new NodeLifecycle("one", NOPLogger.NOP_LOGGER, this.timers,
+			IntervalFunction.of(100), this.attempts::incrementAndGet);
+
+	@Test
+	void startCompletesWhenTheFirstAttemptHasEnded() {
+		CompletionStage<Void> started = start();
+		assertThat(started).isNotDone();
+		this.lifecycle.attemptEnded();
+		assertThat(started).isCompleted();
+	}
+
+	@Test
+	void secondStartHasNoEffect() {
+		start();
+		this.lifecycle.connected();
+		start();
+		assertThat(this.attempts).hasValue(1);
+		assertThat(this.lifecycle.isConnected()).isTrue();
+	}
+
+	@Test
+	void closedNodeStaysClosed() {
+		this.lifecycle.reconnect().later();
+		this.lifecycle.closed();
+		start();
+		this.lifecycle.connected();
+		assertThat(this.attempts).hasValue(0);
+		assertThat(this.lifecycle.isClosed()).isTrue();
+	}
+
+	private CompletionStage<Void> start() {
+		CompletionStage<Void> started = this.lifecycle.start(() -> {
+		});
+		this.timers.advance(Duration.ofSeconds(1));
+		return started;
+	}
+
+}
