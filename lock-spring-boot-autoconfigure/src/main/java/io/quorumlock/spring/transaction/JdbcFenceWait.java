@@ -51,7 +51,7 @@ final class JdbcFenceWait {
 	void warn(Lease lease, DataSource dataSource) {
 		List<String> sessions = new ArrayList<>();
 		try {
-			TransactionFence.withConnection(dataSource,
+			FencedDatabases.withConnection(dataSource,
 					(other) -> sessions.addAll(FenceBlockers.during(this.connection, other)));
 		}
 		catch (SQLException | RuntimeException ex) {

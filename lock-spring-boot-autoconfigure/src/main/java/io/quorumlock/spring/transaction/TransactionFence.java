@@ -3,15 +3,8 @@ package io.quorumlock.spring.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,18 +14,13 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.Commits;
-import io.quorumlock.jdbc.store.Commits.Work;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
 import io.quorumlock.jdbc.store.FencePassage;
 import io.quorumlock.jdbc.store.FenceTable;
-import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -40,12 +28,9 @@ import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.jdbc.support.SQLExceptionTranslator;
 import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -64,9 +49,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * which {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits
  * for former holders.
  * <p>
- * By default, only the {@code DataSource} of the locks is fenced, which
- * {@link DataSourceIdentity} recognizes behind proxies. {@link UnfencedTransactions}
- * warns of the transactions that cannot be fenced or use another {@code DataSource}.
+ * {@link FencedDatabases} knows which databases are fenced and where their tables are,
+ * and {@link BoundConnections} finds the connections of this thread.
+ * {@link UnfencedTransactions} warns of the transactions that cannot be fenced or use
+ * another {@code DataSource}.
  * <p>
  * The statements run on the thread and the connection of the transaction itself, because
  * its row locks must end exactly when it does. Only the removal of old rows and the
@@ -74,21 +60,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class TransactionFence {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
-
-	/**
-	 * How long an unused row is kept: far longer than any pause that a holder survives.
-	 */
-	private static final Duration RETENTION = Duration.ofDays(7);
-
 	private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
-
-	private static final long TIDY_NANOS = Duration.ofHours(1).toNanos();
 
 	private final Fence fence;
 
-	/** The only database to fence, or {@code null} to fence all databases. */
-	private final @Nullable DataSource only;
+	private final FencedDatabases databases;
 
 	/** Returns the stored names of a lock, each of which has a row in the fence table. */
 	private final Function<LockName, List<String>> names;
@@ -102,21 +78,6 @@ public final class TransactionFence {
 	private final FencedTransactions fenced = new FencedTransactions();
 
 	private final UnfencedTransactions unfenced = new UnfencedTransactions();
-
-	/** The beans that were prepared at startup, which may be proxies. */
-	private final List<DataSource> beans = new CopyOnWriteArrayList<>();
-
-	private final Function<DataSource, @Nullable String> schemaOfLocks;
-
-	/** Where each database had its table at startup, before any tenant was chosen. */
-	private final Map<DataSource, String> schemaAtStartup = new ConcurrentHashMap<>();
-
-	private final Map<DataSource, FenceTables> tables = new ConcurrentHashMap<>();
-
-	private final AtomicBoolean warnedOfRouter = new AtomicBoolean();
-
-	/** When old rows were last removed. */
-	private final Map<DataSource, Long> tidied = Collections.synchronizedMap(new WeakHashMap<>());
 
 	/**
 	 * Creates a fence for transactions.
@@ -141,9 +102,8 @@ public final class TransactionFence {
 			Function<DataSource, @Nullable String> schemaOfLocks, Function<LockName, List<String>> names, Ticker ticker,
 			Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
-		this.schemaOfLocks = schemaOfLocks;
 		this.fence = fence;
-		this.only = only;
+		this.databases = new FencedDatabases(fence, only, schemaOfLocks, ticker, later, this.unfenced);
 		this.names = names;
 		this.later = later;
 		this.ticker = ticker;
@@ -156,67 +116,7 @@ public final class TransactionFence {
 	 * reached. The first transaction then tries again
 	 */
 	public void prepare(DataSource dataSource) throws SQLException {
-		this.beans.add(dataSource);
-		withConnection(dataSource, (connection) -> {
-			this.fence.createTable(connection);
-			String schema = this.fence.schemaOfTable(connection);
-			if (schema != null) {
-				this.schemaAtStartup.put(dataSource, schema);
-			}
-			this.tidied.put(DataSourceIdentity.target(dataSource), this.ticker.nanos());
-			this.fence.forget(connection, this.ticker.now().minus(RETENTION));
-		});
-	}
-
-	static void withConnection(DataSource dataSource, Work work) throws SQLException {
-		try (Connection connection = dataSource.getConnection()) {
-			Commits.around(connection, work);
-		}
-	}
-
-	/**
-	 * Returns the bean that stands for the database of a transaction. All proxies of a
-	 * pool yield the same bean, and so do all targets of a scoped proxy.
-	 */
-	private DataSource beanOf(DataSource bound) {
-		return (this.only != null) ? this.only
-				: this.beans.stream()
-					.filter((bean) -> DataSourceIdentity.matches(bean, bound))
-					.findFirst()
-					.orElse(bound);
-	}
-
-	private @Nullable String sharedSchema(DataSource dataSource) {
-		String schema = this.schemaOfLocks.apply(dataSource);
-		return (schema != null) ? schema : this.schemaAtStartup.get(dataSource);
-	}
-
-	/**
-	 * Creates the table if that has not happened at startup, and schedules the hourly
-	 * cleanup. It uses the connection of the new transaction, because the pool may have
-	 * no second connection.
-	 */
-	private void prepare(DataSource dataSource, Connection connection) throws SQLException {
-		DataSource target = DataSourceIdentity.target(dataSource);
-		if (this.only == null && !this.tidied.containsKey(target) && this.schemaOfLocks.apply(dataSource) == null) {
-			Commits.around(connection, this.fence::createTable);
-		}
-		long now = this.ticker.nanos();
-		Long last = this.tidied.get(target);
-		if (last == null || now - last > TIDY_NANOS) {
-			this.tidied.put(target, now);
-			this.later.run(() -> tidy(dataSource));
-		}
-	}
-
-	private void tidy(DataSource dataSource) {
-		try {
-			withConnection(dataSource,
-					(connection) -> this.fence.forget(connection, this.ticker.now().minus(RETENTION)));
-		}
-		catch (SQLException | RuntimeException ex) {
-			logger.debug("Could not delete old rows of the fence table; will retry", ex);
-		}
+		this.databases.prepare(dataSource);
 	}
 
 	/**
@@ -233,7 +133,7 @@ public final class TransactionFence {
 			.toList();
 		if (!leases.isEmpty()) {
 			this.unfenced.checkNew(transaction);
-			fenced().filter((dataSource) -> isOf(transaction, dataSource))
+			fenced().filter((dataSource) -> BoundConnections.isOf(transaction, dataSource))
 				.forEach((dataSource) -> pass(leases, true, dataSource));
 		}
 	}
@@ -256,8 +156,10 @@ public final class TransactionFence {
 	 * Commits the tokens that a transaction has raised, before its work is rolled back.
 	 */
 	void keepRaised(TransactionExecution transaction) {
-		bound().filter((dataSource) -> isOf(transaction, dataSource) && this.fenced.contains(holder(dataSource)))
-			.forEach((dataSource) -> use(dataSource, Fence::rollBackTheRest));
+		BoundConnections.dataSources()
+			.filter((dataSource) -> BoundConnections.isOf(transaction, dataSource)
+					&& this.fenced.contains(BoundConnections.holder(dataSource)))
+			.forEach((dataSource) -> BoundConnections.rollBack(dataSource, Fence::rollBackTheRest));
 	}
 
 	/**
@@ -265,80 +167,22 @@ public final class TransactionFence {
 	 * may still use it.
 	 */
 	void rollBack(TransactionExecution transaction) {
-		bound().filter((dataSource) -> isOf(transaction, dataSource))
-			.forEach((dataSource) -> use(dataSource, Fence::rollBack));
-	}
-
-	private static void use(DataSource dataSource, Work ending) {
-		Connection connection = DataSourceUtils.getConnection(dataSource);
-		try {
-			if (!LazyConnections.isPostponed(connection)) {
-				ending.run(connection);
-			}
-		}
-		catch (SQLException | RuntimeException | Error ex) {
-			// If this method threw, Spring would skip its own rollback
-			logger.debug("Could not roll back a fenced transaction; the database may have done so already", ex);
-		}
-		finally {
-			DataSourceUtils.releaseConnection(connection, dataSource);
-		}
-	}
-
-	/**
-	 * Returns whether a transaction belongs to this database. A thread may have several
-	 * transactions, each of another transaction manager.
-	 */
-	private static boolean isOf(TransactionExecution transaction, DataSource dataSource) {
-		return transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
-				&& status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
-				&& jdbc.getConnectionHolder() == TransactionSynchronizationManager.getResource(dataSource);
+		BoundConnections.dataSources()
+			.filter((dataSource) -> BoundConnections.isOf(transaction, dataSource))
+			.forEach((dataSource) -> BoundConnections.rollBack(dataSource, Fence::rollBack));
 	}
 
 	/** Returns the fenced databases on which this thread has a transaction. */
 	private Stream<DataSource> fenced() {
-		return bound().filter(this::isFenced);
-	}
-
-	private static Stream<DataSource> bound() {
-		return List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())
-			.stream()
-			.filter(DataSource.class::isInstance)
-			.map(DataSource.class::cast)
-			.filter((dataSource) -> TransactionSynchronizationManager
-				.getResource(dataSource) instanceof ConnectionHolder);
-	}
-
-	private boolean isFenced(DataSource dataSource) {
-		if (this.only != null && !DataSourceIdentity.matches(this.only, dataSource)) {
-			this.unfenced.onOther(dataSource);
-			return false;
-		}
-		return this.only == null || !isRouter(dataSource);
-	}
-
-	/**
-	 * Returns whether a {@code DataSource} is a router, and warns once if it is. A router
-	 * may lead to databases without the fence table, so it is fenced only on request.
-	 */
-	private boolean isRouter(DataSource dataSource) {
-		boolean router = dataSource instanceof AbstractRoutingDataSource;
-		if (router && !this.warnedOfRouter.getAndSet(true)) {
-			logger.warn("Transactions under a lock are not fenced, because their DataSource routes to several "
-					+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
-		}
-		return router;
-	}
-
-	private static ConnectionHolder holder(DataSource dataSource) {
-		return (ConnectionHolder) Objects.requireNonNull(TransactionSynchronizationManager.getResource(dataSource));
+		return BoundConnections.dataSources().filter(this.databases::isFenced);
 	}
 
 	/** Enters the fence tables of one database with the given leases. */
 	private void pass(List<Lease> leases, boolean isNew, DataSource dataSource) {
-		ConnectionHolder holder = holder(dataSource);
+		ConnectionHolder holder = BoundConnections.holder(dataSource);
 		Connection connection = DataSourceUtils.getConnection(dataSource);
-		Transaction transaction = new Transaction(dataSource, beanOf(dataSource), holder, connection, isNew);
+		Transaction transaction = new Transaction(dataSource, this.databases.beanOf(dataSource), holder, connection,
+				isNew);
 		try {
 			LazyConnections.beforeFirstStatement(dataSource, connection, () -> {
 				List<Lease> entering = leases.stream()
@@ -367,10 +211,9 @@ public final class TransactionFence {
 		Lease current = leases.get(0);
 		try {
 			if (transaction.isNew()) {
-				prepare(dataSource, transaction.connection());
+				this.databases.prepare(dataSource, transaction.connection());
 			}
-			FencePassage passage = this.tables
-				.computeIfAbsent(transaction.bean(), (key) -> new FenceTables(this.fence, () -> sharedSchema(key)))
+			FencePassage passage = this.databases.tablesOf(transaction.bean())
 				.open(transaction.connection(), !this.fenced.contains(holder), wait::secondsLeft);
 			for (Lease lease : leases) {
 				current = lease;

@@ -1,0 +1,172 @@
+package io.quorumlock.spring.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.jdbc.store.Commits;
+import io.quorumlock.jdbc.store.Commits.Work;
+import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceTables;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * Knows which databases are fenced, and looks after their fence tables: it creates them,
+ * remembers where they are, and removes old rows. By default, only the {@code DataSource}
+ * of the locks is fenced, which {@link DataSourceIdentity} recognizes behind proxies.
+ * Thread-safe.
+ */
+final class FencedDatabases {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+
+	/**
+	 * How long an unused row is kept: far longer than any pause that a holder survives.
+	 */
+	private static final Duration RETENTION = Duration.ofDays(7);
+
+	private static final long TIDY_NANOS = Duration.ofHours(1).toNanos();
+
+	private final Fence fence;
+
+	/** The only database to fence, or {@code null} to fence all databases. */
+	private final @Nullable DataSource only;
+
+	private final Ticker ticker;
+
+	private final TransactionFence.Delay later;
+
+	private final UnfencedTransactions unfenced;
+
+	/** The beans that were prepared at startup, which may be proxies. */
+	private final List<DataSource> beans = new CopyOnWriteArrayList<>();
+
+	private final Function<DataSource, @Nullable String> schemaOfLocks;
+
+	/** Where each database had its table at startup, before any tenant was chosen. */
+	private final Map<DataSource, String> schemaAtStartup = new ConcurrentHashMap<>();
+
+	private final Map<DataSource, FenceTables> tables = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean warnedOfRouter = new AtomicBoolean();
+
+	/** When old rows were last removed. */
+	private final Map<DataSource, Long> tidied = Collections.synchronizedMap(new WeakHashMap<>());
+
+	FencedDatabases(Fence fence, @Nullable DataSource only, Function<DataSource, @Nullable String> schemaOfLocks,
+			Ticker ticker, TransactionFence.Delay later, UnfencedTransactions unfenced) {
+		this.fence = fence;
+		this.only = only;
+		this.schemaOfLocks = schemaOfLocks;
+		this.ticker = ticker;
+		this.later = later;
+		this.unfenced = unfenced;
+	}
+
+	/** Returns whether a database is fenced, and warns once if it is not. */
+	boolean isFenced(DataSource dataSource) {
+		if (this.only != null && !DataSourceIdentity.matches(this.only, dataSource)) {
+			this.unfenced.onOther(dataSource);
+			return false;
+		}
+		return this.only == null || !isRouter(dataSource);
+	}
+
+	/**
+	 * Returns whether a {@code DataSource} is a router, and warns once if it is. A router
+	 * may lead to databases without the fence table, so it is fenced only on request.
+	 */
+	private boolean isRouter(DataSource dataSource) {
+		boolean router = dataSource instanceof AbstractRoutingDataSource;
+		if (router && !this.warnedOfRouter.getAndSet(true)) {
+			logger.warn("Transactions under a lock are not fenced, because their DataSource routes to several "
+					+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
+		}
+		return router;
+	}
+
+	/** Creates the table at startup, and remembers its schema for all tenants. */
+	void prepare(DataSource dataSource) throws SQLException {
+		this.beans.add(dataSource);
+		withConnection(dataSource, (connection) -> {
+			this.fence.createTable(connection);
+			String schema = this.fence.schemaOfTable(connection);
+			if (schema != null) {
+				this.schemaAtStartup.put(dataSource, schema);
+			}
+			this.tidied.put(DataSourceIdentity.target(dataSource), this.ticker.nanos());
+			this.fence.forget(connection, this.ticker.now().minus(RETENTION));
+		});
+	}
+
+	static void withConnection(DataSource dataSource, Work work) throws SQLException {
+		try (Connection connection = dataSource.getConnection()) {
+			Commits.around(connection, work);
+		}
+	}
+
+	/**
+	 * Returns the bean that stands for the database of a transaction. All proxies of a
+	 * pool yield the same bean, and so do all targets of a scoped proxy.
+	 */
+	DataSource beanOf(DataSource bound) {
+		return (this.only != null) ? this.only
+				: this.beans.stream()
+					.filter((bean) -> DataSourceIdentity.matches(bean, bound))
+					.findFirst()
+					.orElse(bound);
+	}
+
+	FenceTables tablesOf(DataSource bean) {
+		return this.tables.computeIfAbsent(bean, (key) -> new FenceTables(this.fence, () -> sharedSchema(key)));
+	}
+
+	private @Nullable String sharedSchema(DataSource dataSource) {
+		String schema = this.schemaOfLocks.apply(dataSource);
+		return (schema != null) ? schema : this.schemaAtStartup.get(dataSource);
+	}
+
+	/**
+	 * Creates the table if that has not happened at startup, and schedules the hourly
+	 * cleanup. It uses the connection of the new transaction, because the pool may have
+	 * no second connection.
+	 */
+	void prepare(DataSource dataSource, Connection connection) throws SQLException {
+		DataSource target = DataSourceIdentity.target(dataSource);
+		if (this.only == null && !this.tidied.containsKey(target) && this.schemaOfLocks.apply(dataSource) == null) {
+			Commits.around(connection, this.fence::createTable);
+		}
+		long now = this.ticker.nanos();
+		Long last = this.tidied.get(target);
+		if (last == null || now - last > TIDY_NANOS) {
+			this.tidied.put(target, now);
+			this.later.run(() -> tidy(dataSource));
+		}
+	}
+
+	private void tidy(DataSource dataSource) {
+		try {
+			withConnection(dataSource,
+					(connection) -> this.fence.forget(connection, this.ticker.now().minus(RETENTION)));
+		}
+		catch (SQLException | RuntimeException ex) {
+			logger.debug("Could not delete old rows of the fence table; will retry", ex);
+		}
+	}
+
+}
