@@ -4,11 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+
+import io.quorumlock.jdbc.ConnectionAttempt;
 
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -30,25 +28,9 @@ final class Borrower {
 
 	Connection borrow(Duration timeout) throws SQLException {
 		if (!this.requests.tryAcquire()) {
-			throw timeout();
+			throw new SQLTimeoutException("The DataSource has not provided a connection in time", "08001");
 		}
-		CompletableFuture<Connection> result = new CompletableFuture<>();
-		start(result);
-		try {
-			return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof SQLException failure) ? failure : new SQLException(ex.getCause());
-		}
-		catch (TimeoutException | InterruptedException ex) {
-			if (ex instanceof InterruptedException) {
-				Thread.currentThread().interrupt();
-			}
-			if (!result.cancel(false) && !result.isCompletedExceptionally()) {
-				return result.join();
-			}
-			throw timeout();
-		}
+		return ConnectionAttempt.start("lock-borrow", this::request).await(timeout);
 	}
 
 	/**
@@ -56,38 +38,29 @@ final class Borrower {
 	 * then opens a connection for the callers that were already waiting.
 	 */
 	void prompt() {
-		if (this.requests.tryAcquire()) {
-			start(CompletableFuture.failedFuture(timeout()));
+		try {
+			borrow(Duration.ZERO).close();
+		}
+		catch (SQLException ex) {
+			// The attempt goes on, and returns the connection when it arrives
 		}
 	}
 
-	private void start(CompletableFuture<Connection> result) {
-		Thread thread = new Thread(null, () -> request(result), "lock-borrow", 0, false);
-		thread.setDaemon(true);
-		thread.start();
-	}
-
-	private void request(CompletableFuture<Connection> result) {
+	private Connection request() throws SQLException {
 		Connection connection = null;
 		try {
 			connection = this.opener.open();
 			// Makes a lazy proxy fetch its connection
 			connection.getMetaData();
-			if (result.complete(connection)) {
-				connection = null;
-			}
+			return connection;
 		}
 		catch (SQLException | RuntimeException | LinkageError ex) {
-			result.completeExceptionally(ex);
+			JdbcUtils.closeConnection(connection);
+			throw ex;
 		}
 		finally {
-			JdbcUtils.closeConnection(connection);
 			this.requests.release();
 		}
-	}
-
-	private static SQLException timeout() {
-		return new SQLTimeoutException("The DataSource has not provided a connection in time", "08001");
 	}
 
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class ConnectionOpenerTests {
+class ConnectionAttemptTests {
 
 	@Test
 	void failureJustAfterTheTimeoutIsAnSqlException() {
@@ -25,7 +25,7 @@ class ConnectionOpenerTests {
 			}
 
 		};
-		assertThatThrownBy(() -> ConnectionOpener.await(late, Patience.LIMIT)).isSameAs(refused);
+		assertThatThrownBy(() -> new ConnectionAttempt(late).await(Patience.LIMIT)).isSameAs(refused);
 	}
 
 }
