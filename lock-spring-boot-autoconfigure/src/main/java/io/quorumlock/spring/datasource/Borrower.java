@@ -17,6 +17,12 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 final class Borrower {
 
+	/**
+	 * How long to wait for a connection from the pool if the caller can do without it, or
+	 * if the pool's own code has just failed to connect.
+	 */
+	static final Duration BRIEFLY = Duration.ofSeconds(2);
+
 	/** Limits the threads that are left waiting for a pool. */
 	private final Semaphore requests = new Semaphore(4);
 

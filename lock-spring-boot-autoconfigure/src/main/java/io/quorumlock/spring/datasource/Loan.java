@@ -18,6 +18,11 @@ import org.slf4j.LoggerFactory;
  * There is a subclass for each known pool. The pool does not report the connection as a
  * leak, may open another connection in its place, and never hands it out again.
  * Statements go directly to the driver, so that the pool logs no warning if they fail.
+ * <p>
+ * This is the last resort of {@link ConnectionSource}, for example if a wrapper hides its
+ * pool or sets a role, or if c3p0 has a customizer. Without it, a small pool would
+ * starve, and a pool that removes abandoned connections would end the connection for
+ * locks.
  */
 abstract class Loan {
 
@@ -41,17 +46,21 @@ abstract class Loan {
 		return POOLS.keySet();
 	}
 
-	/** Sets a connection aside, or returns {@code null} if its pool is not known. */
+	/**
+	 * Sets a connection aside.
+	 * @param prompt makes the pool serve the callers that were waiting before it has
+	 * grown
+	 * @return a view that ends the physical connection when it is closed, or {@code null}
+	 * if the pool is not known
+	 */
 	@SuppressWarnings("ReferenceEquality")
-	static @Nullable Kept keep(Connection borrowed) {
+	static @Nullable Connection keep(Connection borrowed, Runnable prompt) {
 		try {
-			Reflected handle = Handles.find(borrowed, POOLS.keySet());
-			for (Map.Entry<String, Function<Reflected, Loan>> pool : POOLS.entrySet()) {
-				if (handle != null && handle.is(pool.getKey())) {
-					Loan loan = pool.getValue().apply(handle);
-					Connection physical = loan.physical();
-					return (borrowed.unwrap(physical.getClass()) == physical) ? loan.keep(borrowed, physical) : null;
-				}
+			Loan loan = of(borrowed);
+			if (loan != null) {
+				Connection physical = loan.physical();
+				return (borrowed.unwrap(physical.getClass()) == physical) ? loan.keep(borrowed, physical, prompt)
+						: null;
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
@@ -60,28 +69,52 @@ abstract class Loan {
 		return null;
 	}
 
-	private Kept keep(Connection borrowed, Connection physical) throws SQLException {
+	/** Makes a known pool drop a broken connection when it is closed next. */
+	static void discard(Connection broken) {
+		try {
+			Loan loan = of(broken);
+			if (loan != null) {
+				loan.discard();
+			}
+		}
+		catch (SQLException | RuntimeException ex) {
+			// The pool has noticed the failure, and has already dropped the connection
+		}
+	}
+
+	private static @Nullable Loan of(Connection borrowed) {
+		Reflected handle = Handles.find(borrowed, POOLS.keySet());
+		for (Map.Entry<String, Function<Reflected, Loan>> pool : POOLS.entrySet()) {
+			if (handle != null && handle.is(pool.getKey())) {
+				return pool.getValue().apply(handle);
+			}
+		}
+		return null;
+	}
+
+	private Connection keep(Connection borrowed, Connection physical, Runnable prompt) throws SQLException {
 		exempt();
-		int size = grow(1);
-		boolean hasWaiters = waiting() > 0;
-		return new Kept(ReleasingConnection.of(physical, () -> {
+		grow(1);
+		if (waiting() > 0) {
+			prompt.run();
+		}
+		return ReleasingConnection.of(physical, () -> {
 			try (physical; borrowed) {
 				discard();
 			}
 			finally {
 				grow(-1);
 			}
-		}), size, hasWaiters);
+		});
 	}
 
-	private int grow(int change) throws SQLException {
+	private void grow(int change) throws SQLException {
 		synchronized (Loan.class) {
 			int size = size();
 			// Other values mean that there is no limit
 			if (size > 0 && size < Integer.MAX_VALUE && size + change > 0) {
 				resize(size + change);
 			}
-			return size;
 		}
 	}
 
@@ -102,17 +135,6 @@ abstract class Loan {
 	abstract int size() throws SQLException;
 
 	abstract void resize(int size) throws SQLException;
-
-	/**
-	 * A connection that was set aside.
-	 *
-	 * @param connection a view that ends the physical connection when it is closed
-	 * @param poolSize the maximum size of the pool before it was enlarged
-	 * @param hasWaiters whether callers are waiting, so that the pool must be prompted to
-	 * open another connection
-	 */
-	record Kept(Connection connection, int poolSize, boolean hasWaiters) {
-	}
 
 	private static final class Hikari extends Loan {
 
@@ -284,7 +306,7 @@ abstract class Loan {
 
 		@Override
 		int size() {
-			return this.pool.field("max").as(Integer.class);
+			return 0;
 		}
 
 		@Override

@@ -75,6 +75,26 @@ record Login(String server, String database, String schema, String user, String 
 	}
 
 	/**
+	 * Compares this login with a connection from a known pool. The application may have
+	 * changed the schema and the role, and on MySQL the database, so these say nothing
+	 * about the settings of the pool.
+	 */
+	@Nullable String differenceFromPooled(Login pooled, Dialect dialect) {
+		String expected = (dialect == Dialect.POSTGRESQL) ? pooled.database : this.database;
+		return differenceFrom(new Login(pooled.server, expected, this.schema, this.user, pooled.encryption));
+	}
+
+	/**
+	 * Compares this login with a connection from an unknown wrapper, which may have
+	 * chosen the user and the role. The schema is left to {@link TableSchema}. So is the
+	 * database on MySQL, unless only the wrapper selects one.
+	 */
+	@Nullable String differenceFromWrapped(Login lent, Dialect dialect) {
+		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? lent.database : this.database;
+		return differenceFrom(new Login(lent.server, expected, this.schema, lent.user, lent.encryption));
+	}
+
+	/**
 	 * Returns whether this login matches an earlier login of the same pool. The server
 	 * and the user may differ, because a restart, a failover or new credentials change
 	 * them for all connections of the pool.

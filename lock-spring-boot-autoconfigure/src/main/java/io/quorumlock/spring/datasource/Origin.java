@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -82,16 +83,17 @@ record Origin(DataSource dataSource, Kind kind) {
 	}
 
 	/**
-	 * Finds the pool behind a {@code DataSource}, and lets the pool's own code open a new
-	 * connection. Unlike {@link #of}, this method also looks behind unknown wrappers and
-	 * routers.
-	 * @throws IllegalStateException if no known pool is found
+	 * Finds the known pool that a {@code DataSource} has as its target. Unlike
+	 * {@link #of}, this method also looks behind unknown wrappers and routers.
+	 * <p>
+	 * Such a pool decides on the schema of the tables. If this method found more pools
+	 * than it does in version 0.4, the two versions could choose different tables.
 	 */
 	@SuppressWarnings("ReferenceEquality")
-	static Connection openInPoolBehind(DataSource dataSource) throws SQLException {
+	static Optional<Origin> poolBehind(DataSource dataSource) throws SQLException {
 		Origin origin = of(dataSource);
 		if (origin.kind == Kind.POOL) {
-			return origin.opener().open();
+			return Optional.of(origin);
 		}
 		DataSource outer = origin.dataSource;
 		Object inner = AopProxyUtils.getSingletonTarget(outer);
@@ -105,9 +107,33 @@ record Origin(DataSource dataSource, Kind kind) {
 			inner = outer.unwrap(DataSource.class);
 		}
 		if (inner != outer && inner instanceof DataSource next) {
-			return openInPoolBehind(next);
+			return poolBehind(next);
 		}
-		throw new IllegalStateException(origin.name() + " is not a known pool");
+		return Optional.empty();
+	}
+
+	/**
+	 * Finds a pool like {@link #poolBehind}, or else asks JDBC's {@code unwrap} for each
+	 * known type of pool.
+	 */
+	static Optional<Origin> anyPoolBehind(DataSource dataSource) {
+		try {
+			Optional<Origin> found = poolBehind(dataSource);
+			ClassLoader loader = dataSource.getClass().getClassLoader();
+			for (String name : PoolOpeners.types()) {
+				if (found.isEmpty() && ClassUtils.isPresent(name, loader)) {
+					Class<?> type = ClassUtils.resolveClassName(name, loader);
+					if (dataSource.isWrapperFor(type) && dataSource.unwrap(type) instanceof DataSource pool) {
+						found = poolBehind(pool);
+					}
+				}
+			}
+			return found;
+		}
+		catch (SQLException | RuntimeException ex) {
+			// The wrapper does not reveal its target
+			return Optional.empty();
+		}
 	}
 
 	private static Reflected delegate(Reflected wrapper) {

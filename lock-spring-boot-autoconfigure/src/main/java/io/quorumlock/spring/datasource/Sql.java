@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import org.springframework.jdbc.support.JdbcUtils;
+
 /** Runs the few statements that inspect or set up a session. */
 final class Sql {
 
@@ -54,6 +56,29 @@ final class Sql {
 
 	static String value(Connection connection, String sql, String... parameters) throws SQLException {
 		return row(connection, sql, parameters).get(0);
+	}
+
+	/** Runs a step, and closes the connection if the step fails. */
+	static <T> T closingOnFailure(Connection connection, Step<T> step) throws SQLException {
+		try {
+			return step.run();
+		}
+		catch (SQLException | RuntimeException ex) {
+			JdbcUtils.closeConnection(connection);
+			throw ex;
+		}
+	}
+
+	/**
+	 * A step in setting up a connection.
+	 *
+	 * @param <T> the type of the result
+	 */
+	@FunctionalInterface
+	interface Step<T> {
+
+		T run() throws SQLException;
+
 	}
 
 }

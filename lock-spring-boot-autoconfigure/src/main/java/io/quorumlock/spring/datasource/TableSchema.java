@@ -85,8 +85,11 @@ final class TableSchema {
 
 	/**
 	 * Switches a connection to the chosen schema, and makes the choice if necessary.
+	 * @param lent a borrowed connection that shows what an unknown wrapper or pool does
+	 * to a session, or {@code null}. The choice is the same whether or not the locks use
+	 * that connection
 	 */
-	void enter(Connection connection, boolean isBorrowed) throws SQLException {
+	void enter(Connection connection, @Nullable Connection lent) throws SQLException {
 		if (this.prefix.contains(".")) {
 			return;
 		}
@@ -94,12 +97,13 @@ final class TableSchema {
 		Place current = Place.of(connection, this.prefix);
 		Choice known = this.choice.get();
 		if (known == null || known.schema.isEmpty() || !known.database.equals(current.database())) {
-			this.choice.compareAndSet(known, isBorrowed ? chooseForBorrowed(connection, dialect, current)
-					: choose(connection, dialect, current));
+			this.choice.compareAndSet(known,
+					(lent != null) ? chooseForBorrowed(connection, dialect, Place.of(lent, this.prefix))
+							: choose(connection, dialect, current));
 			known = this.choice.get();
 			current = Place.of(connection, this.prefix);
 		}
-		if (known != null && isBorrowed && takeRole(connection, current, known.role)) {
+		if (known != null && lent != null && takeRole(connection, current, known.role)) {
 			current = Place.of(connection, this.prefix);
 		}
 		if (known != null && !known.schema.isEmpty() && !known.schema.equals(current.schema())) {

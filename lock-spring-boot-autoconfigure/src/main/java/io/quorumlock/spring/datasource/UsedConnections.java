@@ -3,7 +3,6 @@ package io.quorumlock.spring.datasource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class UsedConnections {
 
-	/** The codes of MySQL and MariaDB for too many connections. */
-	private static final Set<Integer> MYSQL_FULL = Set.of(1040, 1203, 1226);
-
 	private final Borrower borrower;
 
 	private final Borrower ofPool;
@@ -29,7 +25,7 @@ final class UsedConnections {
 
 	UsedConnections(DataSource dataSource, Borrower borrower, Duration timeout, boolean areKept) {
 		this.borrower = borrower;
-		this.ofPool = new Borrower(() -> Origin.openInPoolBehind(dataSource));
+		this.ofPool = new Borrower(() -> Origin.poolBehind(dataSource).orElseThrow().opener().open());
 		this.timeout = timeout;
 		this.areKept = areKept;
 	}
@@ -53,8 +49,7 @@ final class UsedConnections {
 			return Place.of(fresh, prefix);
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).matches("(?!08004)(08|53|57).*")
-					|| MYSQL_FULL.contains(ex.getErrorCode())) {
+			if (ConnectFailure.of(ex) != ConnectFailure.LASTING) {
 				throw ex;
 			}
 			return null;
@@ -65,7 +60,7 @@ final class UsedConnections {
 	@Nullable Place another(String prefix) throws SQLException {
 		Connection other;
 		try {
-			other = this.borrower.borrow(LockConnections.BRIEFLY);
+			other = this.borrower.borrow(Borrower.BRIEFLY);
 		}
 		catch (SQLException ex) {
 			return null;

@@ -93,7 +93,7 @@ class LockConnectionsTests {
 			for (Pool kind : List.of(Pool.HIKARI, Pool.TOMCAT, Pool.DBCP2, Pool.C3P0, Pool.DRUID)) {
 				Pool.Running pool = kind.start(new Pool.Settings(postgres.url(), "postgres", null, "disable", 1, true));
 				pools.add(pool);
-				kept.add(connections(Wrapper.CUSTOM.around(pool.dataSource())).getConnection());
+				kept.add(connections(Wrapper.HIDING.around(pool.dataSource())).getConnection());
 				leaked.add(pool.dataSource().getConnection());
 			}
 			// HikariCP only warns, and names the thread that has asked
@@ -121,7 +121,7 @@ class LockConnectionsTests {
 	void brokenConnectionIsDroppedWithoutAWarning(Pool kind) throws Exception {
 		Pool.Settings settings = new Pool.Settings(postgres.url(), "postgres", null, "disable", 1, false);
 		try (Warnings warnings = new Warnings(); Pool.Running pool = kind.start(settings)) {
-			LockConnections connections = connections(Wrapper.CUSTOM.around(pool.dataSource()));
+			LockConnections connections = connections(Wrapper.HIDING.around(pool.dataSource()));
 			try (Connection broken = connections.getConnection()) {
 				assertThatExceptionOfType(SQLException.class)
 					.isThrownBy(() -> Sql.run(broken, "select pg_terminate_backend(pg_backend_pid())"));
@@ -135,7 +135,7 @@ class LockConnectionsTests {
 	@Test
 	void poolHasOneMoreConnectionWhileLocksKeepOne() throws SQLException {
 		try (HikariDataSource pool = hikari(postgres.url())) {
-			Connection kept = connections(Wrapper.ROUTING.around(pool)).getConnection();
+			Connection kept = connections(new Wrapper.Hiding(Wrapper.ROUTING.around(pool))).getConnection();
 			assertThat(pool.getMaximumPoolSize()).isEqualTo(3);
 			kept.close();
 			kept.close();
@@ -151,7 +151,7 @@ class LockConnectionsTests {
 		try (Pool.Running pool = kind.start(onH2())) {
 			FutureTask<String> query = new FutureTask<>(() -> value(pool.dataSource(), "select 1"));
 			Thread caller = new Thread(query);
-			DataSource wrapper = new DelegatingDataSource(pool.dataSource()) {
+			DataSource wrapper = new Wrapper.Hiding(pool.dataSource()) {
 				@Override
 				public Connection getConnection() throws SQLException {
 					Connection connection = super.getConnection();
@@ -165,6 +165,65 @@ class LockConnectionsTests {
 			try (Connection kept = connections(wrapper).getConnection()) {
 				assertThat(query.get()).isEqualTo("1");
 			}
+		}
+	}
+
+	@Test
+	void roleThatARouterSetsIsKept() throws SQLException {
+		try (HikariDataSource pool = hikari(postgres.url())) {
+			LockConnections connections = connections(Wrapper.ROUTING.around(setting(pool, "set role pg_monitor")));
+			assertThat(value(connections, "select current_user")).isEqualTo("pg_monitor");
+			assertThat(connections.report()).contains(BORROWED, "has another user or role");
+		}
+	}
+
+	/**
+	 * Version 0.4 does not find this pool, and has its tables in the wrapper's schema.
+	 */
+	@Test
+	void wrapperThatOnlyUnwrapsToItsPoolStillChoosesTheSchema() throws SQLException {
+		try (HikariDataSource pool = hikari(postgres.url())) {
+			LockConnections connections = connections(setting(pool, "set search_path to tenant"));
+			assertThat(value(connections, "select current_schema()")).isEqualTo("tenant");
+			assertThat(value(connections, "select current_schema()")).isEqualTo("tenant");
+			assertThat(connections.report()).isEmpty();
+		}
+	}
+
+	@Test
+	@Installed("mariadbd")
+	void wrapperThatOnlyUnwrapsToItsPoolStillChoosesTheCatalog() throws SQLException {
+		try (HikariDataSource pool = hikari(SharedDatabases.mariaDb())) {
+			LockConnections connections = connections(setting(pool, "use mysql"));
+			assertThat(value(connections, "select database()")).isEqualTo("mysql");
+			assertThat(connections.report()).isEmpty();
+		}
+	}
+
+	/** By default, Tomcat's pool never tests a connection. */
+	@Test
+	void brokenConnectionInThePoolFailsOnlyOneComparison() throws Exception {
+		try (Pool.Running pool = Pool.TOMCAT
+			.start(new Pool.Settings(postgres.url(), "postgres", null, "disable", 1, false))) {
+			LockConnections connections = connections(Wrapper.CUSTOM.around(pool.dataSource()));
+			String pid = value(pool.dataSource(), "select pg_backend_pid()");
+			postgres.execute("select pg_terminate_backend(" + pid + ")");
+			Await.until("the session has ended",
+					() -> postgres.query("select 1 from pg_stat_activity where pid = " + pid).isEmpty());
+			assertThatExceptionOfType(SQLException.class).isThrownBy(connections::getConnection);
+			assertThat(value(connections, "select 1")).isEqualTo("1");
+			assertThat(connections.report()).isEmpty();
+		}
+	}
+
+	@Test
+	void wrapperWhoseLoginCannotBeReadLendsItsConnection() throws SQLException {
+		try (PostgresDatabase strict = PostgresDatabase.create(); HikariDataSource pool = hikari(strict.url())) {
+			strict.execute("revoke select on pg_stat_ssl from public");
+			pool.setAutoCommit(false);
+			LockConnections connections = connections(setting(pool, "set role pg_monitor"));
+			assertThat(value(connections, "select current_user")).isEqualTo("pg_monitor");
+			assertThat(connections.report()).contains(BORROWED + "its login cannot be compared");
 		}
 	}
 
@@ -195,7 +254,7 @@ class LockConnectionsTests {
 	@Test
 	void laterBorrowedConnectionIsTakenToTheSchemaOfTheFirst() throws SQLException {
 		try (HikariDataSource pool = hikari(postgres.url())) {
-			LockConnections connections = connections(Wrapper.AOP.around(pool));
+			LockConnections connections = connections(Wrapper.HIDING.around(pool));
 			connections.getConnection().close();
 			try (Connection one = pool.getConnection(); Connection other = pool.getConnection()) {
 				Sql.run(one, "set search_path to tenant");
@@ -301,11 +360,10 @@ class LockConnectionsTests {
 	void borrowedConnectionIsGivenUpBeforeTheApplicationClosesItsPool() {
 		AtomicInteger inUse = new AtomicInteger(-1);
 		try (HikariDataSource pool = hikari("jdbc:h2:mem:shutdown")) {
-			class Closing extends DelegatingDataSource implements AutoCloseable {
+			class Closing extends Wrapper.Hiding implements AutoCloseable {
 
-				@Override
-				public Connection getConnection() throws SQLException {
-					return pool.getConnection();
+				Closing() {
+					super(pool);
 				}
 
 				@Override
@@ -315,7 +373,6 @@ class LockConnectionsTests {
 
 			}
 			Closing wrapper = new Closing();
-			wrapper.setTargetDataSource(pool);
 			Applications.withoutDataSource().withBean(DataSource.class, () -> wrapper).run((context) -> {
 				context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close();
 				assertThat(pool.getMaximumPoolSize()).isEqualTo(3);
@@ -392,6 +449,30 @@ class LockConnectionsTests {
 			assertThat(connections.report()).contains(BORROWED + LockConnectionsTests.class.getName(),
 					"If it is a pool");
 		}
+	}
+
+	/**
+	 * Returns a wrapper that sets up each session, and unwraps only to the pool's class.
+	 */
+	private static DataSource setting(HikariDataSource pool, String sql) {
+		return new Wrapper.Hiding(pool) {
+			@Override
+			public Connection getConnection() throws SQLException {
+				Connection connection = super.getConnection();
+				Sql.run(connection, sql);
+				return connection;
+			}
+
+			@Override
+			public boolean isWrapperFor(Class<?> type) {
+				return type.isInstance(pool);
+			}
+
+			@Override
+			public <T> T unwrap(Class<T> type) {
+				return type.cast(type.isInstance(this) ? this : pool);
+			}
+		};
 	}
 
 	private static LockConnections connections(DataSource dataSource) {

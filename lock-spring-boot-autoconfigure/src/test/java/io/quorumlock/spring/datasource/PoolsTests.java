@@ -89,7 +89,7 @@ class PoolsTests {
 		}
 		List<Wrapper> known = List.of(Wrapper.DECORATOR, Wrapper.NONE, Wrapper.P6SPY, Wrapper.OPEN_TELEMETRY,
 				Wrapper.LAZY, Wrapper.DATASOURCE_PROXY, Wrapper.TRANSACTION_AWARE);
-		List<Wrapper> unknown = List.of(Wrapper.CUSTOM_WITH_TELEMETRY, Wrapper.ROUTING, Wrapper.AOP);
+		List<Wrapper> unknown = List.of(Wrapper.CUSTOM_WITH_TELEMETRY, Wrapper.ROUTING, Wrapper.AOP, Wrapper.HIDING);
 		for (Pool pool : Pool.values()) {
 			int i = pool.ordinal();
 			combinations.add(Arguments.of(pool, known.get(i), true, true, true));
@@ -133,7 +133,7 @@ class PoolsTests {
 			});
 			assertThat(log.lines()).singleElement().satisfies((line) -> {
 				assertThat(line.contains("Connections come from the DataSource itself")).as(line)
-					.isEqualTo(!wrapper.isKnown());
+					.isEqualTo(wrapper == Wrapper.HIDING || (!wrapper.isKnown() && kind == Pool.CREDENTIALS_ADAPTER));
 				assertThat(line.contains("If it is a pool")).as(line)
 					.isEqualTo(!wrapper.isKnown() && kind == Pool.CREDENTIALS_ADAPTER);
 				assertThat(line).doesNotContain("p1anted");

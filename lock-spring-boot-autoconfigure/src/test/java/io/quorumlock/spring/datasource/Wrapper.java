@@ -15,6 +15,7 @@ import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -86,7 +87,10 @@ public enum Wrapper {
 	/**
 	 * Two known wrappers, between which the fence of transactions puts one of its own.
 	 */
-	LAZY_WITH_PROXY(true, (pool) -> LAZY.around(DATASOURCE_PROXY.around(pool)));
+	LAZY_WITH_PROXY(true, (pool) -> LAZY.around(DATASOURCE_PROXY.around(pool))),
+
+	/** A class of the application that does not reveal what is behind it. */
+	HIDING(false, (pool) -> new Hiding(CUSTOM_WITH_TELEMETRY.around(pool)));
 
 	private final boolean isKnown;
 
@@ -104,6 +108,27 @@ public enum Wrapper {
 
 	public DataSource around(DataSource pool) {
 		return this.wrap.apply(pool);
+	}
+
+	/** Passes on nothing but the requests for connections. */
+	static class Hiding extends AbstractDataSource {
+
+		private final DataSource target;
+
+		Hiding(DataSource target) {
+			this.target = target;
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			return this.target.getConnection();
+		}
+
+		@Override
+		public Connection getConnection(String username, String password) {
+			throw new UnsupportedOperationException();
+		}
+
 	}
 
 }

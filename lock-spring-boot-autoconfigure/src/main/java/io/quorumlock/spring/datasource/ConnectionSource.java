@@ -1,0 +1,344 @@
+package io.quorumlock.spring.datasource;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.support.JdbcUtils;
+
+/**
+ * Decides where the next connection for locks comes from. It borrows from the
+ * application's pool only as a last resort, and decides anew for each connection. The
+ * {@link Origin} of the {@code DataSource} selects one of three paths:
+ * <ul>
+ * <li>Without a pool, the {@code DataSource} simply opens a connection.
+ * <li>If the pool and all its wrappers are known, {@link #besideKnownPool} lets the
+ * pool's own code open a connection outside of the pool.
+ * <li>Otherwise, {@link #behindUnknownWrapper} does the same if it finds the pool, and if
+ * the wrapper makes no difference to the {@link Login}.
+ * </ul>
+ * <p>
+ * The threads that open the node's two connections may call this class at the same time.
+ * Each mutable field is therefore a value that is replaced as a whole.
+ */
+final class ConnectionSource {
+
+	/**
+	 * How many attempts may fail in a row before a connection is borrowed, if it is not
+	 * clear whether the failure will pass.
+	 */
+	private static final int PATIENT_ATTEMPTS = 3;
+
+	private static final String OUTSIDE = "a connection outside of the pool ";
+
+	private final DataSource dataSource;
+
+	private final Borrower borrower;
+
+	/** Opens connections outside of the pool that is behind an unknown wrapper. */
+	private final Borrower behindWrapper;
+
+	private final String prefix;
+
+	private final Duration timeout;
+
+	/** Whether the connections stay open for a long time. */
+	private final boolean areKept;
+
+	private final AtomicInteger failedAttempts = new AtomicInteger();
+
+	private volatile Source source;
+
+	/**
+	 * The login of the latest connection outside of the pool, whether or not it was used.
+	 */
+	private volatile @Nullable Login latest;
+
+	/** The login that has matched a connection from a known pool. */
+	private volatile @Nullable Login confirmed;
+
+	/** Whether a connection from a known pool has ever differed. */
+	private volatile boolean hasDiffered;
+
+	ConnectionSource(DataSource dataSource, Borrower borrower, String prefix, Duration timeout, boolean areKept) {
+		Origin origin = Origin.of(dataSource);
+		this.dataSource = dataSource;
+		this.borrower = borrower;
+		this.behindWrapper = new Borrower(() -> Origin.anyPoolBehind(dataSource).orElseThrow().opener().open());
+		this.prefix = prefix;
+		this.timeout = timeout;
+		this.areKept = areKept;
+		this.source = new Source(origin, origin.opener());
+	}
+
+	Opened open() throws SQLException {
+		Source current = currentSource();
+		return switch (current.origin.kind()) {
+			case UNPOOLED, SINGLE -> Opened.outside(current.opener.open());
+			case POOL -> besideKnownPool(current);
+			case UNKNOWN -> behindUnknownWrapper(current.origin);
+		};
+	}
+
+	/**
+	 * Returns the source for the current pool. An application may replace the pool behind
+	 * a wrapper to change its credentials.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	private Source currentSource() {
+		Origin origin = Origin.of(this.dataSource);
+		Source current = this.source;
+		if (origin.dataSource() != current.origin.dataSource()) {
+			current = new Source(origin, origin.opener());
+			this.source = current;
+		}
+		return current;
+	}
+
+	private Opened besideKnownPool(Source pool) throws SQLException {
+		Outside own;
+		try {
+			own = inspect(pool.opener.open());
+		}
+		catch (SQLException | RuntimeException ex) {
+			if (ex instanceof UnsupportedDatabaseException || ConnectFailure.of(ex) == ConnectFailure.UNREACHABLE
+					|| mayPass(ex)) {
+				throw ex;
+			}
+			return keep(borrowAfter(ex), reasonOf(pool.origin, ex));
+		}
+		String difference;
+		try {
+			difference = differenceFromKnownPool(own);
+		}
+		catch (SQLException | RuntimeException ex) {
+			JdbcUtils.closeConnection(own.connection);
+			throw ex;
+		}
+		if (difference == null) {
+			return Opened.outside(own.connection);
+		}
+		JdbcUtils.closeConnection(own.connection);
+		this.hasDiffered = true;
+		return keep(this.borrower.borrow(this.timeout), OUTSIDE + difference);
+	}
+
+	private Connection borrowAfter(Exception failure) throws SQLException {
+		if (!(failure instanceof SQLException refusal)) {
+			return this.borrower.borrow(this.timeout);
+		}
+		try {
+			return this.borrower.borrow(Borrower.BRIEFLY);
+		}
+		catch (SQLException ex) {
+			throw refusal;
+		}
+	}
+
+	/**
+	 * Returns why a connection cannot be used, or {@code null} if it can. The first login
+	 * is compared with a connection from the pool. Later logins are compared with the
+	 * confirmed login, so that an exhausted or closed pool does not delay them.
+	 */
+	private @Nullable String differenceFromKnownPool(Outside own) throws SQLException {
+		Login earlier = this.confirmed;
+		if (earlier != null && own.login.continues(earlier)) {
+			return null;
+		}
+		Dialect dialect = Dialect.of(own.connection);
+		boolean mayGoOn = earlier == null && !this.hasDiffered
+				&& new Instances(own.connection, dialect, this.prefix).hasTable("name");
+		Login pooled;
+		try (Connection borrowed = this.borrower.borrow(mayGoOn ? Borrower.BRIEFLY : this.timeout)) {
+			pooled = Login.of(borrowed);
+		}
+		catch (SQLTimeoutException | SQLTransientConnectionException ex) {
+			if (!mayGoOn) {
+				throw ex;
+			}
+			// Transactions that wait for a lock may have taken the whole pool. The
+			// comparison is left to the next connection.
+			return null;
+		}
+		if (!pooled.server().equals(own.login.server())) {
+			// The same code has opened both, so the pooled connection dates from before a
+			// failover. The new server is the one that every other instance will reach.
+			// The comparison is left to the next connection here too.
+			return null;
+		}
+		String difference = own.login.differenceFromPooled(pooled, dialect);
+		if (difference == null) {
+			this.confirmed = own.login;
+		}
+		return difference;
+	}
+
+	/**
+	 * An unknown wrapper may choose another server, user or role at any time. Each
+	 * connection is therefore compared with a borrowed connection, which wins if they
+	 * differ. Locks thus never go to a server to which the wrapper does not lead.
+	 */
+	private Opened behindUnknownWrapper(Origin wrapper) throws SQLException {
+		Connection borrowed = this.borrower.borrow(this.timeout);
+		// A connection that is returned after a few statements does not burden the pool
+		if (!this.areKept || Origin.anyPoolBehind(this.dataSource).isEmpty()) {
+			return keep(borrowed, wrapper.name() + " is not a known pool or wrapper");
+		}
+		Dialect dialect = Sql.closingOnFailure(borrowed, () -> beginSession(borrowed));
+		Login lent = null;
+		Outside own;
+		try {
+			lent = loginOf(borrowed);
+			// Leaves time to use the borrowed connection if the pool's server is silent
+			own = inspect(this.behindWrapper.borrow(this.timeout.dividedBy(2)));
+		}
+		catch (SQLException | RuntimeException ex) {
+			if (!leadsElsewhere(lent) && mayPass(ex)) {
+				JdbcUtils.closeConnection(borrowed);
+				throw ex;
+			}
+			return keep(borrowed, (lent != null) ? reasonOf(wrapper, ex) : "its login cannot be compared");
+		}
+		String difference = own.login.differenceFromWrapped(lent, dialect);
+		if (difference == null) {
+			return new Opened(own.connection, borrowed, "");
+		}
+		JdbcUtils.closeConnection(own.connection);
+		return keep(borrowed, OUTSIDE + difference);
+	}
+
+	/** Leaves the connection usable if its role may not ask how it is logged in. */
+	private static Login loginOf(Connection borrowed) throws SQLException {
+		try {
+			return Login.of(borrowed);
+		}
+		catch (SQLException ex) {
+			if (!borrowed.isClosed() && !borrowed.getAutoCommit()) {
+				borrowed.rollback();
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Returns whether a wrapper has a working connection to another server than the one
+	 * that the pool last reached. There is then no point in waiting for the pool's
+	 * server.
+	 */
+	private boolean leadsElsewhere(@Nullable Login lent) {
+		Login ofPool = this.latest;
+		return lent != null && ofPool != null && !lent.server().equals(ofPool.server());
+	}
+
+	/** Counts a failed attempt, and returns whether to try again instead of borrowing. */
+	private boolean mayPass(Exception failure) {
+		return switch (ConnectFailure.of(failure)) {
+			case RESTARTING -> true;
+			// A server is often full for a moment when all its clients reconnect
+			case FULL, UNREACHABLE -> this.latest != null && this.failedAttempts.incrementAndGet() <= PATIENT_ATTEMPTS;
+			case LASTING -> false;
+		};
+	}
+
+	private static String reasonOf(Origin origin, Exception failure) {
+		return (failure instanceof SQLException refusal && refusal.getSQLState() != null)
+				? OUTSIDE + "failed with SQL state " + refusal.getSQLState()
+				: origin.name() + " cannot open a connection outside of the pool in this configuration";
+	}
+
+	private Outside inspect(Connection own) throws SQLException {
+		Login login = Sql.closingOnFailure(own, () -> {
+			Dialect.of(own);
+			own.setNetworkTimeout(Runnable::run, (int) this.timeout.toMillis());
+			own.setAutoCommit(true);
+			return Login.of(own);
+		});
+		this.latest = login;
+		this.failedAttempts.set(0);
+		return new Outside(own, login);
+	}
+
+	/**
+	 * Uses a borrowed connection for locks. A known pool sets it aside as a {@link Loan}.
+	 * Any other pool gets it back with its {@link SessionSettings} restored.
+	 */
+	private Opened keep(Connection borrowed, String reason) throws SQLException {
+		return Sql.closingOnFailure(borrowed, () -> {
+			if (this.areKept) {
+				beginSession(borrowed);
+				Connection loan = Loan.keep(borrowed, this.borrower::prompt);
+				if (loan != null) {
+					return Opened.borrowed(loan, reason);
+				}
+			}
+			return Opened.borrowed(SessionSettings.restoredOnClose(borrowed, this.areKept),
+					reason + ". If it is a pool, allow two more connections, and no limit on how long one may be kept");
+		});
+	}
+
+	/** Runs a first statement, because some wrappers set up the session only then. */
+	private static Dialect beginSession(Connection borrowed) throws SQLException {
+		try {
+			Dialect dialect = Dialect.of(borrowed);
+			Sql.run(borrowed, "select 1");
+			if (!borrowed.getAutoCommit()) {
+				borrowed.commit();
+			}
+			return dialect;
+		}
+		catch (SQLException ex) {
+			if (ConnectFailure.of(ex) != ConnectFailure.LASTING) {
+				// A pool that tests nothing would offer this broken connection forever
+				Loan.discard(borrowed);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * A connection for locks.
+	 *
+	 * @param connection the connection
+	 * @param lent a connection from the {@code DataSource}, if its schema has to be
+	 * considered. It is either the connection for locks, or was borrowed for comparison
+	 * @param remark says for the log why the connection is borrowed, and is otherwise
+	 * empty
+	 */
+	record Opened(Connection connection, @Nullable Connection lent, String remark) {
+
+		static Opened outside(Connection connection) {
+			return new Opened(connection, null, "");
+		}
+
+		static Opened borrowed(Connection connection, String reason) {
+			return new Opened(connection, connection,
+					". Connections come from the DataSource itself, because " + reason);
+		}
+
+		/** Returns the connection that was borrowed for comparison to its pool. */
+		@SuppressWarnings("ReferenceEquality")
+		void endComparison() {
+			if (this.lent != this.connection) {
+				JdbcUtils.closeConnection(this.lent);
+			}
+		}
+
+	}
+
+	private record Outside(Connection connection, Login login) {
+	}
+
+	private record Source(Origin origin, Opener opener) {
+	}
+
+}
