@@ -1,7 +1,6 @@
 package io.quorumlock.spring.datasource;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -12,11 +11,11 @@ import java.util.Set;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the pool's own handle beneath the wrappers of a connection. It has to read their
@@ -59,15 +58,13 @@ final class Handles {
 			visit(Proxy.getInvocationHandler(object));
 		}
 		else {
-			ReflectionUtils.doWithFields(object.getClass(), (field) -> {
-				Object value = field.get(object);
+			for (Object value : ForeignField.referencesOf(object)) {
 				// The handler of a proxy may leave the work to a helper
 				if (value instanceof Connection || value instanceof InvocationHandler
 						|| object instanceof InvocationHandler) {
 					visit(value);
 				}
-			}, (field) -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()
-					&& field.getDeclaringClass().getClassLoader() != null && field.trySetAccessible());
+			}
 		}
 	}
 

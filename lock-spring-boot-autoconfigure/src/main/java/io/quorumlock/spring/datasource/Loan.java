@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,13 +145,13 @@ abstract class Loan {
 
 		Hikari(Reflected handle) {
 			super(handle);
-			this.entry = handle.field("poolEntry");
-			this.pool = this.entry.field("hikariPool");
+			this.entry = handle.field(ForeignField.HIKARI_ENTRY);
+			this.pool = this.entry.field(ForeignField.HIKARI_POOL);
 		}
 
 		@Override
 		Connection physical() {
-			return this.handle.field("delegate").as(Connection.class);
+			return this.handle.field(ForeignField.HIKARI_PHYSICAL).as(Connection.class);
 		}
 
 		@Override
@@ -170,12 +171,12 @@ abstract class Loan {
 
 		@Override
 		int size() throws SQLException {
-			return this.pool.field("config").get("getMaximumPoolSize").as(Integer.class);
+			return this.pool.field(ForeignField.HIKARI_CONFIG).get("getMaximumPoolSize").as(Integer.class);
 		}
 
 		@Override
 		void resize(int size) throws SQLException {
-			this.pool.field("config").call("setMaximumPoolSize", size);
+			this.pool.field(ForeignField.HIKARI_CONFIG).call("setMaximumPoolSize", size);
 		}
 
 	}
@@ -188,8 +189,8 @@ abstract class Loan {
 
 		Tomcat(Reflected handle) {
 			super(handle);
-			this.pool = handle.field("pool");
-			this.entry = handle.field("connection");
+			this.pool = handle.field(ForeignField.TOMCAT_POOL);
+			this.entry = handle.field(ForeignField.TOMCAT_ENTRY);
 		}
 
 		@Override
@@ -247,17 +248,17 @@ abstract class Loan {
 
 		@Override
 		int waiting() throws SQLException {
-			return this.handle.field("pool").get("getNumWaiters").as(Integer.class);
+			return this.handle.field(ForeignField.DBCP2_POOL).get("getNumWaiters").as(Integer.class);
 		}
 
 		@Override
 		int size() throws SQLException {
-			return this.handle.field("pool").get("getMaxTotal").as(Integer.class);
+			return this.handle.field(ForeignField.DBCP2_POOL).get("getMaxTotal").as(Integer.class);
 		}
 
 		@Override
 		void resize(int size) throws SQLException {
-			this.handle.field("pool").call("setMaxTotal", size);
+			this.handle.field(ForeignField.DBCP2_POOL).call("setMaxTotal", size);
 		}
 
 	}
@@ -274,20 +275,22 @@ abstract class Loan {
 
 		C3p0(Reflected handle) {
 			super(handle);
-			this.entry = handle.field("parentPooledConnection");
-			Collection<?> listeners = this.entry.field("ces").field("mlisteners").as(Collection.class);
+			this.entry = handle.field(ForeignField.C3P0_ENTRY);
+			Collection<?> listeners = this.entry.field(ForeignField.C3P0_EVENTS)
+				.field(ForeignField.C3P0_LISTENERS)
+				.as(Collection.class);
 			this.pool = listeners.stream()
 				.map(Reflected::new)
 				.filter((listener) -> listener.is(C3P0_LISTENER))
 				.findFirst()
 				.orElseThrow()
-				.field("this$0")
-				.field("rp");
+				.field(ForeignField.C3P0_POOL)
+				.field(ForeignField.C3P0_RESOURCES);
 		}
 
 		@Override
 		Connection physical() {
-			return this.handle.field("inner").as(Connection.class);
+			return this.handle.field(ForeignField.C3P0_PHYSICAL).as(Connection.class);
 		}
 
 		@Override
@@ -323,8 +326,8 @@ abstract class Loan {
 
 		Druid(Reflected handle) {
 			super(handle);
-			this.holder = handle.field("holder");
-			this.pool = this.holder.field("dataSource");
+			this.holder = handle.field(ForeignField.DRUID_ENTRY);
+			this.pool = this.holder.field(ForeignField.DRUID_POOL);
 		}
 
 		@Override
@@ -334,10 +337,10 @@ abstract class Loan {
 
 		@Override
 		void exempt() throws SQLException {
-			Lock lock = this.pool.field("activeConnectionLock").as(Lock.class);
+			Lock lock = this.pool.field(ForeignField.DRUID_ACTIVE_LOCK).as(Lock.class);
 			lock.lock();
 			try {
-				this.pool.field("activeConnections").as(Map.class).remove(this.handle.target());
+				this.pool.field(ForeignField.DRUID_ACTIVE).as(Map.class).remove(this.handle.target());
 				this.handle.call("setTraceEnable", false);
 			}
 			finally {

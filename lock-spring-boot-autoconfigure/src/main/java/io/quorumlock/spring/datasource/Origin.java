@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.transaction.WatchedDataSource;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -43,8 +44,9 @@ record Origin(DataSource dataSource, Kind kind) {
 	private static final Map<String, UnaryOperator<Reflected>> OBSERVERS = Map.of(DelegatingDataSource.class.getName(),
 			Origin::delegate, LazyConnectionDataSourceProxy.class.getName(), Origin::delegate,
 			TransactionAwareDataSourceProxy.class.getName(), Origin::delegate, DATASOURCE_PROXY,
-			(wrapper) -> wrapper.field("dataSource"), P6SPY, (wrapper) -> wrapper.field("realDataSource"),
-			OPEN_TELEMETRY, (wrapper) -> wrapper.field("delegate"));
+			(wrapper) -> wrapper.field(ForeignField.DATASOURCE_PROXY_TARGET), P6SPY,
+			(wrapper) -> wrapper.field(ForeignField.P6SPY_TARGET), OPEN_TELEMETRY,
+			(wrapper) -> wrapper.field(ForeignField.OPEN_TELEMETRY_TARGET));
 
 	static final Set<String> UNPOOLED = Set.of(AbstractDriverBasedDataSource.class.getName(),
 			"org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseFactory$EmbeddedDataSourceProxy",

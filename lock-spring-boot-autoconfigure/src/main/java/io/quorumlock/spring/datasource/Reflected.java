@@ -1,12 +1,12 @@
 package io.quorumlock.spring.datasource;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -83,12 +83,8 @@ final class Reflected {
 		return (String) call(getter);
 	}
 
-	Reflected field(String name) {
-		Field field = ReflectionUtils.findField(this.target.getClass(), name);
-		if (field != null) {
-			ReflectionUtils.makeAccessible(field);
-		}
-		return required((field != null) ? ReflectionUtils.getField(field, this.target) : null, name);
+	Reflected field(ForeignField field) {
+		return required(field.read(this.target), field.fieldName());
 	}
 
 	<T> T as(Class<T> type) {

@@ -2,6 +2,7 @@ package io.quorumlock.spring.listener;
 
 import java.util.function.Consumer;
 
+import io.quorumlock.spring.boot.ForeignField;
 import jakarta.jms.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,9 @@ public final class JmsListeners implements JmsListenerConfigurer {
 			}
 			int mode = polling.getSessionAcknowledgeMode();
 			if (!polling.isSessionTransacted()
-					&& (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE) && ListenerProxies
-						.read(AbstractPollingMessageListenerContainer.class, "transactionManager", polling) == null) {
+					&& (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE)
+					&& ListenerProxies.read(AbstractPollingMessageListenerContainer.class,
+							ForeignField.JMS_TRANSACTION_MANAGER, polling) == null) {
 				warnings.accept("can lose a message when the leader changes, because its session acknowledges each "
 						+ "message before the listener runs. Set spring.jms.listener.session.transacted=true, or call "
 						+ "setSessionTransacted(true) on its container factory");

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		@Override
 		public void prepareEndpoint(Object endpoint, LeaderListener listener, BooleanSupplier handsBack) {
 			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
-				.read(MethodKafkaListenerEndpoint.class, "errorHandler", endpoint);
+				.read(MethodKafkaListenerEndpoint.class, ForeignField.KAFKA_ERROR_HANDLER, endpoint);
 			if (own != null
 					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
 				((MethodKafkaListenerEndpoint<?, ?>) endpoint)
@@ -117,8 +118,8 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		private static boolean commitsAutomatically(AbstractMessageListenerContainer<?, ?> container) {
 			String key = ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG;
 			Object value = container.getContainerProperties().getKafkaConsumerProperties().get(key);
-			if (value == null && ListenerProxies.read(AbstractMessageListenerContainer.class, "consumerFactory",
-					container) instanceof ConsumerFactory<?, ?> consumers) {
+			if (value == null && ListenerProxies.read(AbstractMessageListenerContainer.class,
+					ForeignField.KAFKA_CONSUMER_FACTORY, container) instanceof ConsumerFactory<?, ?> consumers) {
 				value = consumers.getConfigurationProperties().get(key);
 			}
 			return Boolean.parseBoolean(Objects.toString(value).strip());

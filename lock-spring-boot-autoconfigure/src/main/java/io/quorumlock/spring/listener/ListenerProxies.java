@@ -1,15 +1,14 @@
 package io.quorumlock.spring.listener;
 
-import java.lang.reflect.Field;
 import java.util.Arrays;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.SingletonTargetSource;
-import org.springframework.util.ReflectionUtils;
 
 /** Wraps the objects of a messaging library, and reads the settings that it hides. */
 final class ListenerProxies {
@@ -56,14 +55,13 @@ final class ListenerProxies {
 	}
 
 	/** Reads a setting that has a public setter or constructor but no public getter. */
-	static @Nullable Object read(Class<?> type, String name, Object target) {
-		Field field = ReflectionUtils.findField(type, name);
-		if (field == null) {
-			throw new IllegalStateException("@LeaderOnly cannot control a listener with this version of "
-					+ type.getName() + ", which has no field '" + name + "'. Update lock-spring-boot-starter");
+	static @Nullable Object read(Class<?> type, ForeignField field, Object target) {
+		if (field.typeIn(type) == null) {
+			throw new IllegalStateException(
+					"@LeaderOnly cannot control a listener with this version of " + type.getName()
+							+ ", which has no field '" + field.fieldName() + "'. Update lock-spring-boot-starter");
 		}
-		ReflectionUtils.makeAccessible(field);
-		return ReflectionUtils.getField(field, target);
+		return field.readRequired(type, target);
 	}
 
 	/**

@@ -1,9 +1,8 @@
 package io.quorumlock.spring.listener;
 
-import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Map;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -11,7 +10,6 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Prepares what {@link ListenerProxies} needs in a native image, for those messaging
@@ -35,10 +33,9 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 			List.of(RABBIT + "RabbitListenerEndpointRegistry"), List.of(RABBIT + "RabbitListenerContainerFactory"),
 			List.of(JMS + "config.JmsListenerEndpointRegistry"), List.of(JMS + "config.JmsListenerContainerFactory"));
 
-	private static final Map<String, String> FIELDS = Map.of(KAFKA + "config.MethodKafkaListenerEndpoint",
-			"errorHandler", KAFKA + "listener.AbstractMessageListenerContainer", "consumerFactory",
-			RABBIT + "AbstractMessageListenerContainer", "adviceChain",
-			JMS + "listener.AbstractPollingMessageListenerContainer", "transactionManager");
+	private static final List<ForeignField> FIELDS = List.of(ForeignField.KAFKA_ERROR_HANDLER,
+			ForeignField.KAFKA_CONSUMER_FACTORY, ForeignField.RABBIT_ADVICE_CHAIN,
+			ForeignField.JMS_TRANSACTION_MANAGER);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -50,13 +47,7 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 							.toArray(Class<?>[]::new));
 			}
 		}
-		FIELDS.forEach((type, name) -> {
-			Field field = ClassUtils.isPresent(type, classLoader)
-					? ReflectionUtils.findField(ClassUtils.resolveClassName(type, classLoader), name) : null;
-			if (field != null) {
-				hints.reflection().registerField(field);
-			}
-		});
+		FIELDS.forEach((field) -> field.registerHint(hints, classLoader));
 	}
 
 	private static void registerProxy(RuntimeHints hints, Class<?>[] types) {

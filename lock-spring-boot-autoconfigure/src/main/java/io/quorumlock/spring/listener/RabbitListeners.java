@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
+import io.quorumlock.spring.boot.ForeignField;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -58,7 +59,7 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 			if (container instanceof AbstractMessageListenerContainer rabbit) {
 				List<Advice> chain = new ArrayList<>();
 				chain.add(new Requeue(control));
-				if (ListenerProxies.read(AbstractMessageListenerContainer.class, "adviceChain",
+				if (ListenerProxies.read(AbstractMessageListenerContainer.class, ForeignField.RABBIT_ADVICE_CHAIN,
 						rabbit) instanceof Advice[] own) {
 					chain.addAll(List.of(own));
 				}

@@ -76,7 +76,11 @@ public final class LazyConnections {
 		return POSTPONED.get().stream().filter((each) -> each.connection == connection).findFirst().orElse(null);
 	}
 
-	private static boolean lacksTarget(Connection connection) {
+	/**
+	 * Reads the description of the connection, because asking for its target would fetch
+	 * one.
+	 */
+	static boolean lacksTarget(Connection connection) {
 		return String.valueOf(connection).contains(WITHOUT_TARGET);
 	}
 

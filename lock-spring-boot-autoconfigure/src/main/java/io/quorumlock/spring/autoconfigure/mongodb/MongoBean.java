@@ -1,11 +1,11 @@
 package io.quorumlock.spring.autoconfigure.mongodb;
 
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.BeanNames;
+import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +37,6 @@ enum MongoBean {
 
 	REACTIVE_TEMPLATE("org.springframework.data.mongodb.core.ReactiveMongoOperations");
 
-	/** The fields for the client, in the synchronous and in the reactive factory. */
-	private static final List<String> CLIENT_FIELDS = List.of("mongoClient", "mongo");
-
-	private static final String DATABASE_FIELD = "databaseName";
-
 	private final String type;
 
 	MongoBean(String type) {
@@ -72,8 +67,8 @@ enum MongoBean {
 			return target(bean);
 		}
 		Object factory = factory(bean);
-		return CLIENT_FIELDS.stream()
-			.map((name) -> field(factory, name))
+		return Stream.of(ForeignField.MONGO_CLIENT, ForeignField.MONGO_REACTIVE_CLIENT)
+			.map((field) -> field.read(factory))
 			.filter(Objects::nonNull)
 			.map(MongoBean::target)
 			.findFirst()
@@ -85,7 +80,7 @@ enum MongoBean {
 	 * its current database, which may depend on the tenant of the calling thread.
 	 */
 	@Nullable String database(Object bean) {
-		return (field(factory(bean), DATABASE_FIELD) instanceof String name) ? name : null;
+		return (ForeignField.MONGO_DATABASE.read(factory(bean)) instanceof String name) ? name : null;
 	}
 
 	private Object factory(Object bean) {
@@ -97,15 +92,6 @@ enum MongoBean {
 	private static Object target(Object bean) {
 		Object target = AopProxyUtils.getSingletonTarget(bean);
 		return (target != null) ? target(target) : bean;
-	}
-
-	private static @Nullable Object field(Object target, String name) {
-		Field field = ReflectionUtils.findField(target.getClass(), name);
-		if (field == null) {
-			return null;
-		}
-		ReflectionUtils.makeAccessible(field);
-		return ReflectionUtils.getField(field, target);
 	}
 
 	/** Registers what is found by name, for a native image. */

@@ -1,10 +1,9 @@
 package io.quorumlock.spring.schedule.tap;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.util.Objects;
-import java.util.stream.Stream;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -13,14 +12,10 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.concurrent.ConcurrentTaskExecutor;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Builds the decorator for work that runs outside a scheduler, such as the items of a
@@ -29,15 +24,6 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class SchedulerDecorator {
 
-	/**
-	 * The field that holds the decorator. Spring's schedulers have a setter for it, but
-	 * no getter.
-	 */
-	private static final String DECORATOR = "taskDecorator";
-
-	/** The field in which a wrapper, such as Spring Security's, keeps the scheduler. */
-	private static final String DELEGATE = "delegate";
-
 	private static final String SECURITY = "org.springframework.security.concurrent.DelegatingSecurityContextRunnable";
 
 	private SchedulerDecorator() {
@@ -45,9 +31,7 @@ public final class SchedulerDecorator {
 
 	/** Registers the reflection that this class needs in a native image. */
 	public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-		Stream.of(ThreadPoolTaskScheduler.class, SimpleAsyncTaskExecutor.class, ConcurrentTaskExecutor.class)
-			.flatMap((type) -> Stream.ofNullable(ReflectionUtils.findField(type, DECORATOR)))
-			.forEach(hints.reflection()::registerField);
+		ForeignField.SCHEDULER_DECORATOR.registerHint(hints, loader);
 		hints.reflection().registerTypeIfPresent(loader, SECURITY, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 	}
 
@@ -64,21 +48,16 @@ public final class SchedulerDecorator {
 
 	private static TaskDecorator decoratorOf(Object scheduler, ConfigurableListableBeanFactory beans) {
 		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(scheduler), scheduler);
-		Field own = ReflectionUtils.findField(target.getClass(), DECORATOR, TaskDecorator.class);
-		if (own != null) {
-			return (read(own, target) instanceof TaskDecorator decorator) ? decorator : (work) -> work;
+		if (ForeignField.SCHEDULER_DECORATOR.typeIn(target.getClass()) == TaskDecorator.class) {
+			return (ForeignField.SCHEDULER_DECORATOR.read(target) instanceof TaskDecorator decorator) ? decorator
+					: (work) -> work;
 		}
-		Field delegate = ReflectionUtils.findField(target.getClass(), DELEGATE);
-		if (delegate != null && read(delegate, target) instanceof TaskScheduler inner && inner != target) {
+		if (ForeignField.SCHEDULER_DELEGATE.read(target) instanceof TaskScheduler inner && inner != target) {
 			return decoratorOf(inner, beans);
 		}
 		// The scheduler's type is unknown. Use the bean that Spring Boot would give to
 		// its own scheduler
 		return beans.getBeanProvider(TaskDecorator.class).getIfUnique(() -> (work) -> work);
-	}
-
-	private static @Nullable Object read(Field field, Object target) {
-		return field.trySetAccessible() ? ReflectionUtils.getField(field, target) : null;
 	}
 
 	/** Chooses the scheduler of a task exactly as Spring does. */
