@@ -78,7 +78,7 @@ public record Member(String namespace, String id, Duration lifetime) {
 	 * It is not for lock managers that code has created, nor for members in the same
 	 * process, because tests run several applications in one process.
 	 */
-	public boolean mustShareStoreWith(String other) {
+	boolean mustShareStoreWith(String other) {
 		return !this.id.contains(BY_HAND) && !other.contains(BY_HAND) && !other.contains(THIS_PROCESS);
 	}
 

@@ -1,13 +1,14 @@
 package io.quorumlock.records;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryRules;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
@@ -50,11 +51,10 @@ public final class RecordInstances {
 		if (identity == null) {
 			return new RegisteredPeers(NO_IDENTITY, List.of());
 		}
-		if (own != null && !own.nodes().isEmpty() && !own.nodes().containsKey(identity)) {
+		if (own != null && RegistryRules.registersAsVisitor(own, identity)) {
 			register(self, own, true, reading);
 		}
-		return new RegisteredPeers(identity,
-				others(self, reading, (id, entry) -> !entry.isElsewhere() && self.mustShareStoreWith(id)));
+		return new RegisteredPeers(identity, RegistryRules.VISITOR.peers(self, registered(self, reading)));
 	}
 
 	/** Removes the entry of an instance, if it has one. */
@@ -81,8 +81,7 @@ public final class RecordInstances {
 			}
 			else if (own == null || (isInAHurry && hasRecentEntry(self, own, reading))
 					|| register(self, own, false, reading)) {
-				return new RegisteredPeers(identity,
-						others(self, reading, (id, entry) -> !entry.isElsewhere() || self.mustShareStoreWith(id)));
+				return new RegisteredPeers(identity, RegistryRules.RESIDENT.peers(self, registered(self, reading)));
 			}
 		}
 		throw new RecordStoreException(NodeProblem.Kind.OTHER,
@@ -130,19 +129,19 @@ public final class RecordInstances {
 		return write(new Write(key(self), (former != null) ? former.version() : null, entry.text()));
 	}
 
-	private List<PeerNodeSet> others(Member self, Reading reading, BiPredicate<String, Entry> counts) {
+	private Map<String, PeerNodeSet> registered(Member self, Reading reading) {
 		String prefix = prefix(self);
 		long now = nowMillis(reading);
-		List<PeerNodeSet> others = new ArrayList<>();
+		Map<String, PeerNodeSet> registered = new LinkedHashMap<>();
 		Records.forEach(this.store, prefix, (key, stored) -> {
 			String id = key.substring(prefix.length());
 			Entry entry = Entry.of(stored);
-			if (entry != null && entry.expiresAt() > now && !id.equals(self.id()) && counts.test(id, entry)) {
-				PeerNodeSet other = PeerNodeSet.read(id, entry.nodes());
-				others.add(entry.isElsewhere() ? other.foundElsewhere() : other);
+			if (entry != null && entry.expiresAt() > now) {
+				PeerNodeSet nodes = PeerNodeSet.read(id, entry.nodes());
+				registered.put(id, entry.isElsewhere() ? nodes.foundElsewhere() : nodes);
 			}
 		});
-		return others;
+		return registered;
 	}
 
 	/** An entry lasts for minutes, so any clock of the store is exact enough. */

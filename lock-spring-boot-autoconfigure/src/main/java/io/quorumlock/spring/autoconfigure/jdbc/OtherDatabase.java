@@ -3,10 +3,8 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -17,6 +15,7 @@ import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryRules;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.spring.datasource.LockConnections;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +65,7 @@ final class OtherDatabase implements OtherStore {
 			}
 			String identity = hasRegistry ? instances.storedIdentity() : Instances.NO_IDENTITY;
 			return new RegisteredPeers(identity,
-					peers(self, instances, hasRegistry ? instances.others(self, identity) : Map.of()));
+					peers(self, instances, hasRegistry ? instances.registered(self, identity) : Map.of()));
 		}
 		catch (UnsupportedDatabaseException ex) {
 			this.isSupported = false;
@@ -76,17 +75,14 @@ final class OtherDatabase implements OtherStore {
 
 	private List<PeerNodeSet> peers(Member self, Instances instances, Map<String, PeerNodeSet> registered)
 			throws SQLException {
-		List<PeerNodeSet> peers = new ArrayList<>();
-		Set<String> known = new HashSet<>();
-		registered.forEach((id, peer) -> {
-			known.add(peer.instance());
-			if (self.mustShareStoreWith(id)) {
-				peers.add(peer);
-			}
-		});
+		List<PeerNodeSet> peers = new ArrayList<>(RegistryRules.VISITOR_AMONG_VISITORS.peers(self, registered));
 		// The tables of version 0.2 have no identity. If another database votes, they
 		// might be the very tables of that database
 		if (!this.anotherVotes && instances.hasTable("session")) {
+			List<String> known = RegistryRules.RESIDENT.peers(self, registered)
+				.stream()
+				.map(PeerNodeSet::instance)
+				.toList();
 			instances.holders(self.namespace())
 				.stream()
 				.filter((each) -> !known.contains(each.instance()))

@@ -1,6 +1,6 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryRules;
 import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +38,14 @@ record OtherRedis(String name, RedisConnectionFactory factory) implements OtherS
 			return new RegisteredPeers(identity, List.of());
 		}
 		long now = Objects.requireNonNull(redis.execute((RedisConnection server) -> server.serverCommands().time()));
-		List<PeerNodeSet> peers = new ArrayList<>();
+		Map<String, PeerNodeSet> registered = new LinkedHashMap<>();
 		entries.forEach((id, text) -> {
 			Matcher entry = ENTRY.matcher(text);
-			if (entry.matches() && Long.parseLong(entry.group(1)) > now && self.mustShareStoreWith(id)) {
-				peers.add(PeerNodeSet.read(id, entry.group(2)));
+			if (entry.matches() && Long.parseLong(entry.group(1)) > now) {
+				registered.put(id, PeerNodeSet.read(id, entry.group(2)));
 			}
 		});
-		return new RegisteredPeers(identity, peers);
+		return new RegisteredPeers(identity, RegistryRules.VISITOR.peers(self, registered));
 	}
 
 }

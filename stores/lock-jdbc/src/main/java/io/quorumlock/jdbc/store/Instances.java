@@ -13,6 +13,7 @@ import java.util.TreeMap;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegistryRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +111,7 @@ public final class Instances {
 	 * that an instance that knows only this database notices the conflict.
 	 */
 	public void registerElsewhere(Member self, PeerNodeSet nodes) throws SQLException {
-		if (!nodes.nodes().isEmpty() && !nodes.nodes().containsKey(storedIdentity())) {
+		if (RegistryRules.registersAsVisitor(nodes, storedIdentity())) {
 			write(self, ELSEWHERE + votes(nodes));
 		}
 	}
@@ -159,10 +160,16 @@ public final class Instances {
 	}
 
 	/**
-	 * The node sets of the other instances of a namespace, by the ids of their entries.
+	 * Returns the node sets that are registered in a namespace, by the ids of their
+	 * entries.
 	 */
-	public Map<String, PeerNodeSet> others(Member self, String identity) throws SQLException {
+	public Map<String, PeerNodeSet> registered(Member self, String identity) throws SQLException {
 		return nodeSets(self, identity, entries(self.namespace()));
+	}
+
+	/** Returns the node sets that count for an instance that keeps its locks here. */
+	public List<PeerNodeSet> others(Member self, String identity) throws SQLException {
+		return RegistryRules.RESIDENT.peers(self, registered(self, identity));
 	}
 
 	/**
@@ -176,21 +183,22 @@ public final class Instances {
 						+ "and instance <> ? and expires_at > " + this.now + " group by format",
 				self.namespace(), key(self));
 		boolean needsAll = entries.values().stream().anyMatch((text) -> text.startsWith(ELSEWHERE));
-		return List.copyOf((needsAll ? others(self, identity) : nodeSets(self, identity, entries)).values());
+		return RegistryRules.RESIDENT.peers(self,
+				needsAll ? registered(self, identity) : nodeSets(self, identity, entries));
 	}
 
 	private static Map<String, PeerNodeSet> nodeSets(Member self, String identity, Map<String, String> entries) {
-		Map<String, PeerNodeSet> others = new TreeMap<>();
-		entries.forEach((id, text) -> {
-			if (!text.startsWith(ELSEWHERE)) {
-				others.put(id, text.equals(FORMAT) ? alone(id, identity) : PeerNodeSet.read(id, text));
-			}
-			else if (self.mustShareStoreWith(id)) {
-				others.put(id, PeerNodeSet.read(id, FORMAT + text.substring(ELSEWHERE.length())).foundElsewhere());
-			}
-		});
-		others.remove(key(self));
-		return others;
+		Map<String, PeerNodeSet> nodeSets = new TreeMap<>();
+		// The reader must recognize its own entry even if the column has shortened its id
+		entries.forEach((id, text) -> nodeSets.put(id.equals(key(self)) ? self.id() : id, nodeSet(id, text, identity)));
+		return nodeSets;
+	}
+
+	private static PeerNodeSet nodeSet(String id, String text, String identity) {
+		if (text.startsWith(ELSEWHERE)) {
+			return PeerNodeSet.read(id, FORMAT + text.substring(ELSEWHERE.length())).foundElsewhere();
+		}
+		return text.equals(FORMAT) ? alone(id, identity) : PeerNodeSet.read(id, text);
 	}
 
 	private static PeerNodeSet alone(String id, String identity) {
