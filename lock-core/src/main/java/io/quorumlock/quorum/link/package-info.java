@@ -10,6 +10,8 @@
  * <ul>
  * <li>{@code LatencyEstimate} computes the node timeout from the observed latency.
  * <li>{@code Deadlines} notices exchanges that are overdue, lost or expired.
+ * <li>{@code NodeCondition} judges the node with the next two parts, and keeps
+ * statistics.
  * <li>{@code Breaker} stops requests to a node whose vote other nodes can replace.
  * <li>{@code Silence} probes a silent node, and decides when it counts as down.
  * <li>{@code Backlog} holds the operations for which the node has no room.

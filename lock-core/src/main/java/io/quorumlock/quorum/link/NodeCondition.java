@@ -1,0 +1,201 @@
+package io.quorumlock.quorum.link;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+
+import io.quorumlock.NodeStatistics;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.Operation;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges whether a node is prompt, slow or down, and keeps its statistics. The
+ * {@link NodeLink} reports the outcome of each exchange here, and asks before it sends.
+ * The package documentation describes the states.
+ */
+final class NodeCondition {
+
+	private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private final LeaseNode node;
+
+	private final LinkSettings settings;
+
+	private final Ticker ticker;
+
+	private final Breaker breaker;
+
+	private final Silence silence;
+
+	private final LongAdder answered = new LongAdder();
+
+	private final LongAdder answerNanos = new LongAdder();
+
+	private final LongAdder failed = new LongAdder();
+
+	private final LongAdder skipped = new LongAdder();
+
+	/** Whether the node failed the latest status query or opening of a session. */
+	private volatile boolean unable;
+
+	/** The latency of the last answer, or -1 before the first answer. */
+	private volatile long latencyNanos = -1;
+
+	/** When the last answer came, on the monotonic clock. */
+	private long answeredAt;
+
+	NodeCondition(LeaseNode node, LinkSettings settings, Ticker ticker, Silence silence) {
+		this.node = node;
+		this.settings = settings;
+		this.ticker = ticker;
+		this.silence = silence;
+		this.breaker = new Breaker(node.name(), settings, ticker);
+	}
+
+	/** Forgets past failures when the node has a new connection. */
+	void connected() {
+		this.breaker.reset();
+		this.silence.ended();
+	}
+
+	String breakerState() {
+		return this.breaker.state();
+	}
+
+	/** Returns how long the last answer took, or {@code null} before the first answer. */
+	@Nullable Duration latency() {
+		long nanos = this.latencyNanos;
+		return (nanos >= 0) ? Duration.ofNanos(nanos) : null;
+	}
+
+	/** Returns whether the connection was idle so long that it may have been dropped. */
+	boolean mayBeStale() {
+		return this.latencyNanos >= 0 && this.ticker.nanos() - this.answeredAt > STALE_NANOS;
+	}
+
+	/** Returns whether the node can be expected to vote within the node timeout. */
+	boolean isPrompt() {
+		return this.node.connected() && !this.unable && !this.silence.lasts() && this.breaker.isClosed()
+				&& this.latencyNanos <= this.settings.timeout().toNanos();
+	}
+
+	/** Returns whether the node has been silent for the store timeout. */
+	boolean isDown() {
+		return this.silence.meansDown() && this.node.connected();
+	}
+
+	/** Returns the statistics of the calls so far. Any thread may call this method. */
+	NodeStatistics statistics(boolean quarantined) {
+		return new NodeStatistics(this.node.name(), this.answered.sum(), Duration.ofNanos(this.answerNanos.sum()),
+				this.failed.sum(), this.skipped.sum(), latency(), this.node.connected() && !this.unable, breakerState(),
+				quarantined);
+	}
+
+	boolean isBreakerClosed() {
+		return this.breaker.isClosed();
+	}
+
+	/** Asks the circuit breaker for permission to send one batch. */
+	boolean breakerPermits() {
+		return this.breaker.permits();
+	}
+
+	/**
+	 * Explains a late answer. If the previous answer also exceeded the longest timeout,
+	 * the explanation says that the timeout may be too short for this node.
+	 */
+	String lateness(boolean needed) {
+		if (isDown()) {
+			return whyDown();
+		}
+		boolean usuallyInTime = this.latencyNanos <= this.settings.timeout().toNanos();
+		return (usuallyInTime || needed) ? Reasons.LATE : Reasons.distant(this.settings, this.latencyNanos);
+	}
+
+	String whyDown() {
+		return Objects.requireNonNullElseGet(this.silence.error(), () -> Reasons.silent(this.settings));
+	}
+
+	String whySpared() {
+		return this.breaker.refusal();
+	}
+
+	/** Records any answer of the node, which ends its silence. */
+	void heard(long latencyNanos, long now) {
+		this.latencyNanos = latencyNanos;
+		this.answeredAt = now;
+		this.silence.ended();
+	}
+
+	/** Records that the node has not answered anything for the given time. */
+	void silentFor(long nanos) {
+		this.silence.began(nanos);
+	}
+
+	/** Counts an exchange as a success, unless it was already counted. */
+	void answered(Exchange exchange, BatchResult.Answered answers, long nanos) {
+		if (exchange.judge()) {
+			this.answered.increment();
+			this.answerNanos.add(nanos);
+			this.breaker.succeeded(nanos);
+		}
+		else {
+			this.breaker.answeredLate();
+		}
+		noteAbility(exchange.operations(), answers);
+	}
+
+	/** Notes whether the node could report its status or open a session. */
+	void noteAbility(List<Operation> asked, BatchResult.Answered batch) {
+		for (int i = 0; i < asked.size(); i++) {
+			Operation operation = asked.get(i);
+			if (operation instanceof Operation.Open || OverloadRules.asksForStatus(operation)) {
+				this.unable = batch.answers().get(i) instanceof Answer.Failed;
+			}
+		}
+	}
+
+	/** Counts an exchange that the store has reported as failed. */
+	void unanswered(Exchange exchange, String reason) {
+		this.silence.failed(reason);
+		blame(exchange, reason);
+	}
+
+	/** Counts a batch that was not sent. It costs nothing, so the breaker ignores it. */
+	void notSent(Exchange exchange) {
+		excuse(exchange, this.skipped);
+	}
+
+	/** Counts an exchange that has no answer, although a later exchange has one. */
+	void lost(Exchange exchange) {
+		excuse(exchange, this.failed);
+	}
+
+	/** Counts a batch of which the link has refused some or all operations. */
+	void refused() {
+		this.skipped.increment();
+	}
+
+	/** Counts an exchange as a failure of the node, unless it was already counted. */
+	void blame(Exchange exchange, String reason) {
+		if (exchange.judge()) {
+			this.failed.increment();
+			this.breaker.failed(Math.max(0, this.ticker.nanos() - exchange.sentAt()), reason);
+		}
+	}
+
+	/** Counts an exchange in the statistics, but not in the circuit breaker. */
+	private void excuse(Exchange exchange, LongAdder counter) {
+		if (exchange.judge()) {
+			counter.increment();
+			this.breaker.ignore();
+		}
+	}
+
+}
