@@ -20,10 +20,10 @@ class H2LeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (limited) {
-			this.usualWaitMillis = setLockTimeout(this.connection, LockedRows.WAIT_MILLIS);
+			this.usualWaitMillis = setLockTimeout(this.runner.connection, LockedRows.WAIT_MILLIS);
 		}
 		else if (this.usualWaitMillis >= 0) {
-			setLockTimeout(this.connection, this.usualWaitMillis);
+			setLockTimeout(this.runner.connection, this.usualWaitMillis);
 		}
 	}
 
@@ -45,8 +45,8 @@ class H2LeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public boolean hasOutlivedInstances() throws SQLException {
-		try (ResultSet row = prepare(
-				"select count(*) from lock_instance, lock_name where namespace <> '' and name = ''")
+		try (ResultSet row = this.runner
+			.prepare("select count(*) from lock_instance, lock_name where namespace <> '' and name = ''")
 			.executeQuery()) {
 			return row.next() && row.getInt(1) == 1;
 		}

@@ -18,28 +18,28 @@ final class H2NameBatches extends NameBatches {
 
 	private final String read;
 
-	H2NameBatches(SqlLeaseTables tables, Statements sql) {
-		super(tables, sql);
+	H2NameBatches(SqlRunner runner, Statements sql) {
+		super(runner, sql);
 		this.read = sql.readAll("unnest(cast(? as varchar array)) with ordinality q(name, place)");
 	}
 
 	@Override
 	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
-		return this.tables.prepare(this.read, names.toArray(String[]::new), session);
+		return this.runner.prepare(this.read, names.toArray(String[]::new), session);
 	}
 
 	@Override
 	void add(List<String> names) throws SQLException {
 		for (String name : names) {
-			this.tables.prepare(this.sql.addName, name).addBatch();
+			this.runner.prepare(this.sql.addName, name).addBatch();
 		}
 		try {
-			this.tables.prepare(this.sql.addName).executeBatch();
+			this.runner.prepare(this.sql.addName).executeBatch();
 		}
 		catch (BatchUpdateException ex) {
 			// H2 carries on after a row that another instance has just added
 			for (SQLException each = ex; each != null; each = each.getNextException()) {
-				if (!String.valueOf(each.getSQLState()).startsWith(SqlLeaseTables.CONSTRAINT)) {
+				if (!String.valueOf(each.getSQLState()).startsWith(SqlRunner.CONSTRAINT)) {
 					throw each;
 				}
 			}
@@ -48,12 +48,12 @@ final class H2NameBatches extends NameBatches {
 
 	@Override
 	void probeInserts(List<String> names) throws SQLException {
-		int former = H2LeaseTables.setLockTimeout(this.tables.connection, 1);
+		int former = H2LeaseTables.setLockTimeout(this.runner.connection, 1);
 		try {
 			add(names);
 		}
 		finally {
-			H2LeaseTables.setLockTimeout(this.tables.connection, former);
+			H2LeaseTables.setLockTimeout(this.runner.connection, former);
 		}
 	}
 
@@ -67,10 +67,10 @@ final class H2NameBatches extends NameBatches {
 		List<NameChange> stored = new ArrayList<>();
 		for (Map.Entry<String, List<NameChange>> each : byStatement.entrySet()) {
 			for (NameChange change : each.getValue()) {
-				List<@Nullable Object> values = this.tables.values(change, change.needsAsker() ? asker : null);
-				this.tables.prepare(each.getKey(), values.toArray()).addBatch();
+				List<@Nullable Object> values = values(change, change.needsAsker() ? asker : null);
+				this.runner.prepare(each.getKey(), values.toArray()).addBatch();
 			}
-			int[] counts = this.tables.prepare(each.getKey()).executeBatch();
+			int[] counts = this.runner.prepare(each.getKey()).executeBatch();
 			for (int i = 0; i < counts.length; i++) {
 				if (counts[i] > 0) {
 					stored.add(each.getValue().get(i));

@@ -156,7 +156,7 @@ public final class LockedRows {
 		Operation operation = request.operation();
 		String name = operation.name();
 		boolean onlyReads = operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText;
-		return (name != null && request.isOpen() && !onlyReads) ? this.tables.column(name) : null;
+		return (name != null && request.isOpen() && !onlyReads) ? this.tables.runner.column(name) : null;
 	}
 
 	/** Returns those of the names for which a statement would have to wait now. */

@@ -34,7 +34,7 @@ final class MergedRows {
 
 	private final List<Operation> requests;
 
-	MergedRows(List<Operation> requests, SqlLeaseTables tables) throws SQLException {
+	MergedRows(List<Operation> requests, SqlRunner runner) throws SQLException {
 		this.requests = requests;
 		this.session = Objects.requireNonNull(requests.get(0).session()).reveal();
 		this.names = new String[requests.size()];
@@ -42,7 +42,7 @@ final class MergedRows {
 		this.tokens = new long[requests.size()];
 		this.highestTokens = new long[requests.size()];
 		for (int i = 0; i < requests.size(); i++) {
-			this.names[i] = tables.column(Objects.requireNonNull(requests.get(i).name()));
+			this.names[i] = runner.column(Objects.requireNonNull(requests.get(i).name()));
 			if (requests.get(i) instanceof Operation.Acquire acquire) {
 				this.leases[i] = acquire.lease();
 				this.tokens[i] = (acquire.token() > 0) ? acquire.token() : -1;

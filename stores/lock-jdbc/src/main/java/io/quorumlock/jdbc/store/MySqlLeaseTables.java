@@ -97,7 +97,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		this.prefix = prefix;
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
-		this.named = new NamedStatements(this, dialect == Dialect.MARIADB);
+		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);
 		this.cachesCreateTime = dialect == Dialect.MYSQL;
 		this.started = dialect.startedSecond();
 		this.identity = dialect.process() + " as process, " + dialect.place() + " as place";
@@ -112,7 +112,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
-		MergedRows rows = new MergedRows(requests, this);
+		MergedRows rows = new MergedRows(requests, this.runner);
 		List<Object> values = new ArrayList<>();
 		for (int i = 0; i < requests.size(); i++) {
 			Collections.addAll(values, i, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
@@ -141,19 +141,20 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	private PreparedStatement prepareFor(int size, String statement, Object[] values) throws SQLException {
-		return (size <= MAX_KEPT) ? prepare(statement, values) : prepareOnce(statement, values);
+		return (size <= MAX_KEPT) ? this.runner.prepare(statement, values) : this.runner.prepareOnce(statement, values);
 	}
 
 	@Override
 	void mark(Incarnation incarnation, long place) throws SQLException {
 		super.mark(incarnation, place);
-		prepare("update lock_name set lease = " + this.started + ", token = " + DURABLE + " where name = ''")
+		this.runner
+			.prepare("update lock_name set lease = " + this.started + ", token = " + DURABLE + " where name = ''")
 			.executeUpdate();
 	}
 
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
+		try (Statement statement = this.runner.connection.createStatement()) {
 			statement.execute("set innodb_lock_wait_timeout = " + (limited ? LockedRows.WAIT_SECONDS : "default"));
 		}
 	}
@@ -163,12 +164,13 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		super.join(again);
 		if (this.cachesCreateTime) {
 			// MySQL would cache the creation time for a day, and so hide a restored table
-			prepare("set session information_schema_stats_expiry = 0").execute();
+			this.runner.prepare("set session information_schema_stats_expiry = 0").execute();
 		}
 		// Wait out the second of the server's start: another restart within it would go
 		// unnoticed
-		prepare("select sleep(1 - microsecond(now(6)) / 1000000) from dual where not " + DURABLE + " and "
-				+ this.started + " = unix_timestamp()")
+		this.runner
+			.prepare("select sleep(1 - microsecond(now(6)) / 1000000) from dual where not " + DURABLE + " and "
+					+ this.started + " = unix_timestamp()")
 			.execute();
 		noticeOtherServer();
 	}
@@ -188,20 +190,23 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		}
 		if (hasMoved || (wasRestarted && !marked.isDurable())) {
 			// The next operation finds that the server is another one
-			prepare("update lock_node set server = '' where exists (select 1 from lock_name m, lock_session g where "
-					+ "m.name = '' and m.lease = ? and g.id = '' and g.connection_number = ?)", marked.startedAt(),
-					marked.place())
+			this.runner.prepare(
+					"update lock_node set server = '' where exists (select 1 from lock_name m, lock_session g where "
+							+ "m.name = '' and m.lease = ? and g.id = '' and g.connection_number = ?)",
+					marked.startedAt(), marked.place())
 				.executeUpdate();
 		}
-		prepare("update lock_name set lease = ?, token = ? where name = '' and lease = ?", marked.presentStart(),
-				marked.isDurable(), marked.startedAt())
+		this.runner
+			.prepare("update lock_name set lease = ?, token = ? where name = '' and lease = ?", marked.presentStart(),
+					marked.isDurable(), marked.startedAt())
 			.executeUpdate();
 	}
 
 	private @Nullable MarkedServer readMarkedServer() throws SQLException {
-		try (ResultSet row = prepare("select m.lease, m.token, g.connection_number, " + this.started + " as started, "
-				+ DURABLE + " as durable, " + this.identity + " from lock_name m, lock_session g "
-				+ "where m.name = '' and g.id = ''")
+		try (ResultSet row = this.runner
+			.prepare("select m.lease, m.token, g.connection_number, " + this.started + " as started, " + DURABLE
+					+ " as durable, " + this.identity + " from lock_name m, lock_session g "
+					+ "where m.name = '' and g.id = ''")
 			.executeQuery()) {
 			return row.next() ? new MarkedServer(row.getLong("lease"), row.getLong("connection_number"),
 					row.getBoolean("token") && row.getBoolean("durable"), row.getLong("started"),
@@ -246,7 +251,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 */
 	private boolean isTrueOrRefused(String condition) throws SQLException {
 		try {
-			return isTrue(condition + ServerIdentity.ON_THE_PRIMARY);
+			return this.runner.isTrue(condition + ServerIdentity.ON_THE_PRIMARY);
 		}
 		catch (SQLException ex) {
 			if (ServerIdentity.isRefusal(ex)) {

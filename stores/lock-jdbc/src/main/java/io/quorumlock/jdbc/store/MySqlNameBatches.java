@@ -24,8 +24,8 @@ final class MySqlNameBatches extends NameBatches {
 
 	private final Dialect dialect;
 
-	MySqlNameBatches(SqlLeaseTables tables, Statements sql, Dialect dialect) {
-		super(tables, sql);
+	MySqlNameBatches(SqlRunner runner, Statements sql, Dialect dialect) {
+		super(runner, sql);
 		this.dialect = dialect;
 	}
 
@@ -39,7 +39,7 @@ final class MySqlNameBatches extends NameBatches {
 	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
 		List<@Nullable Object> values = new ArrayList<>(names);
 		values.add(session);
-		return this.tables.prepareOnce(this.sql.readAll(table(names)), values.toArray());
+		return this.runner.prepareOnce(this.sql.readAll(table(names)), values.toArray());
 	}
 
 	@Override
@@ -50,7 +50,7 @@ final class MySqlNameBatches extends NameBatches {
 	private void add(String settings, List<String> names, String clause) throws SQLException {
 		String statement = settings + this.sql.addNames(table(names)) + clause
 				+ " on duplicate key update lock_name.version = lock_name.version";
-		this.tables.prepareOnce(statement, names.toArray()).executeUpdate();
+		this.runner.prepareOnce(statement, names.toArray()).executeUpdate();
 	}
 
 	@Override
@@ -62,7 +62,7 @@ final class MySqlNameBatches extends NameBatches {
 		// An insert of MySQL waits for at least a second
 		String statement = "select 1 from " + table(names)
 				+ " straight_join lock_name l force index (primary) on l.name = q.name for update nowait";
-		this.tables.prepareOnce(statement, names.toArray()).executeQuery().close();
+		this.runner.prepareOnce(statement, names.toArray()).executeQuery().close();
 	}
 
 	/**
@@ -86,12 +86,12 @@ final class MySqlNameBatches extends NameBatches {
 			}
 		}
 		int first;
-		try (ResultSet row = this.tables.prepare("select @quorum_place").executeQuery()) {
+		try (ResultSet row = this.runner.prepare("select @quorum_place").executeQuery()) {
 			row.next();
 			// A proxy may have lost the variable
 			first = Math.max(0, Math.min(row.getInt(1), names.size()) - 1);
 		}
-		try (ResultSet row = this.tables.prepare("select min(name) from lock_name where name > ?", names.get(first))
+		try (ResultSet row = this.runner.prepare("select min(name) from lock_name where name > ?", names.get(first))
 			.executeQuery()) {
 			String end = row.next() ? row.getString(1) : null;
 			return names.stream()
@@ -115,7 +115,7 @@ final class MySqlNameBatches extends NameBatches {
 		String statement = "update (" + FIRST_CHANGE + FURTHER_CHANGE.repeat(changes.size() - 1)
 				+ ") q straight_join lock_name l force index (primary) on l.name = q.name set " + assignments("l.")
 				+ " where l.version = q.version and " + isAllowed(asker);
-		int count = this.tables.prepareOnce(statement, values.toArray()).executeUpdate();
+		int count = this.runner.prepareOnce(statement, values.toArray()).executeUpdate();
 		return (count == changes.size()) ? changes : List.of();
 	}
 

@@ -26,20 +26,20 @@ abstract class NameBatches {
 	/** How many of the first columns are copied into the row. */
 	private static final int COPIED = COLUMNS.indexOf("name");
 
-	final SqlLeaseTables tables;
+	final SqlRunner runner;
 
 	final Statements sql;
 
-	NameBatches(SqlLeaseTables tables, Statements sql) {
-		this.tables = tables;
+	NameBatches(SqlRunner runner, Statements sql) {
+		this.runner = runner;
 		this.sql = sql;
 	}
 
-	static NameBatches of(SqlLeaseTables tables, Dialect dialect, Statements sql) {
+	static NameBatches of(SqlRunner runner, Dialect dialect, Statements sql) {
 		return switch (dialect) {
-			case POSTGRESQL -> new PostgresNameBatches(tables, sql);
-			case MYSQL, MARIADB -> new MySqlNameBatches(tables, sql, dialect);
-			case H2 -> new H2NameBatches(tables, sql);
+			case POSTGRESQL -> new PostgresNameBatches(runner, sql);
+			case MYSQL, MARIADB -> new MySqlNameBatches(runner, sql, dialect);
+			case H2 -> new H2NameBatches(runner, sql);
 		};
 	}
 
@@ -92,7 +92,7 @@ abstract class NameBatches {
 	private Set<String> select(List<String> names, String locking) throws SQLException {
 		String statement = "select name from lock_name where name in " + placeholders(names.size()) + locking;
 		Set<String> found = new HashSet<>();
-		try (ResultSet rows = this.tables.prepareOnce(statement, names.toArray()).executeQuery()) {
+		try (ResultSet rows = this.runner.prepareOnce(statement, names.toArray()).executeQuery()) {
 			while (rows.next()) {
 				found.add(rows.getString(1));
 			}
@@ -107,7 +107,7 @@ abstract class NameBatches {
 	/** Returns the values of a change, in the order of {@link #COLUMNS}. */
 	final List<@Nullable Object> row(NameChange change) throws SQLException {
 		List<@Nullable Object> values = StoredRows.values(change);
-		values.addAll(Arrays.asList(this.tables.column(change.name()), change.former().version(),
+		values.addAll(Arrays.asList(this.runner.column(change.name()), change.former().version(),
 				change.changesOwner() ? 1L : 0L, change.needsAsker() ? 1L : 0L));
 		return values;
 	}
@@ -125,6 +125,17 @@ abstract class NameBatches {
 	/** Returns the condition under which the session allows a change {@code q}. */
 	final String isAllowed(LeaseTables.@Nullable Asker asker) {
 		return "(q.needs_asker = 0" + ((asker != null) ? " or " + this.sql.isAlive : "") + ")";
+	}
+
+	/** Returns the values for the statement of {@link Statements#change}. */
+	final List<@Nullable Object> values(NameChange change, LeaseTables.@Nullable Asker asker) throws SQLException {
+		String texts = ListColumns.texts(change.next().texts());
+		List<@Nullable Object> values = StoredRows.values(change);
+		values.add((texts != null) ? NameColumn.escapeForeign(texts, this.runner.connection) : null);
+		values.add(this.runner.column(change.name()));
+		values.add(change.former().version());
+		values.addAll(valuesOf(asker));
+		return values;
 	}
 
 	/** Returns the values for {@link Statements#isAlive}, none if there is no asker. */

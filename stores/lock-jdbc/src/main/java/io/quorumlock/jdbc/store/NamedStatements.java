@@ -16,14 +16,14 @@ final class NamedStatements {
 	/** The classes of SQL states for a lost connection, and for a deadlock. */
 	private static final Pattern UNRELATED = Pattern.compile("(08|40).*");
 
-	private final SqlLeaseTables tables;
+	private final SqlRunner runner;
 
 	private final Map<String, String> calls = new HashMap<>();
 
 	private boolean available;
 
-	NamedStatements(SqlLeaseTables tables, boolean available) {
-		this.tables = tables;
+	NamedStatements(SqlRunner runner, boolean available) {
+		this.runner = runner;
 		this.available = available;
 	}
 
@@ -35,7 +35,7 @@ final class NamedStatements {
 	int update(String statement, Object[] values) throws SQLException {
 		if (this.available) {
 			try {
-				return this.tables.prepare(call(statement, values.length), values).executeUpdate();
+				return this.runner.prepare(call(statement, values.length), values).executeUpdate();
 			}
 			catch (SQLException ex) {
 				if (LockedRows.isTimeout(ex) || UNRELATED.matcher(String.valueOf(ex.getSQLState())).matches()) {
@@ -43,7 +43,7 @@ final class NamedStatements {
 				}
 			}
 		}
-		int count = this.tables.prepare(statement, values).executeUpdate();
+		int count = this.runner.prepare(statement, values).executeUpdate();
 		this.available = false;
 		return count;
 	}
@@ -51,10 +51,10 @@ final class NamedStatements {
 	private String call(String statement, int values) throws SQLException {
 		String call = this.calls.get(statement);
 		if (call == null) {
-			String sql = this.tables.sql(statement);
+			String sql = this.runner.sql(statement);
 			// Behind a proxy, the same name must not stand for another text
 			String name = "quorum_" + Integer.toHexString(sql.hashCode());
-			try (Statement naming = this.tables.connection.createStatement()) {
+			try (Statement naming = this.runner.connection.createStatement()) {
 				naming.execute("prepare " + name + " from '" + sql.replace("'", "''") + "'");
 			}
 			// The SQL comment keeps a driver that prepares everything on the server from

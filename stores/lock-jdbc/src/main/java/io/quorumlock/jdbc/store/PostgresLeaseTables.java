@@ -152,7 +152,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public boolean resume(Incarnation incarnation) throws SQLException {
 		try {
-			return prepare(RESUME, incarnation.startedAt()).executeUpdate() > 0;
+			return this.runner.prepare(RESUME, incarnation.startedAt()).executeUpdate() > 0;
 		}
 		catch (SQLException ex) {
 			if (ServerIdentity.isRefusal(ex)) {
@@ -178,10 +178,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (this.pooled) {
-			this.timeoutSeconds = LockedRows.WAIT_SECONDS;
+			this.runner.limitStatements(LockedRows.WAIT_SECONDS);
 		}
 		else {
-			try (Statement statement = this.connection.createStatement()) {
+			try (Statement statement = this.runner.connection.createStatement()) {
 				statement.execute("set lock_timeout = " + (limited ? LockedRows.WAIT_MILLIS : "default"));
 			}
 		}
@@ -190,14 +190,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	void showUse() throws SQLException {
 		if (!this.pooled) {
-			prepare(lock(MEMBERS)).execute();
+			this.runner.prepare(lock(MEMBERS)).execute();
 		}
 	}
 
 	/** Assumes other instances behind a pooler, where none can keep an advisory lock. */
 	@Override
 	boolean hasOthers() throws SQLException {
-		return this.pooled || isTrue(isMarked(MEMBERS));
+		return this.pooled || this.runner.isTrue(isMarked(MEMBERS));
 	}
 
 	/**
@@ -207,7 +207,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public boolean listens(String replyChannel) throws SQLException {
-		return this.pooled || isTrue(isMarked("cast(? as text)"), replyChannel);
+		return this.pooled || this.runner.isTrue(isMarked("cast(? as text)"), replyChannel);
 	}
 
 	@Override
@@ -227,8 +227,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public void publish(List<Decision.Message> messages) throws SQLException {
-		PreparedStatement statement = prepare(
-				"select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
+		PreparedStatement statement = this.runner
+			.prepare("select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
 		setMessages(statement, 1, messages);
 		statement.execute();
 	}
@@ -239,14 +239,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
 		String[] texts = new String[messages.size()];
 		for (int i = 0; i < texts.length; i++) {
-			texts[i] = NameColumn.message(messages.get(i).text(), this.connection);
+			texts[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
 		}
 		statement.setObject(parameter + 1, texts);
 	}
 
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
-		MergedRows rows = new MergedRows(requests, this);
+		MergedRows rows = new MergedRows(requests, this.runner);
 		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
 		if (requests.size() < ROWS.size()) {
 			for (int i = 0; i < requests.size(); i++) {
@@ -260,11 +260,12 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		String statement = this.acquireOrRelease.get(Math.min(requests.size(), ROWS.size()) - 1);
 		// Returning only a count is 10% faster than returning the names, and rows are
 		// seldom refused
-		int count = prepare(statement, values.toArray()).executeUpdate();
+		int count = this.runner.prepare(statement, values.toArray()).executeUpdate();
 		if (count == requests.size()) {
 			return List.of();
 		}
-		return (count > 0) ? rows.notDone(prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names))
+		return (count > 0)
+				? rows.notDone(this.runner.prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names))
 				: requests;
 	}
 

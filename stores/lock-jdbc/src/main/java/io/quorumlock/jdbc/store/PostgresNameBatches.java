@@ -45,14 +45,14 @@ final class PostgresNameBatches extends NameBatches {
 
 	private final String read;
 
-	PostgresNameBatches(SqlLeaseTables tables, Statements sql) {
-		super(tables, sql);
+	PostgresNameBatches(SqlRunner runner, Statements sql) {
+		super(runner, sql);
 		this.read = sql.readAll(NAMES);
 	}
 
 	@Override
 	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
-		return this.tables.prepare(this.read, names.toArray(String[]::new), session);
+		return this.runner.prepare(this.read, names.toArray(String[]::new), session);
 	}
 
 	@Override
@@ -67,7 +67,7 @@ final class PostgresNameBatches extends NameBatches {
 
 	private void add(List<String> names, String condition) throws SQLException {
 		String statement = this.sql.addNames(NAMES) + condition + Dialect.POSTGRESQL.unlessPresent();
-		this.tables.prepare(statement, (Object) names.toArray(String[]::new)).executeUpdate();
+		this.runner.prepare(statement, (Object) names.toArray(String[]::new)).executeUpdate();
 	}
 
 	@Override
@@ -85,7 +85,7 @@ final class PostgresNameBatches extends NameBatches {
 		List<Object> values = new ArrayList<>(arrays);
 		values.addAll(valuesOf(asker));
 		List<NameChange> stored = new ArrayList<>();
-		try (ResultSet rows = this.tables.prepare(CHANGE.replace("ALLOWED", isAllowed(asker)), values.toArray())
+		try (ResultSet rows = this.runner.prepare(CHANGE.replace("ALLOWED", isAllowed(asker)), values.toArray())
 			.executeQuery()) {
 			while (rows.next()) {
 				stored.add(changes.get(rows.getInt(1) - 1));

@@ -114,7 +114,7 @@ final class PostgresRollTables extends SqlStatusTables {
 	PostgresRollTables(SqlLeaseTables tables, Statements sql, Participant participant) {
 		super(tables, Dialect.POSTGRESQL, sql);
 		this.participant = participant;
-		this.writer = new PostgresRollWriter(tables, sql, participant);
+		this.writer = new PostgresRollWriter(tables.runner, sql, participant);
 		this.read = sql.readWith(NOTES_COLUMNS + RollRows.COLUMNS + OTHERS, NOTES_JOIN + RollRows.JOINS);
 		this.prolongAndRead = "begin; " + PROLONG.replace("IS_PRESENT", sql.isPresent) + "; commit; " + this.read;
 	}
@@ -129,7 +129,7 @@ final class PostgresRollTables extends SqlStatusTables {
 		this.tables.showUseOnce();
 		String id = RollRows.ENTRY + beat.id();
 		try (ResultSet row = (beat.intent() == Operation.Intent.STAYS) ? prolongAndRead(beat, id)
-				: this.tables.prepare(this.read, null, null, id).executeQuery()) {
+				: this.runner.prepare(this.read, null, null, id).executeQuery()) {
 			row.next();
 			StoredStatus status = new StoredStatus(this.tables.state(row), readNotes(row), RollRows.readRoll(row),
 					RollRows.readEntry(row), row.getBoolean("has_strangers"), row.getBoolean("has_former_entries"));
@@ -142,14 +142,14 @@ final class PostgresRollTables extends SqlStatusTables {
 		long guard = beat.status().guardMillis();
 		long roll = RollRules.rollMillis(guard);
 		String guards = StoredNotes.guardsOf(guard);
-		return execute(this.tables.prepare(this.prolongAndRead, guards + 0, StatusRules.heldMillis(guard), guards,
+		return execute(this.runner.prepare(this.prolongAndRead, guards + 0, StatusRules.heldMillis(guard), guards,
 				guard, RollRules.heldMillis(roll), roll, beat.givenUp(), id, RollRules.heldMillis(guard), id, guard,
 				null, null, id));
 	}
 
 	@Override
 	public Attendance attendance(Incarnation incarnation) throws SQLException {
-		try (ResultSet row = execute(this.tables.prepare(COUNT, incarnation.startedAt()))) {
+		try (ResultSet row = execute(this.runner.prepare(COUNT, incarnation.startedAt()))) {
 			row.next();
 			return new Attendance(row.getInt(1), row.getLong(2), row.getLong(3));
 		}
@@ -163,7 +163,7 @@ final class PostgresRollTables extends SqlStatusTables {
 	@Override
 	void beforeOpening(SessionId id) throws SQLException {
 		if (!id.isOnRoll()) {
-			this.tables.change(NOTE_UNGUARDED);
+			this.runner.change(NOTE_UNGUARDED);
 		}
 	}
 
@@ -178,7 +178,7 @@ final class PostgresRollTables extends SqlStatusTables {
 		}
 		catch (SQLException ex) {
 			// The server has skipped the commit, and left the transaction open
-			try (Statement statement = this.tables.connection.createStatement()) {
+			try (Statement statement = this.runner.connection.createStatement()) {
 				statement.execute("rollback");
 			}
 			catch (SQLException again) {
@@ -215,7 +215,7 @@ final class PostgresRollTables extends SqlStatusTables {
 
 	@Override
 	boolean changeIncarnation(Incarnation former, Incarnation next) throws SQLException {
-		return this.tables.change(CHANGE_INCARNATION, next.votesFrom() + SealColumn.offset(next.seal()),
+		return this.runner.change(CHANGE_INCARNATION, next.votesFrom() + SealColumn.offset(next.seal()),
 				next.longestLeaseMillis(), SealColumn.bits(next.seal()), former.startedAt(),
 				former.votesFrom() + SealColumn.offset(former.seal()), former.longestLeaseMillis(),
 				SealColumn.bits(former.seal()));

@@ -69,14 +69,14 @@ final class PostgresRollWriter {
 	/** Matches no row. */
 	private static final RollEntry MISSING = new RollEntry(0, 0, 0, 0);
 
-	private final SqlLeaseTables tables;
+	private final SqlRunner runner;
 
 	private final String write;
 
 	private final String member;
 
-	PostgresRollWriter(SqlLeaseTables tables, Statements sql, Participant participant) {
-		this.tables = tables;
+	PostgresRollWriter(SqlRunner runner, Statements sql, Participant participant) {
+		this.runner = runner;
 		this.write = WRITE.replace("IS_PRESENT", sql.isPresent);
 		this.member = participant.member();
 	}
@@ -106,14 +106,14 @@ final class PostgresRollWriter {
 		}
 		values.add(write.messages().stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
 		values.add(write.messages().stream().map(Decision.Message::text).toArray(String[]::new));
-		try (ResultSet changed = this.tables.prepare(statement, values.toArray()).executeQuery()) {
+		try (ResultSet changed = this.runner.prepare(statement, values.toArray()).executeQuery()) {
 			return changed.next();
 		}
 	}
 
 	private StoredRoll addBlank() throws SQLException {
 		RollRecord blank = RollRows.BLANK.record();
-		this.tables.change(ADD_BLANK, RollRows.head(blank), RollRows.counts(blank, RollRows.BLANK.turnover()));
+		this.runner.change(ADD_BLANK, RollRows.head(blank), RollRows.counts(blank, RollRows.BLANK.turnover()));
 		return RollRows.BLANK;
 	}
 

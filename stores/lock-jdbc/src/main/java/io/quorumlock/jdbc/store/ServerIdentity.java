@@ -30,12 +30,12 @@ final class ServerIdentity {
 	 */
 	static final String ON_THE_PRIMARY = " from (select 1 as present) p left join lock_node n on n.id = 1";
 
-	private final SqlLeaseTables tables;
+	private final SqlRunner runner;
 
 	private final Dialect dialect;
 
-	ServerIdentity(SqlLeaseTables tables, Dialect dialect) {
-		this.tables = tables;
+	ServerIdentity(SqlRunner runner, Dialect dialect) {
+		this.runner = runner;
 		this.dialect = dialect;
 	}
 
@@ -47,16 +47,16 @@ final class ServerIdentity {
 	 */
 	void requireWriter(String reader) throws SQLException {
 		int rows;
-		this.tables.connection.setAutoCommit(false);
+		this.runner.connection.setAutoCommit(false);
 		try {
-			rows = this.tables
+			rows = this.runner
 				.prepare("insert into lock_usage (id, longest_lease) select 2, 0 from (select 1 as present) p where "
 						+ this.dialect.process() + " <> ?", reader)
 				.executeUpdate();
 		}
 		finally {
-			this.tables.connection.rollback();
-			this.tables.connection.setAutoCommit(true);
+			this.runner.connection.rollback();
+			this.runner.connection.setAutoCommit(true);
 		}
 		if (rows > 0) {
 			throw new ReadWriteSplittingException();
@@ -68,7 +68,7 @@ final class ServerIdentity {
 	 * It must not be called within a transaction, which a refusal would end.
 	 */
 	long place() throws SQLException {
-		try (ResultSet row = this.tables.prepare("select " + this.dialect.place() + ON_THE_PRIMARY).executeQuery()) {
+		try (ResultSet row = this.runner.prepare("select " + this.dialect.place() + ON_THE_PRIMARY).executeQuery()) {
 			return row.next() ? digest(row.getString(1)) : NO_PLACE;
 		}
 		catch (SQLException ex) {
@@ -91,7 +91,7 @@ final class ServerIdentity {
 
 	/** Returns a time by which the server had started, in microseconds. */
 	long startedAt() throws SQLException {
-		try (ResultSet row = this.tables.prepare("select " + this.dialect.startedBy() + ON_THE_PRIMARY)
+		try (ResultSet row = this.runner.prepare("select " + this.dialect.startedBy() + ON_THE_PRIMARY)
 			.executeQuery()) {
 			row.next();
 			return row.getLong(1);
@@ -105,7 +105,7 @@ final class ServerIdentity {
 	 * different servers.
 	 */
 	OptionalLong startedInPlaceOf(Incarnation incarnation) throws SQLException {
-		try (ResultSet row = this.tables
+		try (ResultSet row = this.runner
 			.prepare(
 					"select " + this.dialect.startedBy() + ", " + this.dialect.place()
 							+ ", connection_number from lock_session where id = '' and incarnation = ?",

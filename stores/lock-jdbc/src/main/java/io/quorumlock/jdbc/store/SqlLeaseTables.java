@@ -27,10 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class SqlLeaseTables implements LeaseTables {
 
-	/** The first characters of the SQL states for a row that breaks a constraint. */
-	static final String CONSTRAINT = "23";
-
-	final Connection connection;
+	final SqlRunner runner;
 
 	final NameBatches batches;
 
@@ -38,35 +35,23 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private final SqlStatusTables status;
 
-	private final Dialect dialect;
-
-	private final String prefix;
-
 	private final Statements sql;
-
-	private final Map<String, PreparedStatement> prepared = new HashMap<>();
-
-	private @Nullable PreparedStatement preparedOnce;
 
 	private boolean used;
 
 	private boolean shown;
-
-	int timeoutSeconds;
 
 	public SqlLeaseTables(Connection connection, Dialect dialect, String prefix) {
 		this(connection, dialect, prefix, null);
 	}
 
 	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable Participant participant) {
-		this.connection = connection;
-		this.dialect = dialect;
-		this.prefix = prefix;
+		this.runner = new SqlRunner(connection, dialect, prefix);
 		this.sql = new Statements(dialect, prefix, participant != null);
 		this.status = (participant != null) ? new PostgresRollTables(this, this.sql, participant)
 				: new SqlStatusTables(this, dialect, this.sql);
-		this.batches = NameBatches.of(this, dialect, this.sql);
-		this.server = new ServerIdentity(this, dialect);
+		this.batches = NameBatches.of(this.runner, dialect, this.sql);
+		this.server = new ServerIdentity(this.runner, dialect);
 	}
 
 	/** Returns the tables for a connection that does not take part in the roll call. */
@@ -156,7 +141,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	private StoredState read(String sql, @Nullable String name, @Nullable SessionId session) throws SQLException {
-		PreparedStatement statement = prepare(sql, (name != null) ? column(name) : null,
+		PreparedStatement statement = this.runner.prepare(sql, (name != null) ? this.runner.column(name) : null,
 				(session != null) ? session.reveal() : null);
 		try (ResultSet row = statement.executeQuery()) {
 			row.next();
@@ -183,7 +168,7 @@ public class SqlLeaseTables implements LeaseTables {
 		boolean isFirst = cursor.equals(Operation.ListHeld.BEGINNING);
 		Map<String, NameRecord> names = new HashMap<>();
 		String last = "";
-		try (ResultSet rows = prepare(this.sql.listHeld, isFirst ? "" : cursor).executeQuery()) {
+		try (ResultSet rows = this.runner.prepare(this.sql.listHeld, isFirst ? "" : cursor).executeQuery()) {
 			while (rows.next()) {
 				last = rows.getString("name");
 				names.put(last, StoredRows.readName(rows).record());
@@ -194,7 +179,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public @Nullable SessionRecord session(SessionId id) throws SQLException {
-		try (ResultSet row = prepare(this.sql.session, id.reveal()).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(this.sql.session, id.reveal()).executeQuery()) {
 			Map<SessionId, SessionRecord> found = new HashMap<>();
 			if (row.next()) {
 				StoredRows.readSession(row, "one", found);
@@ -210,7 +195,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public @Nullable Long longestLeaseMillis() throws SQLException {
-		try (ResultSet row = prepare(this.sql.longestLease).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(this.sql.longestLease).executeQuery()) {
 			return row.next() ? row.getLong(1) : null;
 		}
 	}
@@ -218,8 +203,8 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public void keepLongestLease(long millis) throws SQLException {
 		// Look before inserting, because MariaDB's driver logs each duplicate key
-		if (longestLeaseMillis() != null || !change(this.sql.addLongestLease, millis)) {
-			change(this.sql.raiseLongestLease, millis, millis);
+		if (longestLeaseMillis() != null || !this.runner.change(this.sql.addLongestLease, millis)) {
+			this.runner.change(this.sql.raiseLongestLease, millis, millis);
 		}
 	}
 
@@ -243,10 +228,10 @@ public class SqlLeaseTables implements LeaseTables {
 			@Nullable NodeNotes notes) throws SQLException {
 		return markIf(next, notes, () -> {
 			if (former != null) {
-				change(this.sql.endIncarnation, former.startedAt());
+				this.runner.change(this.sql.endIncarnation, former.startedAt());
 			}
-			return change(this.sql.beginIncarnation, next.startedAt(), next.votesFrom(), next.longestLeaseMillis(),
-					longestLeaseMillis);
+			return this.runner.change(this.sql.beginIncarnation, next.startedAt(), next.votesFrom(),
+					next.longestLeaseMillis(), longestLeaseMillis);
 		});
 	}
 
@@ -259,14 +244,15 @@ public class SqlLeaseTables implements LeaseTables {
 	 * Begins an incarnation and writes its marks in one transaction. Does nothing if the
 	 * incarnation has had marks before.
 	 */
-	private boolean markIf(Incarnation incarnation, @Nullable NodeNotes notes, Steps beginning) throws SQLException {
+	private boolean markIf(Incarnation incarnation, @Nullable NodeNotes notes, SqlRunner.Steps beginning)
+			throws SQLException {
 		long place = this.server.place();
-		return inTransaction(() -> {
+		return this.runner.inTransaction(() -> {
 			if (!beginning.succeed()) {
 				return false;
 			}
-			change(this.sql.forgetMarks, -incarnation.startedAt());
-			if (!change(this.sql.noteMarks, incarnation.startedAt())) {
+			this.runner.change(this.sql.forgetMarks, -incarnation.startedAt());
+			if (!this.runner.change(this.sql.noteMarks, incarnation.startedAt())) {
 				return false;
 			}
 			mark(incarnation, place);
@@ -275,25 +261,6 @@ public class SqlLeaseTables implements LeaseTables {
 			}
 			return true;
 		});
-	}
-
-	/** Runs statements in one transaction, which is committed only if they succeed. */
-	final boolean inTransaction(Steps steps) throws SQLException {
-		this.connection.setAutoCommit(false);
-		boolean succeeded = false;
-		try {
-			succeeded = steps.succeed();
-		}
-		finally {
-			if (succeeded) {
-				this.connection.commit();
-			}
-			else {
-				this.connection.rollback();
-			}
-			this.connection.setAutoCommit(true);
-		}
-		return succeeded;
 	}
 
 	/**
@@ -305,51 +272,53 @@ public class SqlLeaseTables implements LeaseTables {
 		Incarnation known = state.incarnation();
 		Long longestLease = longestLeaseMillis();
 		if (known != null && state.mark() == null && longestLease != null
-				&& change(this.sql.raiseFloor, known.votesFrom() + 1, known.votesFrom() + 1)) {
+				&& this.runner.change(this.sql.raiseFloor, known.votesFrom() + 1, known.votesFrom() + 1)) {
 			begin(known, known, longestLease, null);
 		}
 	}
 
 	void mark(Incarnation incarnation, long place) throws SQLException {
 		for (String each : this.sql.removeMarks) {
-			prepare(each).executeUpdate();
+			this.runner.prepare(each).executeUpdate();
 		}
 		// Write the origins as values: a replica that replays SQL must not compute its
 		// own
-		try (ResultSet origins = prepare(this.sql.origins).executeQuery()) {
+		try (ResultSet origins = this.runner.prepare(this.sql.origins).executeQuery()) {
 			origins.next();
 			String cause = incarnation.cause().code();
-			prepare(this.sql.markNames, incarnation.startedAt(), cause, origins.getString(1)).executeUpdate();
-			prepare(this.sql.markSessions, incarnation.startedAt(), cause, origins.getString(2), place).executeUpdate();
+			this.runner.prepare(this.sql.markNames, incarnation.startedAt(), cause, origins.getString(1))
+				.executeUpdate();
+			this.runner.prepare(this.sql.markSessions, incarnation.startedAt(), cause, origins.getString(2), place)
+				.executeUpdate();
 		}
 	}
 
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
 		this.status.beforeOpening(id);
-		return change(this.sql.openSession, id.reveal(), session.holder(), session.replyChannel(), session.connection(),
-				session.expiresAt(), session.incarnation());
+		return this.runner.change(this.sql.openSession, id.reveal(), session.holder(), session.replyChannel(),
+				session.connection(), session.expiresAt(), session.incarnation());
 	}
 
 	@Override
 	public boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException {
-		return change(this.sql.renewSession, next.holder(), next.replyChannel(), next.connection(), next.expiresAt(),
-				id.reveal(), former.connection(), former.expiresAt());
+		return this.runner.change(this.sql.renewSession, next.holder(), next.replyChannel(), next.connection(),
+				next.expiresAt(), id.reveal(), former.connection(), former.expiresAt());
 	}
 
 	@Override
 	public void remove(SessionId id) throws SQLException {
-		change(this.sql.closeSession, id.reveal());
+		this.runner.change(this.sql.closeSession, id.reveal());
 	}
 
 	@Override
 	public boolean removeIfExpired(SessionId id, Incarnation incarnation) throws SQLException {
-		return change(this.sql.removeSessionIfExpired, id.reveal(), incarnation.startedAt());
+		return this.runner.change(this.sql.removeSessionIfExpired, id.reveal(), incarnation.startedAt());
 	}
 
 	@Override
 	public void add(String name) throws SQLException {
-		change(this.sql.addName, column(name));
+		this.runner.change(this.sql.addName, this.runner.column(name));
 	}
 
 	@Override
@@ -361,20 +330,10 @@ public class SqlLeaseTables implements LeaseTables {
 	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
 			throws SQLException {
 		String statement = this.sql.change(change, asker != null);
-		List<@Nullable Object> values = values(change, asker);
-		return messages.isEmpty() ? prepare(statement, values.toArray()).executeUpdate() > 0
-				: changeAndPublish(prepare(withMessages(statement), values.toArray()), values.size() + 1, messages);
-	}
-
-	/** Returns the values for the statement of {@link Statements#change}. */
-	final List<@Nullable Object> values(NameChange change, @Nullable Asker asker) throws SQLException {
-		String texts = ListColumns.texts(change.next().texts());
-		List<@Nullable Object> values = StoredRows.values(change);
-		values.add((texts != null) ? NameColumn.escapeForeign(texts, this.connection) : null);
-		values.add(column(change.name()));
-		values.add(change.former().version());
-		values.addAll(NameBatches.valuesOf(asker));
-		return values;
+		List<@Nullable Object> values = this.batches.values(change, asker);
+		return messages.isEmpty() ? this.runner.prepare(statement, values.toArray()).executeUpdate() > 0
+				: changeAndPublish(this.runner.prepare(withMessages(statement), values.toArray()), values.size() + 1,
+						messages);
 	}
 
 	@Override
@@ -404,86 +363,15 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	public final UnusedRows unusedRows() {
-		return new UnusedRows(this, this.sql);
-	}
-
-	final String column(String name) throws SQLException {
-		return NameColumn.of(name, this.connection);
+		return new UnusedRows(this.runner, this.sql);
 	}
 
 	private List<String> columns(List<String> names) throws SQLException {
 		List<String> columns = new ArrayList<>(names.size());
 		for (String name : names) {
-			columns.add(column(name));
+			columns.add(this.runner.column(name));
 		}
 		return columns;
-	}
-
-	final boolean isTrue(String condition, Object... values) throws SQLException {
-		try (ResultSet row = prepare("select " + condition, values).executeQuery()) {
-			return row.next() && row.getBoolean(1);
-		}
-	}
-
-	final boolean change(String statement, @Nullable Object... values) throws SQLException {
-		try {
-			return prepare(statement, values).executeUpdate() > 0;
-		}
-		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).startsWith(CONSTRAINT)) {
-				return false;
-			}
-			throw ex;
-		}
-	}
-
-	/** A statement as it is sent to this database. */
-	final String sql(String statement) {
-		return Schema.withPrefix(this.prefix, this.dialect.adapt(statement));
-	}
-
-	/** Prepares a statement, or takes the one that was prepared before. */
-	final PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
-		PreparedStatement known = this.prepared.get(statement);
-		if (known == null) {
-			known = create(statement);
-			this.prepared.put(statement, known);
-		}
-		return bind(known, values);
-	}
-
-	/**
-	 * Prepares a statement that stays open only until the next call of this method. The
-	 * texts that depend on the number of names are too many and too large to cache.
-	 */
-	final PreparedStatement prepareOnce(String statement, @Nullable Object... values) throws SQLException {
-		if (this.preparedOnce != null) {
-			this.preparedOnce.close();
-		}
-		this.preparedOnce = create(statement);
-		return bind(this.preparedOnce, values);
-	}
-
-	private PreparedStatement create(String statement) throws SQLException {
-		PreparedStatement created = this.connection.prepareStatement(sql(statement));
-		if (this.timeoutSeconds > 0) {
-			created.setQueryTimeout(this.timeoutSeconds);
-		}
-		return created;
-	}
-
-	private static PreparedStatement bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
-		for (int i = 0; i < values.length; i++) {
-			statement.setObject(i + 1, values[i]);
-		}
-		return statement;
-	}
-
-	/** The statements of a transaction. */
-	interface Steps {
-
-		boolean succeed() throws SQLException;
-
 	}
 
 }

@@ -52,6 +52,8 @@ class SqlStatusTables implements StatusTables {
 
 	final SqlLeaseTables tables;
 
+	final SqlRunner runner;
+
 	final String nowMillis;
 
 	private final Dialect dialect;
@@ -65,6 +67,7 @@ class SqlStatusTables implements StatusTables {
 
 	SqlStatusTables(SqlLeaseTables tables, Dialect dialect, Statements sql) {
 		this.tables = tables;
+		this.runner = tables.runner;
 		this.dialect = dialect;
 		this.nowMillis = "(" + dialect.clockMicros() + ") / 1000";
 		this.read = sql.readWith(NOTES_COLUMNS, NOTES_JOIN);
@@ -74,7 +77,7 @@ class SqlStatusTables implements StatusTables {
 	@Override
 	public final StoredStatus read() throws SQLException {
 		this.tables.showUseOnce();
-		try (ResultSet row = this.tables.prepare(this.read, null, null).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(this.read, null, null).executeQuery()) {
 			row.next();
 			return new StoredStatus(this.tables.state(row), readNotes(row));
 		}
@@ -94,7 +97,7 @@ class SqlStatusTables implements StatusTables {
 	}
 
 	private boolean write(String statement, StoredNotes notes) throws SQLException {
-		return this.tables.change(statement, notes.incarnation(), notes.guards(), notes.guardHeldUntil(),
+		return this.runner.change(statement, notes.incarnation(), notes.guards(), notes.guardHeldUntil(),
 				notes.sealableFrom());
 	}
 
@@ -113,7 +116,7 @@ class SqlStatusTables implements StatusTables {
 		if (change.next().equals(change.former())) {
 			return changeNotes(change.formerNotes(), notes);
 		}
-		return this.tables.inTransaction(
+		return this.runner.inTransaction(
 				() -> changeNotes(change.formerNotes(), notes) && (!change.isFall() || lowerLongestLease(change))
 						&& changeIncarnation(change.former(), change.next()));
 	}
@@ -122,20 +125,20 @@ class SqlStatusTables implements StatusTables {
 		if (former == null) {
 			return write(ADD_NOTES + this.dialect.unlessPresent(), next);
 		}
-		return this.tables.change(CHANGE_NOTES, next.incarnation(), next.guards(), next.guardHeldUntil(),
+		return this.runner.change(CHANGE_NOTES, next.incarnation(), next.guards(), next.guardHeldUntil(),
 				next.sealableFrom(), former.incarnation(), former.guards(), former.guardHeldUntil(),
 				former.sealableFrom());
 	}
 
 	/** Looks at the sessions again, because older versions do not wait for the notes. */
 	private boolean lowerLongestLease(StatusChange change) throws SQLException {
-		this.tables.change(LOWER_LONGEST_LEASE, change.next().longestLeaseMillis(),
+		this.runner.change(LOWER_LONGEST_LEASE, change.next().longestLeaseMillis(),
 				change.former().longestLeaseMillis());
 		return !hasSessionBeyond(change.former(), change.lastExpiry());
 	}
 
 	boolean changeIncarnation(Incarnation former, Incarnation next) throws SQLException {
-		return this.tables.change(this.changeIncarnation, next.votesFrom(), next.longestLeaseMillis(),
+		return this.runner.change(this.changeIncarnation, next.votesFrom(), next.longestLeaseMillis(),
 				former.startedAt(), former.votesFrom(), former.longestLeaseMillis());
 	}
 
@@ -166,7 +169,7 @@ class SqlStatusTables implements StatusTables {
 	}
 
 	private boolean exist(String count, Object... values) throws SQLException {
-		try (ResultSet row = this.tables.prepare(count, values).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(count, values).executeQuery()) {
 			return row.next() && row.getLong(1) > 0;
 		}
 	}

@@ -10,12 +10,12 @@ import io.quorumlock.node.worker.WorkerConnection.Purged;
 /** Removes the rows that are no longer needed. */
 public final class UnusedRows {
 
-	private final SqlLeaseTables tables;
+	private final SqlRunner runner;
 
 	private final Statements sql;
 
-	UnusedRows(SqlLeaseTables tables, Statements sql) {
-		this.tables = tables;
+	UnusedRows(SqlRunner runner, Statements sql) {
+		this.runner = runner;
 		this.sql = sql;
 	}
 
@@ -25,13 +25,13 @@ public final class UnusedRows {
 	 */
 	public void purgeSessions() throws SQLException {
 		List<String> expired = new ArrayList<>();
-		try (ResultSet rows = this.tables.prepare(this.sql.expiredSessions).executeQuery()) {
+		try (ResultSet rows = this.runner.prepare(this.sql.expiredSessions).executeQuery()) {
 			while (rows.next()) {
 				expired.add(rows.getString(1));
 			}
 		}
 		for (String id : expired) {
-			this.tables.change(this.sql.removeExpiredSession, id);
+			this.runner.change(this.sql.removeExpiredSession, id);
 		}
 	}
 
@@ -45,7 +45,7 @@ public final class UnusedRows {
 		long unused;
 		long highestToken;
 		String last;
-		try (ResultSet row = this.tables.prepare(this.sql.unusedNames, after).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(this.sql.unusedNames, after).executeQuery()) {
 			row.next();
 			seen = row.getLong("seen");
 			unused = row.getLong("unused");
@@ -53,8 +53,8 @@ public final class UnusedRows {
 			last = row.getString("last_name");
 		}
 		if (unused > 0) {
-			this.tables.change(this.sql.raiseFloor, highestToken, highestToken);
-			this.tables.change(this.sql.removeUnusedNames, after, last, highestToken);
+			this.runner.change(this.sql.raiseFloor, highestToken, highestToken);
+			this.runner.change(this.sql.removeUnusedNames, after, last, highestToken);
 		}
 		return new Purged((seen < Statements.PAGE) ? "" : last, unused > Statements.PAGE / 4);
 	}

@@ -185,10 +185,10 @@ class MergedStatementTests {
 		Operation b = new Operation.Acquire(ann, 1, "b", Tokens.now(), 1, true);
 		Operation c = new Operation.Acquire(ann, 1, "c", Tokens.now(), 1, true);
 		assertThat(tables.acquireOrRelease(List.of(a), 1)).isEmpty();
-		try (Statement statement = tables.connection.createStatement()) {
+		try (Statement statement = tables.runner.connection.createStatement()) {
 			switch (event) {
 				case "it keeps no more" -> statement.execute("set global max_prepared_stmt_count = 0");
-				case "it loses them" -> tables.connection.unwrap(org.mariadb.jdbc.Connection.class).reset();
+				case "it loses them" -> tables.runner.connection.unwrap(org.mariadb.jdbc.Connection.class).reset();
 				default -> statement.execute("do 0");
 			}
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), b), 1)).isEmpty();
@@ -199,7 +199,7 @@ class MergedStatementTests {
 			assertThat(status.getInt("Value")).isEqualTo(callsByName);
 		}
 		finally {
-			try (Statement statement = tables.connection.createStatement()) {
+			try (Statement statement = tables.runner.connection.createStatement()) {
 				statement.execute("set global max_prepared_stmt_count = default");
 			}
 		}

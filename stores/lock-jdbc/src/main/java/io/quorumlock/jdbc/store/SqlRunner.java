@@ -1,0 +1,140 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs SQL on the connection for lock operations. It adapts each statement to the
+ * database and the table prefix, and keeps prepared statements for reuse. One thread at a
+ * time uses it, on a connection in auto-commit mode.
+ */
+final class SqlRunner {
+
+	/** The first characters of the SQL states for a row that breaks a constraint. */
+	static final String CONSTRAINT = "23";
+
+	final Connection connection;
+
+	private final Dialect dialect;
+
+	private final String prefix;
+
+	private final Map<String, PreparedStatement> prepared = new HashMap<>();
+
+	private @Nullable PreparedStatement preparedOnce;
+
+	private int timeoutSeconds;
+
+	SqlRunner(Connection connection, Dialect dialect, String prefix) {
+		this.connection = connection;
+		this.dialect = dialect;
+		this.prefix = prefix;
+	}
+
+	/** Sets the query timeout of the statements that are prepared from now on. */
+	void limitStatements(int seconds) {
+		this.timeoutSeconds = seconds;
+	}
+
+	/** Runs statements in one transaction, which is committed only if they succeed. */
+	boolean inTransaction(Steps steps) throws SQLException {
+		this.connection.setAutoCommit(false);
+		boolean succeeded = false;
+		try {
+			succeeded = steps.succeed();
+		}
+		finally {
+			if (succeeded) {
+				this.connection.commit();
+			}
+			else {
+				this.connection.rollback();
+			}
+			this.connection.setAutoCommit(true);
+		}
+		return succeeded;
+	}
+
+	/** Returns a lock name as this database stores it. */
+	String column(String name) throws SQLException {
+		return NameColumn.of(name, this.connection);
+	}
+
+	boolean isTrue(String condition, Object... values) throws SQLException {
+		try (ResultSet row = prepare("select " + condition, values).executeQuery()) {
+			return row.next() && row.getBoolean(1);
+		}
+	}
+
+	/**
+	 * Returns whether a statement has changed a row. A broken constraint counts as no
+	 * change.
+	 */
+	boolean change(String statement, @Nullable Object... values) throws SQLException {
+		try {
+			return prepare(statement, values).executeUpdate() > 0;
+		}
+		catch (SQLException ex) {
+			if (String.valueOf(ex.getSQLState()).startsWith(CONSTRAINT)) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	/** A statement as it is sent to this database. */
+	String sql(String statement) {
+		return Schema.withPrefix(this.prefix, this.dialect.adapt(statement));
+	}
+
+	/** Prepares a statement, or takes the one that was prepared before. */
+	PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
+		PreparedStatement known = this.prepared.get(statement);
+		if (known == null) {
+			known = create(statement);
+			this.prepared.put(statement, known);
+		}
+		return bind(known, values);
+	}
+
+	/**
+	 * Prepares a statement that stays open only until the next call of this method. The
+	 * texts that depend on the number of names are too many and too large to cache.
+	 */
+	PreparedStatement prepareOnce(String statement, @Nullable Object... values) throws SQLException {
+		if (this.preparedOnce != null) {
+			this.preparedOnce.close();
+		}
+		this.preparedOnce = create(statement);
+		return bind(this.preparedOnce, values);
+	}
+
+	private PreparedStatement create(String statement) throws SQLException {
+		PreparedStatement created = this.connection.prepareStatement(sql(statement));
+		if (this.timeoutSeconds > 0) {
+			created.setQueryTimeout(this.timeoutSeconds);
+		}
+		return created;
+	}
+
+	private static PreparedStatement bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
+		for (int i = 0; i < values.length; i++) {
+			statement.setObject(i + 1, values[i]);
+		}
+		return statement;
+	}
+
+	/** The statements of a transaction. */
+	interface Steps {
+
+		boolean succeed() throws SQLException;
+
+	}
+
+}
