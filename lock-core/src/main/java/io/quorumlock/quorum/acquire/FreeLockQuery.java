@@ -47,7 +47,7 @@ final class FreeLockQuery {
 				found.accept(free());
 			}
 			else {
-				failed.accept(refusal(answers));
+				failed.accept(Votes.ofQuery(this.nodes, answers).refusal(Duration.ZERO));
 			}
 		});
 		QuorumWait wait = this.nodes.patience();
@@ -102,17 +102,6 @@ final class FreeLockQuery {
 			}
 		}
 		return free;
-	}
-
-	private AcquireResult refusal(List<@Nullable Answer> answers) {
-		Votes votes = new Votes(this.nodes, 0);
-		for (int node = 0; node < answers.size(); node++) {
-			Answer answer = answers.get(node);
-			if (answer != null) {
-				votes.add(node, answer);
-			}
-		}
-		return votes.refusal(Duration.ZERO);
 	}
 
 	/** A lock that is asked about, with the answers so far by node and by name. */
