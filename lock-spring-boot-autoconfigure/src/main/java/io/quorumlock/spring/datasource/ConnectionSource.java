@@ -195,6 +195,9 @@ final class ConnectionSource {
 			return keep(borrowed, wrapper.name() + " is not a known pool or wrapper");
 		}
 		Dialect dialect = Sql.closingOnFailure(borrowed, () -> beginSession(borrowed));
+		if (dialect == Dialect.POSTGRESQL && Sql.closingOnFailure(borrowed, () -> hasRowSecurity(borrowed))) {
+			return keep(borrowed, "the tables for locks have row-level security");
+		}
 		Login lent = null;
 		Outside own;
 		try {
@@ -215,6 +218,18 @@ final class ConnectionSource {
 		}
 		JdbcUtils.closeConnection(own.connection);
 		return keep(borrowed, OUTSIDE + difference);
+	}
+
+	/**
+	 * Returns whether a policy may hide rows of the tables, in any schema. Such a policy
+	 * can depend on a variable that only the wrapper sets, and PostgreSQL does not list
+	 * these variables.
+	 */
+	private boolean hasRowSecurity(Connection borrowed) throws SQLException {
+		return !Sql
+			.column(borrowed, "select relname from pg_class where relrowsecurity and strpos(relname, lower(?)) = 1",
+					this.prefix.substring(this.prefix.indexOf('.') + 1))
+			.isEmpty();
 	}
 
 	/** Leaves the connection usable if its role may not ask how it is logged in. */

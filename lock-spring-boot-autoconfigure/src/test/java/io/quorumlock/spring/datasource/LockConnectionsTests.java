@@ -217,6 +217,19 @@ class LockConnectionsTests {
 	}
 
 	@Test
+	void variableThatAWrapperSetsIsKeptIfTheTablesHaveRowLevelSecurity() throws SQLException {
+		try (PostgresDatabase secured = PostgresDatabase.create(); HikariDataSource pool = hikari(secured.url())) {
+			LockConnections connections = connections(setting(pool, "set shop.tenant = 'system'"));
+			String tenant = "select current_setting('shop.tenant', true)";
+			secured.execute("create table orders (id int); alter table orders enable row level security");
+			assertThat(value(connections, tenant)).isEmpty();
+			secured.execute("create table lock_session (id int); alter table lock_session enable row level security");
+			assertThat(value(connections, tenant)).isEqualTo("system");
+			assertThat(connections.report()).contains(BORROWED + "the tables for locks have row-level security");
+		}
+	}
+
+	@Test
 	void wrapperWhoseLoginCannotBeReadLendsItsConnection() throws SQLException {
 		try (PostgresDatabase strict = PostgresDatabase.create(); HikariDataSource pool = hikari(strict.url())) {
 			strict.execute("revoke select on pg_stat_ssl from public");
