@@ -11,6 +11,7 @@ import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
@@ -119,7 +120,7 @@ class AnnotatedMethodConfiguration {
 
 					@Override
 					public boolean exists() {
-						return OnStoreNeeded.hasBean(beanFactory, LockManager.class);
+						return BeanNames.has(beanFactory, LockManager.class);
 					}
 
 					@Override
@@ -140,7 +141,7 @@ class AnnotatedMethodConfiguration {
 	LeaderInspection lockLeaderInspection(Environment environment, ConfigurableListableBeanFactory beanFactory,
 			JobCoordinator coordinator) {
 		return new LeaderInspection(leaderReader(environment, beanFactory), new ProxyReach(ProxyMode.of(beanFactory)),
-				() -> OnStoreNeeded.hasBean(beanFactory, LeaderElection.class), coordinator);
+				() -> BeanNames.has(beanFactory, LeaderElection.class), coordinator);
 	}
 
 	@Bean

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.AnnotationLookup;
@@ -131,7 +132,7 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 			return method + " is in a child context where the library does not start jobs and campaigns, so it may "
 					+ "run too often or never. Move the bean to the parent context";
 		}
-		if (leader != null && beans.getBeanNamesForType(LeaderElection.class, true, false).length == 0
+		if (leader != null && !BeanNames.hasLocal(beans, LeaderElection.class)
 				&& (leader.runOnGrant() || ListenerKind.of(method.type(), method.method()) == ListenerKind.MANAGED)) {
 			return method + " is in a child context, which is not told when this instance becomes the leader, so it "
 					+ "may never run. Move the bean to the parent context";

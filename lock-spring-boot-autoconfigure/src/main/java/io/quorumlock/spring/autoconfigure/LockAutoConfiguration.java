@@ -10,6 +10,7 @@ import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.DeclaredNames;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -48,7 +49,7 @@ public final class LockAutoConfiguration {
 			.stream()
 			.map(StoreType::timings)
 			.max(Comparator.comparing(NodeTimings::timeout))
-			.orElse(OnStoreNeeded.hasBean(beans, LeaseNodes.class) ? NodeTimings.DATABASE : NodeTimings.MEMORY);
+			.orElse(BeanNames.has(beans, LeaseNodes.class) ? NodeTimings.DATABASE : NodeTimings.MEMORY);
 		return new LockSettings(properties, environment, timings);
 	}
 

@@ -6,6 +6,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.store.SupportedStores;
+import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -45,8 +46,7 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 	}
 
 	private boolean has(Class<?> type) {
-		return this.beans instanceof ListableBeanFactory listable
-				&& listable.getBeanNamesForType(type, true, false).length > 0;
+		return this.beans instanceof ListableBeanFactory listable && BeanNames.hasLocal(listable, type);
 	}
 
 }

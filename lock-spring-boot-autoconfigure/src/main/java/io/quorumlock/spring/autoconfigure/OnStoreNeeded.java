@@ -1,15 +1,14 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.method.AnnotatedMethods;
+import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.boot.BeanNames;
 
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -33,28 +32,13 @@ public final class OnStoreNeeded extends SpringBootCondition implements Configur
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
-		if (!hasBean(beans, LockManager.class)) {
+		if (!BeanNames.has(beans, LockManager.class)) {
 			return ConditionOutcome.match("The application has no LockManager");
 		}
-		boolean lacksElection = !hasBean(beans, QuorumLockManager.class) && !hasBean(beans, LeaderElection.class)
-				&& Stream.of(beans.getBeanDefinitionNames()).anyMatch((name) -> hasRole(beans, name));
+		boolean lacksElection = !BeanNames.has(beans, QuorumLockManager.class)
+				&& !BeanNames.has(beans, LeaderElection.class) && LockUsage.hasRoles(beans);
 		return new ConditionOutcome(lacksElection,
 				"The application has a LockManager" + (lacksElection ? ", but its roles have no LeaderElection" : ""));
-	}
-
-	private static boolean hasRole(ConfigurableListableBeanFactory beans, String name) {
-		try {
-			Class<?> type = beans.getType(name, false);
-			return type != null && !AnnotatedMethods.of(type, LeaderOnly.class).isEmpty();
-		}
-		catch (RuntimeException | LinkageError ex) {
-			// Spring reports the broken class when it creates the bean.
-			return false;
-		}
-	}
-
-	static boolean hasBean(ConfigurableListableBeanFactory beans, Class<?> type) {
-		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
@@ -36,7 +37,7 @@ final class SchedulingCheck implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		// Tests often leave scheduling out, and call the methods themselves
 		if (LockUsage.isReplacedByTest(this.beans)
-				|| this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length > 0) {
+				|| BeanNames.hasLocal(this.beans, ScheduledAnnotationBeanPostProcessor.class)) {
 			return;
 		}
 		List<LeasedMethod> methods = this.scanner.methods().stream().filter(this::hasSchedule).toList();

@@ -2,6 +2,8 @@ package io.quorumlock.spring.boot;
 
 import java.util.List;
 
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
@@ -20,6 +22,25 @@ public final class BeanNames {
 		catch (ClassNotFoundException | LinkageError ex) {
 			return List.of();
 		}
+	}
+
+	/** Returns whether this context itself has a bean of a type. */
+	public static boolean hasLocal(ListableBeanFactory beans, Class<?> type) {
+		return beans.getBeanNamesForType(type, true, false).length > 0;
+	}
+
+	/** Returns whether this context or one of its ancestors has a bean of a type. */
+	public static boolean has(ListableBeanFactory beans, Class<?> type) {
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
+	}
+
+	/**
+	 * Returns whether a class is present, and this context or one of its ancestors has a
+	 * bean of it.
+	 */
+	public static boolean has(ConfigurableListableBeanFactory beans, String type) {
+		ClassLoader loader = beans.getBeanClassLoader();
+		return ClassUtils.isPresent(type, loader) && has(beans, ClassUtils.resolveClassName(type, loader));
 	}
 
 }

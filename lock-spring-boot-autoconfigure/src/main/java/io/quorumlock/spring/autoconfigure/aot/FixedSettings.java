@@ -67,11 +67,8 @@ final class FixedSettings {
 	 * Most test slices do not.
 	 */
 	static boolean applyTo(ConfigurableListableBeanFactory beans) {
-		return has(beans, LockProperties.class) || has(beans, LocksDisabledAutoConfiguration.class);
-	}
-
-	private static boolean has(ConfigurableListableBeanFactory beans, Class<?> type) {
-		return beans.getBeanNamesForType(type, true, false).length > 0;
+		return BeanNames.hasLocal(beans, LockProperties.class)
+				|| BeanNames.hasLocal(beans, LocksDisabledAutoConfiguration.class);
 	}
 
 	/**
@@ -95,7 +92,7 @@ final class FixedSettings {
 		if (!isEnabled) {
 			return effects;
 		}
-		boolean hasStore = has(this.beans, ConnectedNodes.class);
+		boolean hasStore = BeanNames.hasLocal(this.beans, ConnectedNodes.class);
 		if (hasStore) {
 			effects.put(NODES, StoreTypes.describe(stores));
 		}

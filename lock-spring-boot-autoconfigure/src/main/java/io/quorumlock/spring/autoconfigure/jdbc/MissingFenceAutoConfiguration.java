@@ -5,12 +5,12 @@ import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.transaction.MissingFence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,7 +18,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that warns at startup if the
@@ -46,27 +45,27 @@ public final class MissingFenceAutoConfiguration {
 		Boolean wanted = properties.fenceTransactions();
 		boolean hasDataSource = !new DataSourceBeans(beans).isEmpty();
 		if (wanted == null) {
-			boolean hasTransactions = !LockUsage.isReplacedByTest(beans) && has(beans, ANY);
+			boolean hasTransactions = !LockUsage.isReplacedByTest(beans) && BeanNames.has(beans, ANY);
 			if (hasTransactions && reportMethods(beans)) {
 				return;
 			}
 			if (hasDataSource && OnJdbcUrl.isSet(beans.getBean("environment", Environment.class))
-					&& has(beans, DatabaseNode.class)) {
+					&& BeanNames.has(beans, DatabaseNode.class)) {
 				logger.warn("Transactions under a lock are not fenced, because 'lock.jdbc.url' may name another "
 						+ "database than the DataSource does. Set 'lock.fence-transactions' to true to fence them, or "
 						+ "to false to accept that");
 			}
-			else if (hasTransactions && (hasDataSource || has(beans, MONGODB))
+			else if (hasTransactions && (hasDataSource || BeanNames.has(beans, MONGODB))
 					&& !beans.containsBean("lockTransactionFence")) {
 				beans.getBeanProvider(MissingFence.class).ifUnique(MissingFence::watch);
 			}
 		}
-		else if (wanted && !hasDataSource && !has(beans, MONGODB)) {
+		else if (wanted && !hasDataSource && !BeanNames.has(beans, MONGODB)) {
 			logger.warn("'lock.fence-transactions' is true, but no transaction is fenced, because the application has "
 					+ "no DataSource and no MongoTransactionManager. Reactive transactions cannot be fenced. Compare "
 					+ "the fencing token in your statements, and remove the setting");
 		}
-		else if (wanted && has(beans, REACTIVE)) {
+		else if (wanted && BeanNames.has(beans, REACTIVE)) {
 			logger.warn("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA, "
 					+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
 					+ "so compare the fencing token in their statements");
@@ -93,15 +92,6 @@ public final class MissingFenceAutoConfiguration {
 						+ "still commit: {}. Set 'lock.fence-transactions' to true to fence them. {}",
 				LeasedMethod.describe(methods.fenceable()), accept);
 		return true;
-	}
-
-	private static boolean has(ConfigurableListableBeanFactory beans, String type) {
-		ClassLoader loader = beans.getBeanClassLoader();
-		return ClassUtils.isPresent(type, loader) && has(beans, ClassUtils.resolveClassName(type, loader));
-	}
-
-	private static boolean has(ConfigurableListableBeanFactory beans, Class<?> type) {
-		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
 	}
 
 }

@@ -1,8 +1,11 @@
 package io.quorumlock.spring.autoconfigure.store;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
@@ -10,17 +13,48 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.lock.LockMode;
 import io.quorumlock.spring.method.AnnotatedMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
 
-/** Finds out from the bean definitions whether an application can do without a store. */
-public final class LockUsage {
+/**
+ * How sure it is that an application needs locks or roles. Finding that out creates no
+ * bean.
+ */
+public enum LockUsage {
+
+	/** No bean is known to use locks or roles. */
+	NONE,
+
+	/**
+	 * A bean mentions locks, but may work without getting one. For example, its locks are
+	 * only observed, or it has a field for a lock manager that has not been injected.
+	 */
+	POSSIBLE,
+
+	/**
+	 * A method needs a lock or a role, or a bean of the application has been given a bean
+	 * through which it takes them. Injections are known only after the beans have been
+	 * created.
+	 */
+	CERTAIN;
 
 	private static final List<Class<?>> API = List.of(LockManager.class, LeaderElection.class, Jobs.class);
 
-	private LockUsage() {
+	/** Returns the usage of the bean that needs locks most. */
+	static LockUsage of(ConfigurableListableBeanFactory beans, LockMode mode) {
+		if (anyBean(beans, (name, type) -> isLockApi(type) ? isInjected(beans, name) : hasGuardedMethod(type, mode))) {
+			return CERTAIN;
+		}
+		return anyBean(beans, (name, type) -> mentionsLocks(type)) ? POSSIBLE : NONE;
+	}
+
+	/** Returns whether any bean has a {@link LeaderOnly} method. */
+	public static boolean hasRoles(ConfigurableListableBeanFactory beans) {
+		return anyBean(beans, (name, type) -> hasMethod(type, LeaderOnly.class));
 	}
 
 	/**
@@ -31,7 +65,7 @@ public final class LockUsage {
 	public static boolean runsWithoutStore(ConfigurableListableBeanFactory beans) {
 		boolean hasFallback = Stream.of("io.lettuce.core.RedisClient", "io.quorumlock.redis.RedisNodes")
 			.allMatch((type) -> ClassUtils.isPresent(type, beans.getBeanClassLoader()));
-		return !hasFallback && Stream.of(beans.getBeanDefinitionNames()).noneMatch((name) -> usesLocks(beans, name));
+		return !hasFallback && of(beans, LockMode.ENFORCE) == NONE;
 	}
 
 	/**
@@ -42,17 +76,32 @@ public final class LockUsage {
 		return beans.containsBean("testLocks") || beans.containsBean("lockManagerWithoutStore");
 	}
 
-	private static boolean usesLocks(ConfigurableListableBeanFactory beans, String name) {
-		try {
-			Class<?> type = beans.getType(name, false);
-			return type != null && !type.getName().matches("io\\.quorumlock\\.spring\\..*Configuration")
-					&& (asksForLocks(type) || !AnnotatedMethods.of(type, DistributedLock.class).isEmpty()
-							|| !AnnotatedMethods.of(type, LeaderOnly.class).isEmpty());
-		}
-		catch (RuntimeException | LinkageError ex) {
-			// Spring reports the broken class when it creates the bean.
-			return false;
-		}
+	private static boolean anyBean(ConfigurableListableBeanFactory beans, BiPredicate<String, Class<?>> test) {
+		return Stream.of(beans.getBeanDefinitionNames()).anyMatch((name) -> {
+			try {
+				Class<?> type = beans.getType(name, false);
+				return type != null && test.test(name, type);
+			}
+			catch (RuntimeException | LinkageError ex) {
+				// If the methods of a class cannot be read, no advice is applied to it.
+				// Spring reports a broken class when it creates the bean.
+				return false;
+			}
+		});
+	}
+
+	private static boolean hasGuardedMethod(Class<?> type, LockMode mode) {
+		return (mode != LockMode.OBSERVE && hasMethod(type, DistributedLock.class))
+				|| hasMethod(type, LeaderOnly.class);
+	}
+
+	private static boolean hasMethod(Class<?> type, Class<? extends Annotation> annotation) {
+		return !AnnotatedMethods.of(type, annotation).isEmpty();
+	}
+
+	private static boolean mentionsLocks(Class<?> type) {
+		return !type.getName().matches("io\\.quorumlock\\.spring\\..*Configuration")
+				&& (asksForLocks(type) || hasGuardedMethod(type, LockMode.ENFORCE));
 	}
 
 	/**
@@ -65,6 +114,26 @@ public final class LockUsage {
 		boolean asks = Stream.concat(parameters, Stream.of(type.getDeclaredFields()).map(Field::getType))
 			.anyMatch((each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)));
 		return asks || (type.getSuperclass() != null && asksForLocks(type.getSuperclass()));
+	}
+
+	private static boolean isInjected(ConfigurableListableBeanFactory beans, String name) {
+		return Stream.of(beans.getDependentBeans(name)).anyMatch((user) -> isOfApplication(beans, user));
+	}
+
+	/** Returns whether applications take locks or roles through beans of this type. */
+	private static boolean isLockApi(Class<?> type) {
+		return LockManager.class.isAssignableFrom(type) || LeaderElection.class.isAssignableFrom(type)
+				|| type.getName().startsWith("io.quorumlock.spring.integration.");
+	}
+
+	private static boolean isOfApplication(ConfigurableListableBeanFactory beans, String name) {
+		if (!beans.containsBeanDefinition(name)
+				|| !(beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)) {
+			return false;
+		}
+		Method factory = definition.getResolvedFactoryMethod();
+		Class<?> origin = (factory != null) ? factory.getDeclaringClass() : beans.getType(name, false);
+		return origin != null && !origin.getName().startsWith("io.quorumlock.");
 	}
 
 }
