@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * Matches if the application keeps locks in the given type of store. The
- * auto-configuration of each store has this annotation, and runs before
- * {@link LockAutoConfiguration}.
+ * auto-configuration of each store has this annotation, and runs after
+ * {@link StoreChoiceAutoConfiguration} and before {@link LockAutoConfiguration}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,8 +8,8 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
-import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.DeclaredNames;
 
@@ -44,8 +44,8 @@ public final class LockAutoConfiguration {
 	@ConditionalOnMissingBean
 	LockSettings lockSettings(LockProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		NodeTimings timings = StoreTypes.load(beans.getBeanClassLoader())
-			.used(beans, environment)
+		NodeTimings timings = StoreChoice.inEffect(beans, environment)
+			.stores()
 			.stream()
 			.map(StoreType::timings)
 			.max(Comparator.comparing(NodeTimings::timeout))

@@ -1,9 +1,8 @@
 package io.quorumlock.spring.autoconfigure;
 
-import java.util.List;
 import java.util.Objects;
 
-import io.quorumlock.spring.autoconfigure.store.StoreType;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -15,8 +14,8 @@ import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if the application asks for the type of {@link ConditionalOnStore}. The
- * fallback type also matches as long as there is no other store.
+ * Matches if the {@link StoreChoice} needs the beans of the type that
+ * {@link ConditionalOnStore} names.
  */
 class OnStoreWanted extends SpringBootCondition implements ConfigurationCondition {
 
@@ -29,14 +28,10 @@ class OnStoreWanted extends SpringBootCondition implements ConfigurationConditio
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
 		Class<?> own = metadata.getAnnotations().get(ConditionalOnStore.class).getClass("value");
-		StoreTypes types = StoreTypes.load(context.getClassLoader());
-		List<StoreType> wanted = types.wanted(beans, context.getEnvironment());
-		boolean hasNone = types.used(beans, context.getEnvironment()).isEmpty();
-		boolean matches = types.all()
-			.stream()
-			.anyMatch((type) -> own.isInstance(type) && (wanted.contains(type) || (type.isFallback() && hasNone)));
-		return new ConditionOutcome(matches, ConditionMessage.forCondition(ConditionalOnStore.class)
-			.because("the application asks for " + StoreTypes.describe(wanted)));
+		StoreChoice choice = StoreChoice.choose(beans, context.getEnvironment());
+		return new ConditionOutcome(choice.needsBeansOf(own, beans),
+				ConditionMessage.forCondition(ConditionalOnStore.class)
+					.because("the application asks for " + StoreTypes.describe(choice.stores())));
 	}
 
 }

@@ -11,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.boot.BeanNames;
@@ -77,12 +78,12 @@ final class FixedSettings {
 	 * listed at run time.
 	 */
 	Map<String, String> built() {
-		return effects(this.types.used(this.beans, this.environment));
+		return effects(StoreChoice.inEffect(this.beans, this.environment).stores());
 	}
 
 	/** Returns the effect that each property asks for at run time. */
 	Map<String, String> wanted() {
-		return effects(this.types.wanted(this.beans, this.environment));
+		return effects(StoreChoice.choose(this.beans, this.environment).stores());
 	}
 
 	private Map<String, String> effects(List<StoreType> stores) {

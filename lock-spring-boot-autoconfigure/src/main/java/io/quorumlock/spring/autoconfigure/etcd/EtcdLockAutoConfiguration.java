@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.etcd;
 
 import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
@@ -22,8 +23,7 @@ import org.springframework.util.ClassUtils;
  * applies without the module {@code lock-etcd}, in order to report that the module is
  * missing.
  */
-@AutoConfiguration(before = LockAutoConfiguration.class,
-		beforeName = "io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration")
+@AutoConfiguration(after = StoreChoiceAutoConfiguration.class, before = LockAutoConfiguration.class)
 @ConditionalOnStore(EtcdStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, EtcdLockProperties.class })
 @Lazy

@@ -18,7 +18,6 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;
 import io.quorumlock.spring.autoconfigure.store.Store;
-import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ final class EtcdNodes {
 			LockSettings settings) {
 		EtcdSettings etcd = settings(entries, properties, bundles, RecordNodes.timeout(settings));
 		String members = etcd.members().stream().map(URI::getAuthority).collect(Collectors.joining(","));
-		return new RecordNodes(Map.of(EtcdStoreType.NAME, new EtcdRecords(etcd)), settings, StoreChoice.LISTED,
+		return new RecordNodes(Map.of(EtcdStoreType.NAME, new EtcdRecords(etcd)), settings,
 				". The keys begin with '" + etcd.prefix() + "' on " + members);
 	}
 

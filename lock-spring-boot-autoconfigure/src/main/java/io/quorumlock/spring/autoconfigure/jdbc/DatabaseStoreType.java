@@ -1,9 +1,11 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
 import java.util.Map;
+import java.util.Optional;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
@@ -45,16 +47,15 @@ public final class DatabaseStoreType implements StoreType {
 		return 1;
 	}
 
-	/**
-	 * The database of {@code lock.jdbc.url} comes before the application's Redis, and the
-	 * application's own database comes after it.
-	 */
 	@Override
-	public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
+	public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
 		if (OnJdbcUrl.isSet(environment)) {
-			return 400;
+			return Optional.of(StoreReason.JDBC_URL);
 		}
-		return (hasDataSource(beans) || hasR2dbc(beans)) ? 200 : 0;
+		if (hasDataSource(beans)) {
+			return Optional.of(StoreReason.DATA_SOURCE);
+		}
+		return hasR2dbc(beans) ? Optional.of(StoreReason.R2DBC) : Optional.empty();
 	}
 
 	/** Returns whether the application has a {@code DataSource} bean. */

@@ -7,7 +7,6 @@ import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
 import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +25,8 @@ final class UrlDatabase implements DatabaseNode {
 
 	private final JdbcNodeSettings settings;
 
-	private final StoreChoice choice;
-
-	UrlDatabase(JdbcUrl target, @Nullable ClassLoader classLoader, JdbcLockProperties properties, LockSettings settings,
-			StoreChoice choice) {
+	UrlDatabase(JdbcUrl target, @Nullable ClassLoader classLoader, JdbcLockProperties properties,
+			LockSettings settings) {
 		DriverDataSource found = DriverDataSource.find(target, classLoader);
 		if (found == null) {
 			requireWellFormed(target, classLoader);
@@ -37,7 +34,6 @@ final class UrlDatabase implements DatabaseNode {
 		}
 		this.dataSource = found;
 		this.settings = DatabaseSettings.of(properties, settings, () -> target.url().startsWith("jdbc:h2:mem:"));
-		this.choice = choice;
 	}
 
 	/**
@@ -70,11 +66,6 @@ final class UrlDatabase implements DatabaseNode {
 		return InvalidLockPropertyException.notSet(JdbcUrl.PROPERTY,
 				"locks reach the R2DBC database of the application through JDBC, and that driver is missing",
 				remedy + "; the application still needs no DataSource. " + SupportedStores.ADVICE);
-	}
-
-	@Override
-	public StoreChoice choice() {
-		return this.choice;
 	}
 
 	@Override

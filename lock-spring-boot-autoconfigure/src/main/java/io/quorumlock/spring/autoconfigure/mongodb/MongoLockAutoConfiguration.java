@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 
 import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
@@ -15,17 +16,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for MongoDB as the store. It runs
- * after the auto-configuration for databases, so that it sees the application's Redis and
- * {@code DataSource}, which take precedence.
+ * {@link EnableAutoConfiguration Auto-configuration} for MongoDB as the store.
  */
-@AutoConfiguration(before = LockAutoConfiguration.class,
-		beforeName = "io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration",
-		afterName = { "io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration",
-				"org.springframework.boot.autoconfigure.mongo.MongoAutoConfiguration",
-				"org.springframework.boot.autoconfigure.mongo.MongoReactiveAutoConfiguration",
-				"org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
-				"org.springframework.boot.mongodb.autoconfigure.MongoReactiveAutoConfiguration" })
+@AutoConfiguration(after = StoreChoiceAutoConfiguration.class, before = LockAutoConfiguration.class)
 @ConditionalOnStore(MongoStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, MongoLockProperties.class })
 @Lazy

@@ -13,7 +13,6 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;
 import io.quorumlock.spring.autoconfigure.store.Store;
-import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +54,7 @@ final class MongoNodes {
 				nodes.addUri(entry);
 			}
 		}
-		StoreChoice choice = !entries.isEmpty() ? StoreChoice.LISTED : StoreChoice.implicit("the application has "
-				+ "MongoDB, and neither Redis nor a DataSource. To keep them elsewhere, set 'lock.nodes'");
-		return new RecordNodes(nodes.stores, settings, choice, nodes.remarks.toString());
+		return new RecordNodes(nodes.stores, settings, nodes.remarks.toString());
 	}
 
 	private void addOwn(String property, ConfigurableListableBeanFactory beans) {

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure.mongodb;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
 
@@ -69,16 +71,15 @@ final class MongoStoreType implements StoreType {
 	}
 
 	/**
-	 * MongoDB comes after Redis and databases, and is not chosen for an application that
-	 * could run without it before. That is an application that was processed ahead of
-	 * time, which may get its Redis servers at run time, or one that runs without a
-	 * store.
+	 * MongoDB is not chosen for an application that could run without it before. That is
+	 * an application that was processed ahead of time, which may get its Redis servers at
+	 * run time, or one that runs without a store.
 	 */
 	@Override
-	public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
+	public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
 		boolean hasMongo = Stream.of(MongoBean.values()).anyMatch((bean) -> !bean.names(beans).isEmpty());
 		return (hasMongo && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
-				&& !LockUsage.runsWithoutStore(beans)) ? 100 : 0;
+				&& !LockUsage.runsWithoutStore(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
 	}
 
 	/** Throws an exception if the driver or the module is missing. */

@@ -13,7 +13,6 @@ import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
-import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
 
 /** Connects to stores that implement {@link RecordStore}. Each of them is one node. */
@@ -26,8 +25,6 @@ public final class RecordNodes implements Store {
 
 	private final RecordNodeSettings settings;
 
-	private final StoreChoice choice;
-
 	private final String remarks;
 
 	/**
@@ -35,10 +32,9 @@ public final class RecordNodes implements Store {
 	 * @param stores the unopened stores by the names of their nodes
 	 * @param remarks see {@link Store.Connection#remarks()}
 	 */
-	public RecordNodes(Map<String, RecordStore> stores, LockSettings settings, StoreChoice choice, String remarks) {
+	public RecordNodes(Map<String, RecordStore> stores, LockSettings settings, String remarks) {
 		this.stores = stores;
 		this.settings = new RecordNodeSettings(settings.maxClockSkew(), settings.fenceRetention());
-		this.choice = choice;
 		this.remarks = remarks;
 	}
 
@@ -61,11 +57,6 @@ public final class RecordNodes implements Store {
 	@Override
 	public int votes() {
 		return this.stores.size();
-	}
-
-	@Override
-	public StoreChoice choice() {
-		return this.choice;
 	}
 
 	@Override

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -12,8 +14,7 @@ import org.springframework.context.annotation.Lazy;
  * the types that {@link LockConnectionDetails} and {@link LockCredentialsProvider} had in
  * version 0.1.
  */
-@AutoConfiguration(before = RedisLockAutoConfiguration.class,
-		beforeName = "io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration")
+@AutoConfiguration(before = StoreChoiceAutoConfiguration.class)
 @Lazy
 @SuppressWarnings("deprecation")
 public final class FormerTypesAutoConfiguration {

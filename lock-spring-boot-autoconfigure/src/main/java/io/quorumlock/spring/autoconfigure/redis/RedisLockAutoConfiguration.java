@@ -8,18 +8,19 @@ import io.quorumlock.redis.RedisNodes;
 import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockCallbacks;
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.SupportedStores;
-import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -28,14 +29,17 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for Redis as the store. Its beans
- * are lazy, so it connects only when a lock manager needs the store.
+ * are lazy, so it connects only when a lock manager needs the store. Redis is the
+ * fallback, so it comes last and sees whether any other store has been defined.
  */
-@AutoConfiguration(before = LockAutoConfiguration.class, afterName = { BootLine.REDIS_3, BootLine.REDIS_4 })
+@AutoConfiguration(after = StoreChoiceAutoConfiguration.class, before = LockAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({ RedisClient.class, RedisNodes.class })
 @ConditionalOnStore(RedisStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, RedisLockProperties.class })

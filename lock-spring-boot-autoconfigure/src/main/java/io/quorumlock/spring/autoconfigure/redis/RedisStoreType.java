@@ -2,10 +2,12 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
+import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +21,10 @@ import org.springframework.core.env.Environment;
  */
 final class RedisStoreType implements StoreType {
 
-	private static final List<String> DETAILS = List.of(LockConnectionDetails.class.getName(),
-			LockNodeConnectionDetails.class.getName(),
+	private static final List<String> LOCK_DETAILS = List.of(LockConnectionDetails.class.getName(),
+			LockNodeConnectionDetails.class.getName());
+
+	private static final List<String> APPLICATION_DETAILS = List.of(
 			"org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
 			"org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
 
@@ -61,11 +65,17 @@ final class RedisStoreType implements StoreType {
 	}
 
 	@Override
-	public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
-		boolean hasRedis = DETAILS.stream()
+	public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
+		if (hasDetails(beans, LOCK_DETAILS)) {
+			return Optional.of(StoreReason.CONNECTION_DETAILS);
+		}
+		return hasDetails(beans, APPLICATION_DETAILS) ? Optional.of(StoreReason.REDIS) : Optional.empty();
+	}
+
+	private static boolean hasDetails(ConfigurableListableBeanFactory beans, List<String> types) {
+		return types.stream()
 			.flatMap((type) -> BeanNames.ofType(beans, type).stream())
 			.anyMatch((name) -> !isOwn(beans, name));
-		return hasRedis ? 300 : 0;
 	}
 
 	private static boolean isOwn(ConfigurableListableBeanFactory beans, String name) {

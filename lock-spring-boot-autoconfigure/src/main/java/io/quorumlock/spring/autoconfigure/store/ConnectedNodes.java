@@ -86,20 +86,20 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	public static ConnectedNodes connect(ConfigurableListableBeanFactory beans, Environment environment,
 			LockProperties properties, LockSettings settings, Ticker ticker) {
 		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
-		List<StoreType> used = known.used(beans, environment);
+		StoreChoice choice = StoreChoice.inEffect(beans, environment);
 		for (StoreType type : known.listed(properties.nodes())) {
-			if (!used.contains(type)) {
+			if (choice.stores().stream().noneMatch(type.getClass()::isInstance)) {
 				throw type.missing();
 			}
 		}
 		Map<Store, StoreType> types = new LinkedHashMap<>();
-		used.forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
+		choice.stores().forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
 		List<Store> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
 		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(OtherStore.Finder.class)::stream,
 				properties, settings, ticker);
 		try {
 			stores.forEach((store) -> nodes.add(store, Objects.requireNonNull(types.get(store))));
-			nodes.check(properties.startupCheck(), known, used.get(0));
+			nodes.check(properties.startupCheck(), known, choice);
 			return nodes;
 		}
 		catch (RuntimeException ex) {
@@ -115,13 +115,13 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		connection.nodes().forEach((node) -> this.types.put(node.name(), type));
 	}
 
-	private void check(StartupCheck mode, StoreTypes known, StoreType first) {
-		StoreChoice choice = this.stores.get(0).choice();
+	private void check(StartupCheck mode, StoreTypes known, StoreChoice choice) {
+		StoreReason reason = this.stores.get(0).reason(choice);
 		String names = this.nodes.stream().map(LeaseNode::name).collect(Collectors.joining(", "));
 		String remarks = this.connections.stream().map(Store.Connection::remarks).collect(Collectors.joining());
-		logger.info("Locks: {}, because {}{}. Namespace: {}", names, choice.reason(), remarks,
-				this.settings.namespace());
-		if (choice.isImplicit()) {
+		logger.info("Locks: {}, because {}{}. Namespace: {}", names, reason.text(), remarks, this.settings.namespace());
+		if (reason.isImplicit()) {
+			StoreType first = choice.stores().get(0);
 			this.watch.requireSameStore(this.context.guard(),
 					Objects.requireNonNullElse(first.entryOf(names), first.example()), known);
 		}

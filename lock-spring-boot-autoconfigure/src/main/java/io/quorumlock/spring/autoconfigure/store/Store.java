@@ -27,9 +27,12 @@ public interface Store {
 		return 1;
 	}
 
-	/** Returns why this store keeps the locks. */
-	default StoreChoice choice() {
-		return StoreChoice.LISTED;
+	/**
+	 * Returns why this store keeps the locks. Override this method only if the addresses
+	 * of the servers may come from another source than the choice has assumed.
+	 */
+	default StoreReason reason(StoreChoice choice) {
+		return choice.reason();
 	}
 
 	/** Returns the settings of the guard for an instance that has only one node. */

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure.store;
 
 import java.util.Map;
+import java.util.Optional;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
@@ -63,13 +64,11 @@ public interface StoreType {
 	}
 
 	/**
-	 * Returns how strongly the application suggests this type while {@code lock.nodes} is
-	 * not set. The type with the highest preference is chosen, and a type with 0 never
-	 * is. A new type must stay below all existing types, because otherwise an upgrade
-	 * would move the locks of existing applications.
+	 * Returns what speaks for this type while {@code lock.nodes} is not set. By default
+	 * nothing does, so the type is used only if it is listed.
 	 */
-	default int preference(ConfigurableListableBeanFactory beans, Environment environment) {
-		return 0;
+	default Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
+		return Optional.empty();
 	}
 
 	/**

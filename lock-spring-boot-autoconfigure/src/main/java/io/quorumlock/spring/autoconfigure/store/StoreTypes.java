@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
-/** All known kinds of store, and the rules that choose among them. */
+/** All known kinds of store, and how {@code lock.nodes} names them. */
 public final class StoreTypes {
 
 	private static final Pattern SCHEME = Pattern.compile("[\\w+.-]+://");
@@ -84,36 +84,13 @@ public final class StoreTypes {
 		return this.all.stream().filter(named::contains).toList();
 	}
 
-	/**
-	 * Returns the types that the application asks for: those in {@code lock.nodes}, or
-	 * else the type with the highest preference, or else the fallback.
-	 */
-	public List<StoreType> wanted(ConfigurableListableBeanFactory beans, Environment environment) {
-		List<String> nodes = nodes(environment);
-		if (nodes != null) {
-			return nodes.isEmpty() ? List.of(this.fallback) : listed(nodes);
-		}
-		StoreType best = this.fallback;
-		int highest = 0;
-		for (StoreType type : this.all) {
-			int preference = type.preference(beans, environment);
-			if (preference > highest) {
-				best = type;
-				highest = preference;
-			}
-		}
-		return List.of(best);
+	StoreType fallback() {
+		return this.fallback;
 	}
 
-	/**
-	 * Returns the types that keep the locks, which are those whose beans are defined. The
-	 * bean of the fallback may have been defined before that of another type. It then
-	 * counts only if {@code lock.nodes} names it.
-	 */
-	public List<StoreType> used(ConfigurableListableBeanFactory beans, Environment environment) {
-		List<StoreType> defined = this.all.stream().filter((type) -> beans.containsLocalBean(type.beanName())).toList();
-		boolean keepsFallback = defined.size() == 1 || listed(nodes(environment)).contains(this.fallback);
-		return defined.stream().filter((type) -> keepsFallback || !type.isFallback()).toList();
+	/** Returns the types whose {@link Store} beans are defined. */
+	List<StoreType> defined(ConfigurableListableBeanFactory beans) {
+		return this.all.stream().filter((type) -> beans.containsLocalBean(type.beanName())).toList();
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.store;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 import io.quorumlock.LeaseRequest;
@@ -13,6 +14,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -157,8 +159,8 @@ class MadeUpStoreTests {
 		}
 
 		@Override
-		public int preference(ConfigurableListableBeanFactory beans, Environment environment) {
-			return beans.containsBean("abacus") ? 1 : 0;
+		public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
+			return beans.containsBean("abacus") ? Optional.of(StoreReason.LAST_RESORT) : Optional.empty();
 		}
 
 		@Override
@@ -174,7 +176,7 @@ class MadeUpStoreTests {
 	}
 
 	/** Keeps its locks in a database in memory, which stands for the new module. */
-	@AutoConfiguration(before = LockAutoConfiguration.class, after = JdbcLockAutoConfiguration.class)
+	@AutoConfiguration(before = LockAutoConfiguration.class, after = StoreChoiceAutoConfiguration.class)
 	@ConditionalOnStore(Abacus.class)
 	@Lazy
 	static class AbacusAutoConfiguration {
