@@ -144,12 +144,12 @@ public final class NodeSetGuard {
 	public CompletionStage<Void> use(String node, NodeSetRegistry registry) {
 		UsedNode former = this.nodes.get(node);
 		return registry.peers((former != null) ? former.identity : "").thenCompose((peers) -> {
-			check(node, peers);
+			check(node, registry, peers);
 			return registry.register(peers.identity(), with(node, peers.identity()));
 		}).thenAccept((peers) -> {
 			boolean added;
 			try {
-				added = check(node, peers);
+				added = check(node, registry, peers);
 			}
 			catch (UnfitServerException ex) {
 				registry.withdraw();
@@ -164,7 +164,7 @@ public final class NodeSetGuard {
 	 * Throws an exception if using the node would cause a conflict. Otherwise, returns
 	 * whether the node is new to this instance's set.
 	 */
-	private boolean check(String node, RegisteredPeers peers) {
+	private boolean check(String node, NodeSetRegistry registry, RegisteredPeers peers) {
 		record(node, peers);
 		UsedNode former = this.nodes.get(node);
 		if (former != null && former.identity.equals(peers.identity())) {
@@ -175,9 +175,10 @@ public final class NodeSetGuard {
 		this.nodes.remove(node);
 		this.nodes.forEach((name, used) -> {
 			if (used.identity.equals(peers.identity())) {
-				throw new UnfitServerException(Kind.NODE_SET, "it has the identity of " + name
-						+ ", so it is listed twice or its data is a copy; remove one of the two from lock.nodes, or, "
-						+ "on a copy of a Redis server, delete the key lock:{0}:node");
+				throw new UnfitServerException(Kind.NODE_SET,
+						"it has the identity of " + name
+								+ ", so it is listed twice or its data is a copy; remove one of the two from lock.nodes"
+								+ registry.remedyForCopy().map((remedy) -> ", or, " + remedy).orElse(""));
 			}
 		});
 		PeerNodeSet other = conflictOf(with(node, peers.identity()));

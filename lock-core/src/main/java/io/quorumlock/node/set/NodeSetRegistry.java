@@ -1,5 +1,6 @@
 package io.quorumlock.node.set;
 
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -27,5 +28,13 @@ public interface NodeSetRegistry {
 
 	/** Ends the connection, because the server must not be used. */
 	void end(String reason);
+
+	/**
+	 * Says how a server whose data is a copy gets an identity of its own, if the user can
+	 * do that. The text continues a sentence.
+	 */
+	default Optional<String> remedyForCopy() {
+		return Optional.empty();
+	}
 
 }

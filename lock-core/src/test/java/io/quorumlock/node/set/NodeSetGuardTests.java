@@ -241,7 +241,7 @@ class NodeSetGuardTests {
 		assertThat(this.a.join("a", this.old)).isEmpty();
 		assertThat(this.b.join("b", this.old))
 			.startsWith("it has the identity of a, so it is listed twice or its data is a copy")
-			.endsWith("delete the key lock:{0}:node");
+			.endsWith("remove one of the two from lock.nodes");
 	}
 
 	@Test

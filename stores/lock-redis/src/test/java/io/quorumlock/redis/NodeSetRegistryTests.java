@@ -203,6 +203,16 @@ class NodeSetRegistryTests {
 	}
 
 	@Test
+	void copyOfAnotherServerIsToldWhichKeyToDelete() {
+		this.redis.set("lock:{0}:node", "a1");
+		try (RedisClient copy = RedisClient.create(this.uris.get(1)); Instance instance = new Instance("one", 0, 1)) {
+			copy.connect().sync().set("lock:{0}:node", "a1");
+			instance.start();
+			instance.awaitStatus(1, "lock.nodes, or, on a copy of a Redis server, delete the key lock:{0}:node");
+		}
+	}
+
+	@Test
 	void foreignIdentityIsRefused() {
 		this.redis.set("lock:{0}:node", "not ours");
 		try (Instance instance = new Instance("one", 0)) {

@@ -2,6 +2,7 @@ package io.quorumlock.redis.nodeset;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -107,6 +108,11 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	@Override
 	public void end(String reason) {
 		this.connection.end(reason);
+	}
+
+	@Override
+	public Optional<String> remedyForCopy() {
+		return Optional.of("on a copy of a Redis server, delete the key " + IDENTITY_KEY);
 	}
 
 }
