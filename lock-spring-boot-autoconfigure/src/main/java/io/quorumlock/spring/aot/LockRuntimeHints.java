@@ -1,6 +1,5 @@
 package io.quorumlock.spring.aot;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
@@ -20,8 +19,8 @@ import org.springframework.core.DecoratingProxy;
 
 /**
  * Registers hints for everything that the library finds by name at run time, such as the
- * Lua and SQL scripts, the files of the console, the attributes of the annotations, and
- * {@code #root} in key expressions.
+ * files of the console, the attributes of the annotations, and {@code #root} in key
+ * expressions. The stores register their own hints.
  */
 class LockRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -29,8 +28,6 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-		hints.resources().registerPattern("io/quorumlock/redis/server/*.lua");
-		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
 		hints.resources().registerPattern("io/quorumlock/spring/actuate/console/*.*");
 		hints.reflection().registerType(KEY_ROOT, MemberCategory.INVOKE_PUBLIC_METHODS);
 		for (MovedType moved : MovedType.values()) {
@@ -39,10 +36,6 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
-		// The auto-configuration asks at run time whether these optional classes are
-		// present
-		Stream.of("io.quorumlock.etcd.EtcdRecords", "io.quorumlock.redis.RedisNodes", "io.lettuce.core.RedisClient")
-			.forEach((type) -> hints.reflection().registerTypeIfPresent(classLoader, type));
 		SchedulerDecorator.registerHints(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()
@@ -51,11 +44,6 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 					TypeReference.of(SpringProxy.class), TypeReference.of(Advised.class),
 					TypeReference.of(DecoratingProxy.class));
 		MovedType.HEALTH_INDICATOR.find(classLoader).ifPresent(hints.proxies()::registerJdkProxy);
-		for (String factory : List.of("lettuce.LettuceConnectionFactory", "jedis.JedisConnectionFactory")) {
-			hints.reflection()
-				.registerTypeIfPresent(classLoader, "org.springframework.data.redis.connection." + factory,
-						MemberCategory.INVOKE_PUBLIC_METHODS);
-		}
 		for (Class<?> annotation : new Class<?>[] { DistributedLock.class, LeaderOnly.class }) {
 			hints.reflection().registerType(annotation, MemberCategory.INVOKE_DECLARED_METHODS);
 			// Spring reads attributes with aliases from a proxy

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 
@@ -18,6 +19,11 @@ class InvalidAnnotationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidAn
 			number++;
 			description.append("%n  %d. %s%n     %s.".formatted(number, mistake.where(), mistake.problem()));
 			action.append("%n  %d. %s%n     %s.".formatted(number, mistake.where(), mistake.remedy()));
+		}
+		if (cause.getMistakes()
+			.stream()
+			.anyMatch((mistake) -> mistake.remedy().startsWith(InvalidAnnotation.ADD_STORE))) {
+			action.append("%n%n%s.".formatted(MissingStore.advice()));
 		}
 		return new FailureAnalysis(description.toString(), action.toString(), cause);
 	}

@@ -5,7 +5,7 @@ import java.util.List;
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.store.SupportedStores;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 		}
 		return new FailureAnalysis(
 				"A bean asks for a " + type.getSimpleName() + ", but the application has no store for locks.",
-				SupportedStores.ADVICE + ". Redis needs the dependency 'io.lettuce:lettuce-core'.", cause);
+				MissingStore.advice() + ".", cause);
 	}
 
 	private boolean has(Class<?> type) {

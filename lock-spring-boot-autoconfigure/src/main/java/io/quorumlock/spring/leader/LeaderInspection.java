@@ -82,10 +82,9 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		checkListener(definition, InvalidAnnotation.describe(type, method));
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",
-					"Add lock-spring-boot-starter and a store (Redis, PostgreSQL, MySQL, MariaDB, H2, MongoDB or "
-							+ "etcd), define a LeaderElection bean, or set lock.enabled=false to run the method on "
-							+ "every instance. If you have set lock.nodes, begin each address with redis://, "
-							+ "mongodb:// or etcd://"));
+					InvalidAnnotation.ADD_STORE + ", define a LeaderElection bean, or set lock.enabled=false to run "
+							+ "the method on every instance. If you have set lock.nodes, begin each address with "
+							+ "its scheme"));
 		}
 	}
 

@@ -80,9 +80,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		Duration leaseTime = definition.times().leaseTime();
 		if (!this.manager.exists()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LockManager bean",
-					"Add lock-spring-boot-starter and a store (Redis, PostgreSQL, MySQL, MariaDB, H2, MongoDB or "
-							+ "etcd), define a LockManager bean, or set lock.enabled=false to run without locks. "
-							+ "If you have set lock.nodes, begin each address with redis://, mongodb:// or etcd://"));
+					InvalidAnnotation.ADD_STORE + ", define a LockManager bean, or set lock.enabled=false to run "
+							+ "without locks. If you have set lock.nodes, begin each address with its scheme"));
 		}
 		else if (leaseTime != null) {
 			checkLeaseTime(leaseTime, definition.name(), type, method, mistakes);

@@ -186,7 +186,7 @@ class InvalidPropertyTests {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
 			.run((context) -> assertThat(analyze(context.getStartupFailure()).getDescription())
-				.contains("the application has no Redis, and not exactly one DataSource"));
+				.contains("the application has no store for locks, or several of the same kind"));
 	}
 
 	private static String text(Throwable failure) {

@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.aot;
 import java.util.Map;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +45,8 @@ public final class FixedSettingsCheck implements BeanFactoryPostProcessor {
 					+ wanted + " at run time";
 			String remedy = "Set '" + property + "' in the same way when the application is built and when it runs"
 					+ (property.equals(FixedSettings.NODES)
-							? ". The build needs to know only the kinds of store: 'datasource', 'mongodb', or "
-									+ "any URI such as 'redis://placeholder' or 'etcd://placeholder'"
+							? ". The build needs to know only the kinds of store, so any address will do: "
+									+ StoreTypes.load(beans.getBeanClassLoader()).examples()
 							: "");
 			if (!property.equals(FixedSettings.AUDIT)) {
 				throw new InvalidLockPropertyException(property, now.shown(property), reason, remedy);

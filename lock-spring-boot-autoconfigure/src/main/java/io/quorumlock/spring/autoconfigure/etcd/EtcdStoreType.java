@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.etcd;
 
+import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
@@ -77,6 +78,11 @@ final class EtcdStoreType implements StoreType {
 	@Override
 	public Map<String, Class<?>> properties() {
 		return Map.of("lock.etcd", EtcdLockProperties.class);
+	}
+
+	@Override
+	public List<String> requiredClasses() {
+		return List.of(MODULE);
 	}
 
 }

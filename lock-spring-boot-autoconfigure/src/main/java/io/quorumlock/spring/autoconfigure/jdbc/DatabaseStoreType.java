@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.util.Map;
 import java.util.Optional;
 
+import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
@@ -10,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.Environment;
@@ -113,6 +115,17 @@ public final class DatabaseStoreType implements StoreType {
 	@Override
 	public Map<String, Class<?>> properties() {
 		return Map.of("lock.jdbc", JdbcLockProperties.class);
+	}
+
+	@Override
+	public String advice() {
+		return "For locks in a database, define a DataSource, mark one of several with @LockDataSource, or set "
+				+ "'lock.jdbc.url'. The supported databases are " + SupportedDatabases.NAMES;
+	}
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
 	}
 
 }

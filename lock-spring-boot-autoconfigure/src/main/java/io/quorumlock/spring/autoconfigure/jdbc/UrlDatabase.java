@@ -7,8 +7,8 @@ import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
-import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,7 @@ final class UrlDatabase implements DatabaseNode {
 		}
 		return InvalidLockPropertyException.notSet(JdbcUrl.PROPERTY,
 				"locks reach the R2DBC database of the application through JDBC, and that driver is missing",
-				remedy + "; the application still needs no DataSource. " + SupportedStores.ADVICE);
+				remedy + "; the application still needs no DataSource. " + MissingStore.advice());
 	}
 
 	@Override

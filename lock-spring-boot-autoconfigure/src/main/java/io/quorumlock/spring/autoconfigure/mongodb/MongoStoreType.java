@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.mongodb;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.store.LockUsage;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ final class MongoStoreType implements StoreType {
 	public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
 		boolean hasMongo = Stream.of(MongoBean.values()).anyMatch((bean) -> !bean.names(beans).isEmpty());
 		return (hasMongo && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
-				&& !LockUsage.runsWithoutStore(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
+				&& !MissingStore.isTolerated(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
 	}
 
 	/** Throws an exception if the driver or the module is missing. */
@@ -124,6 +125,16 @@ final class MongoStoreType implements StoreType {
 	@Override
 	public Map<String, Class<?>> properties() {
 		return Map.of("lock.mongodb", MongoLockProperties.class);
+	}
+
+	@Override
+	public String advice() {
+		return "For locks in the application's MongoDB, set 'lock.nodes=mongodb'";
+	}
+
+	@Override
+	public List<String> requiredClasses() {
+		return List.of(DRIVER, MODULE);
 	}
 
 }

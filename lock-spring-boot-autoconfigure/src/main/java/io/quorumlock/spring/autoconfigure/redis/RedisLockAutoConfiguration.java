@@ -9,11 +9,10 @@ import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
-import io.quorumlock.spring.autoconfigure.store.SupportedStores;
 import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +74,7 @@ public final class RedisLockAutoConfiguration {
 		NodeDefaults.requireNone(redis);
 		LockConnectionDetails details = application.get();
 		if (details == null) {
-			throw InvalidLockPropertyException.notSet("lock.nodes",
-					"the application has no Redis, and not exactly one DataSource",
-					"Add a database or Redis to the application, or mark one of several DataSources with "
-							+ "@LockDataSource. " + SupportedStores.ADVICE);
+			throw MissingStore.failure();
 		}
 		return details;
 	}

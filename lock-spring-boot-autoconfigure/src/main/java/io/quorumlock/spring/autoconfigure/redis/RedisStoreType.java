@@ -12,6 +12,8 @@ import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -125,6 +127,27 @@ final class RedisStoreType implements StoreType {
 	@Override
 	public Map<String, Class<?>> properties() {
 		return Map.of("lock", RedisLockProperties.class);
+	}
+
+	@Override
+	public String advice() {
+		return "For locks in Redis 6.2 or later, add Redis to the application, or list servers such as "
+				+ "'redis://localhost:6379' in 'lock.nodes'. Redis needs the dependency 'io.lettuce:lettuce-core'";
+	}
+
+	@Override
+	public List<String> requiredClasses() {
+		return List.of("io.lettuce.core.RedisClient", "io.quorumlock.redis.RedisNodes");
+	}
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+		hints.resources().registerPattern("io/quorumlock/redis/server/*.lua");
+		for (String factory : List.of("lettuce.LettuceConnectionFactory", "jedis.JedisConnectionFactory")) {
+			hints.reflection()
+				.registerTypeIfPresent(loader, "org.springframework.data.redis.connection." + factory,
+						MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
 	}
 
 }

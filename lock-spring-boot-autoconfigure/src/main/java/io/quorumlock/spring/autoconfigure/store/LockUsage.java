@@ -18,7 +18,6 @@ import io.quorumlock.spring.method.AnnotatedMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.util.ClassUtils;
 
 /**
  * How sure it is that an application needs locks or roles. Finding that out creates no
@@ -55,17 +54,6 @@ public enum LockUsage {
 	/** Returns whether any bean has a {@link LeaderOnly} method. */
 	public static boolean hasRoles(ConfigurableListableBeanFactory beans) {
 		return anyBean(beans, (name, type) -> hasMethod(type, LeaderOnly.class));
-	}
-
-	/**
-	 * Returns whether the application starts although it has no store. That requires that
-	 * it lacks the client of the fallback store, which would report the missing store,
-	 * and that none of its beans is known to use locks or roles.
-	 */
-	public static boolean runsWithoutStore(ConfigurableListableBeanFactory beans) {
-		boolean hasFallback = Stream.of("io.lettuce.core.RedisClient", "io.quorumlock.redis.RedisNodes")
-			.allMatch((type) -> ClassUtils.isPresent(type, beans.getBeanClassLoader()));
-		return !hasFallback && of(beans, LockMode.ENFORCE) == NONE;
 	}
 
 	/**

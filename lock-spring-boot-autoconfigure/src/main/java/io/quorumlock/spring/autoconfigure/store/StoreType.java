@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.store;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -8,6 +9,7 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -73,7 +75,8 @@ public interface StoreType {
 
 	/**
 	 * Returns whether this type takes whatever no other type takes, and reports it if it
-	 * is a mistake. Exactly one type does so.
+	 * is a mistake. Exactly one type does so, and its auto-configuration has the lowest
+	 * precedence.
 	 */
 	default boolean isFallback() {
 		return false;
@@ -105,6 +108,29 @@ public interface StoreType {
 	 */
 	default Map<String, Class<?>> properties() {
 		return Map.of();
+	}
+
+	/**
+	 * Tells an application without a store how to use this one. The text has no full stop
+	 * at the end.
+	 */
+	default String advice() {
+		return "For locks in " + description() + ", list '" + example() + "' in 'lock.nodes'";
+	}
+
+	/**
+	 * Returns the names of the optional classes that this store needs and whose presence
+	 * is checked at run time. They get hints for a native image.
+	 */
+	default List<String> requiredClasses() {
+		return List.of();
+	}
+
+	/**
+	 * Registers whatever else the store finds by name in a native image, such as its
+	 * scripts.
+	 */
+	default void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 	}
 
 }

@@ -59,7 +59,7 @@ public final class UnsupportedStoreCheck implements SmartInitializingSingleton {
 			throw new UnusableNodesException(count, quorum, unsupported, nodes.types());
 		}
 		logger.warn("No lock can ever be granted, because the database is not supported. The application starts "
-				+ "because no bean is known to need a lock. {}", SupportedStores.ADVICE);
+				+ "because no bean is known to need a lock. {}", MissingStore.advice());
 	}
 
 }

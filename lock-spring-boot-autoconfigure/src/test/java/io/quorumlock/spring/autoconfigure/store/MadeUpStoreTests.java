@@ -121,6 +121,13 @@ class MadeUpStoreTests {
 	}
 
 	@Test
+	void storeIsRecommendedToAnApplicationWithoutOne() {
+		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
+				Map.of("one", new NodeProblem(Kind.UNSUPPORTED, "it is too old")), Map.of("one", new Abacus())));
+		assertThat(analysis.getAction()).contains("For locks in an abacus, list 'abacus://…' in 'lock.nodes'");
+	}
+
+	@Test
 	void nodesOfTheApplicationGetTheLongerTimeouts() {
 		this.runner.withBean(LeaseNodes.class, () -> mock(LeaseNodes.class))
 			.withBean(FakeLockManager.class)

@@ -1,0 +1,57 @@
+package io.quorumlock.spring.autoconfigure.store;
+
+import java.util.stream.Collectors;
+
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.lock.LockMode;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Says what happens to an application that has no store on which locks work, and what it
+ * can do.
+ */
+public final class MissingStore {
+
+	private MissingStore() {
+	}
+
+	/**
+	 * Returns whether the application would start without a store. That requires that
+	 * none of its beans is known to use locks or roles, and that it lacks the client of
+	 * the fallback, with which it would get a lock manager in any case.
+	 */
+	public static boolean isTolerated(ConfigurableListableBeanFactory beans) {
+		ClassLoader loader = beans.getBeanClassLoader();
+		boolean hasFallback = StoreTypes.load(loader)
+			.fallback()
+			.requiredClasses()
+			.stream()
+			.allMatch((type) -> ClassUtils.isPresent(type, loader));
+		return !hasFallback && LockUsage.of(beans, LockMode.ENFORCE) == LockUsage.NONE;
+	}
+
+	/**
+	 * Returns the failure for an application in which even the fallback has found no
+	 * servers. That is not known before its beans are created, because the servers may be
+	 * listed late or come from a parent context.
+	 */
+	public static InvalidLockPropertyException failure() {
+		return InvalidLockPropertyException.notSet("lock.nodes",
+				"the application has no store for locks, or several of the same kind", advice());
+	}
+
+	/**
+	 * Says how to use each of the supported stores, and how to run without locks. The
+	 * text has no full stop at the end.
+	 */
+	public static String advice() {
+		return StoreTypes.load(ClassUtils.getDefaultClassLoader())
+			.all()
+			.stream()
+			.map(StoreType::advice)
+			.collect(Collectors.joining(". ", "", ". To run without locks, set 'lock.enabled=false'"));
+	}
+
+}

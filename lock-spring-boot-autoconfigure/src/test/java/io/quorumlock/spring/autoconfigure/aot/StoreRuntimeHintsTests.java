@@ -1,0 +1,31 @@
+package io.quorumlock.spring.autoconfigure.aot;
+
+import org.junit.jupiter.api.Test;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.factory.aot.AotServices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link StoreRuntimeHints}. */
+class StoreRuntimeHintsTests {
+
+	@Test
+	void scriptsAndOptionalClassesOfTheStoresHaveHints() {
+		RuntimeHints hints = new RuntimeHints();
+		AotServices.factories()
+			.load(RuntimeHintsRegistrar.class)
+			.stream()
+			.filter(StoreRuntimeHints.class::isInstance)
+			.forEach((registrar) -> registrar.registerHints(hints, getClass().getClassLoader()));
+		assertThat(hints)
+			.matches(RuntimeHintsPredicates.resource().forResource("io/quorumlock/redis/server/node-sets.lua"))
+			.matches(RuntimeHintsPredicates.resource().forResource("io/quorumlock/jdbc/schema-h2.sql"));
+		assertThat(hints.reflection().typeHints().map((hint) -> hint.getType().getName())).contains(
+				"io.quorumlock.etcd.EtcdRecords", "io.quorumlock.redis.RedisNodes", "io.lettuce.core.RedisClient",
+				"org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory");
+	}
+
+}
