@@ -20,6 +20,8 @@ class RollCallSimulationTests {
 
 	private static final long SAMPLE = 100;
 
+	private static final long LONGEST_SEARCH = 3_000;
+
 	private static final long HISTORIES = Long.getLong("roll-calls", SAMPLE);
 
 	/** A history with queues, permits and roles costs as much as this many short ones. */
@@ -34,8 +36,22 @@ class RollCallSimulationTests {
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		if (HISTORIES >= SAMPLE) {
 			assertThat(simulation.lifts()).as("lifts").isGreaterThan(HISTORIES / 4);
-			SimulationTests.requireThatFaultsHadEffects(simulation);
+			SimulationTests.requireThatFaultsHadEffects(untilAStaleWrite(simulation));
 		}
+	}
+
+	/**
+	 * Runs further samples until one has a stale write. Only about one in 150 of these
+	 * short histories has such a write.
+	 */
+	private static Simulation untilAStaleWrite(Simulation first) {
+		Simulation latest = first;
+		for (long done = HISTORIES; latest.staleWritesRefused() == 0 && done < LONGEST_SEARCH; done += SAMPLE) {
+			Simulation next = Simulation.run(new RollCallHistories(), Cases.seed() + done, SAMPLE);
+			assertThat(next.failures()).as(() -> describe(next)).isEmpty();
+			latest = next;
+		}
+		return latest;
 	}
 
 	@Test
