@@ -1,6 +1,6 @@
 /**
  * Keeps locks in a database. Begin with {@code JdbcLocks}. Internal:
- * {@link JdbcLeaseNode} and {@link ConnectionAttempt}, which may change in any version.
+ * {@link ConnectionAttempt} and {@link JdbcLeaseNode}, which may change in any version.
  * <p>
  * The node runs its statements on a single connection, as the package
  * {@code io.quorumlock.node.worker} describes. On PostgreSQL, {@code Notifications} has a
