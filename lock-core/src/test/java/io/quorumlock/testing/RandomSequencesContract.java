@@ -2,6 +2,7 @@ package io.quorumlock.testing;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,10 +89,17 @@ public abstract class RandomSequencesContract {
 	void sequencesAreAnsweredAlike() {
 		int percent = Cases.count(10, 100);
 		play(percent);
+		if (percent < 100 && Collections.min(this.answers.values()) <= percent / 2) {
+			// With some seeds, the sample has too few of the rarest answer
+			this.answers.clear();
+			percent = 100;
+			play(percent);
+		}
+		int tooFew = percent / 2;
 		assertThat(this.answers.keySet()).as("all that a node may say was said: %s", this.answers)
 			.contains("Ok", "Gone", "Granted", "NoSession", "Taken", "Free", "Stale", "Ahead", "Quarantined",
 					"VotingStatus", "Failed", "Saved", "NotOwner", "MessageGranted", "MessageWanted", "MessageRefused");
-		assertThat(this.answers).allSatisfy((answer, count) -> assertThat(count).as(answer).isGreaterThan(percent / 2));
+		assertThat(this.answers).allSatisfy((answer, count) -> assertThat(count).as(answer).isGreaterThan(tooFew));
 	}
 
 	private void play(boolean expiring, int count) {
