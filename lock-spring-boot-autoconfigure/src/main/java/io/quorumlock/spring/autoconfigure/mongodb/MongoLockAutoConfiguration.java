@@ -17,8 +17,14 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for MongoDB as the store.
+ * <p>
+ * It keeps the place between the database and Redis that it has in version 0.4. An
+ * application that orders its own auto-configuration after one of the three could
+ * otherwise get another store. A new store needs no such place.
  */
-@AutoConfiguration(after = StoreChoiceAutoConfiguration.class, before = LockAutoConfiguration.class)
+@AutoConfiguration(after = StoreChoiceAutoConfiguration.class, before = LockAutoConfiguration.class,
+		afterName = "io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration",
+		beforeName = "io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration")
 @ConditionalOnStore(MongoStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, MongoLockProperties.class })
 @Lazy

@@ -18,6 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.AutoConfigureAfter;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -81,6 +84,14 @@ class StoreChoiceTests {
 			.run((parent) -> assertStores(this.withoutJdbc.withParent(parent), "Redis"));
 	}
 
+	@Test
+	void autoConfigurationThatFollowsRedisFollowsTheOtherPreferredStoresToo() {
+		assertThat(Configurations.getClasses(AutoConfigurations.of(AfterRedis.class, RedisLockAutoConfiguration.class,
+				MongoLockAutoConfiguration.class, JdbcLockAutoConfiguration.class)))
+			.containsExactly(JdbcLockAutoConfiguration.class, MongoLockAutoConfiguration.class,
+					RedisLockAutoConfiguration.class, AfterRedis.class);
+	}
+
 	private LockConnectionDetails details() {
 		return () -> List.of(new LockConnectionDetails.Node("127.0.0.1", this.redis.port(), 0, null, null, null));
 	}
@@ -112,6 +123,12 @@ class StoreChoiceTests {
 		runner.run((context) -> assertThat(context.getBean(ConnectedNodes.class).types().values())
 			.extracting(StoreType::description)
 			.containsExactlyInAnyOrder(stores));
+	}
+
+	@AutoConfigureOrder(-1)
+	@AutoConfigureAfter(RedisLockAutoConfiguration.class)
+	static class AfterRedis {
+
 	}
 
 }
