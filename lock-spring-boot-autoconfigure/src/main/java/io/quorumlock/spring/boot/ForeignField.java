@@ -75,6 +75,9 @@ public enum ForeignField {
 	/** The settings of a running HikariCP pool. */
 	HIKARI_CONFIG("config", "com.zaxxer.hikari.pool.PoolBase"),
 
+	/** Whether a HikariCP pool is running, suspended or shut down. */
+	HIKARI_STATE("poolState", "com.zaxxer.hikari.pool.HikariPool"),
+
 	/** Tomcat's record of a borrowed connection. */
 	TOMCAT_ENTRY("connection", "org.apache.tomcat.jdbc.pool.ProxyConnection"),
 
@@ -101,6 +104,9 @@ public enum ForeignField {
 
 	/** The part of c3p0's pool that counts its connections. */
 	C3P0_RESOURCES("rp", "com.mchange.v2.c3p0.impl.C3P0PooledConnectionPool"),
+
+	/** Whether c3p0's pool has been closed. */
+	C3P0_CLOSED("broken", "com.mchange.v2.resourcepool.BasicResourcePool"),
 
 	/** Druid's record of a borrowed connection. */
 	DRUID_ENTRY("holder", "com.alibaba.druid.pool.DruidPooledConnection"),

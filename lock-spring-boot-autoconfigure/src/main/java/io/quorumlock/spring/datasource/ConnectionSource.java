@@ -6,6 +6,7 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
@@ -40,6 +41,8 @@ final class ConnectionSource {
 	private static final int PATIENT_ATTEMPTS = 3;
 
 	private static final String OUTSIDE = "a connection outside of the pool ";
+
+	private static final String UNKNOWN = " is not a known pool or wrapper";
 
 	private final DataSource dataSource;
 
@@ -186,17 +189,24 @@ final class ConnectionSource {
 	/**
 	 * An unknown wrapper may choose another server, user or role at any time. Each
 	 * connection is therefore compared with a borrowed connection, which wins if they
-	 * differ. Locks thus never go to a server to which the wrapper does not lead.
+	 * differ.
+	 * <p>
+	 * An application that moves to another server closes its former pool. The connection
+	 * must then end as a borrowed connection would, or the locks would stay behind.
 	 */
 	private Opened behindUnknownWrapper(Origin wrapper) throws SQLException {
 		Connection borrowed = this.borrower.borrow(this.timeout);
 		// A connection that is returned after a few statements does not burden the pool
 		if (!this.areKept || Origin.anyPoolBehind(this.dataSource).isEmpty()) {
-			return keep(borrowed, wrapper.name() + " is not a known pool or wrapper");
+			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
 		Dialect dialect = Sql.closingOnFailure(borrowed, () -> beginSession(borrowed));
 		if (dialect == Dialect.POSTGRESQL && Sql.closingOnFailure(borrowed, () -> hasRowSecurity(borrowed))) {
 			return keep(borrowed, "the tables for locks have row-level security");
+		}
+		BooleanSupplier isPoolClosed = Loan.poolClosed(borrowed);
+		if (isPoolClosed == null) {
+			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
 		Login lent = null;
 		Outside own;
@@ -214,7 +224,7 @@ final class ConnectionSource {
 		}
 		String difference = own.login.differenceFromWrapped(lent, dialect);
 		if (difference == null) {
-			return new Opened(own.connection, borrowed, "");
+			return new Opened(ReleasingConnection.until(isPoolClosed, own.connection), borrowed, "");
 		}
 		JdbcUtils.closeConnection(own.connection);
 		return keep(borrowed, OUTSIDE + difference);
@@ -252,7 +262,7 @@ final class ConnectionSource {
 	 */
 	private boolean leadsElsewhere(@Nullable Login lent) {
 		Login ofPool = this.latest;
-		return lent != null && ofPool != null && !lent.server().equals(ofPool.server());
+		return lent != null && ofPool != null && lent.isElsewhereThan(ofPool);
 	}
 
 	/** Counts a failed attempt, and returns whether to try again instead of borrowing. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import io.quorumlock.spring.boot.ForeignField;
@@ -83,6 +84,23 @@ abstract class Loan {
 		}
 	}
 
+	/**
+	 * Returns a quick test of whether the pool that has lent a connection is closed, or
+	 * {@code null} if the pool is not known. The test still works after the connection
+	 * has been returned.
+	 */
+	static @Nullable BooleanSupplier poolClosed(Connection borrowed) {
+		try {
+			Loan loan = of(borrowed);
+			BooleanSupplier isClosed = (loan != null) ? loan.poolClosed() : null;
+			// The first call fails if this version of the pool lacks the member
+			return (isClosed != null && !isClosed.getAsBoolean()) ? isClosed : null;
+		}
+		catch (RuntimeException ex) {
+			return null;
+		}
+	}
+
 	private static @Nullable Loan of(Connection borrowed) {
 		Reflected handle = Handles.find(borrowed, POOLS.keySet());
 		for (Map.Entry<String, Function<Reflected, Loan>> pool : POOLS.entrySet()) {
@@ -119,6 +137,8 @@ abstract class Loan {
 		}
 	}
 
+	abstract BooleanSupplier poolClosed();
+
 	abstract Connection physical() throws SQLException;
 
 	/** Keeps the pool from reporting or removing the connection as a leak. */
@@ -139,6 +159,8 @@ abstract class Loan {
 
 	private static final class Hikari extends Loan {
 
+		private static final int SHUT_DOWN = 2;
+
 		private final Reflected entry;
 
 		private final Reflected pool;
@@ -147,6 +169,11 @@ abstract class Loan {
 			super(handle);
 			this.entry = handle.field(ForeignField.HIKARI_ENTRY);
 			this.pool = this.entry.field(ForeignField.HIKARI_POOL);
+		}
+
+		@Override
+		BooleanSupplier poolClosed() {
+			return () -> this.pool.field(ForeignField.HIKARI_STATE).as(Integer.class) == SHUT_DOWN;
 		}
 
 		@Override
@@ -194,6 +221,11 @@ abstract class Loan {
 		}
 
 		@Override
+		BooleanSupplier poolClosed() {
+			return this.pool.flag("isClosed");
+		}
+
+		@Override
 		Connection physical() throws SQLException {
 			return this.entry.get("getConnection").as(Connection.class);
 		}
@@ -229,6 +261,11 @@ abstract class Loan {
 
 		Dbcp2(Reflected handle) {
 			super(handle);
+		}
+
+		@Override
+		BooleanSupplier poolClosed() {
+			return this.handle.field(ForeignField.DBCP2_POOL).flag("isClosed");
 		}
 
 		@Override
@@ -289,6 +326,11 @@ abstract class Loan {
 		}
 
 		@Override
+		BooleanSupplier poolClosed() {
+			return () -> this.pool.field(ForeignField.C3P0_CLOSED).as(Boolean.class);
+		}
+
+		@Override
 		Connection physical() {
 			return this.handle.field(ForeignField.C3P0_PHYSICAL).as(Connection.class);
 		}
@@ -328,6 +370,11 @@ abstract class Loan {
 			super(handle);
 			this.holder = handle.field(ForeignField.DRUID_ENTRY);
 			this.pool = this.holder.field(ForeignField.DRUID_POOL);
+		}
+
+		@Override
+		BooleanSupplier poolClosed() {
+			return this.pool.flag("isClosed");
 		}
 
 		@Override

@@ -17,14 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param user the user and the role
  * @param encryption the version of TLS, which is empty without encryption; a stronger one
  * sorts later
+ * @param isReadOnly whether the transactions of the session are read-only
+ * @param urlHash the hash code of the URL, which may itself contain secrets
  */
-record Login(String server, String database, String schema, String user, String encryption) {
+record Login(String server, String database, String schema, String user, String encryption, boolean isReadOnly,
+		int urlHash) {
 
 	private static final String POSTGRESQL = """
 			select extract(epoch from pg_postmaster_start_time()), current_database(), current_schemas(false)::text,
 				session_user || ' ' || current_user,
 				coalesce((select version from pg_stat_ssl where pid = pg_backend_pid() and ssl),
-					(select 'GSSAPI' from pg_stat_gssapi where pid = pg_backend_pid() and encrypted))
+					(select 'GSSAPI' from pg_stat_gssapi where pid = pg_backend_pid() and encrypted)),
+				current_setting('transaction_read_only')
 			""";
 
 	private static final String MYSQL = """
@@ -32,22 +36,29 @@ record Login(String server, String database, String schema, String user, String 
 				concat_ws(' ', current_user(), current_role())
 			""";
 
+	/** The name of the variable depends on the version of the server. */
+	private static final String MYSQL_READ_ONLY = """
+			show session variables where variable_name in ('transaction_read_only', 'tx_read_only')
+			""";
+
 	static Login of(Connection connection) throws SQLException {
+		String url = String.valueOf(connection.getMetaData().getURL());
 		Login login = switch (Dialect.of(connection)) {
 			case POSTGRESQL -> {
 				List<String> row = Sql.row(connection, POSTGRESQL);
-				yield new Login(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4));
+				yield new Login(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4), row.get(5).equals("on"),
+						url.hashCode());
 			}
 			case MYSQL, MARIADB -> {
 				List<String> row = Sql.row(connection, MYSQL);
 				yield new Login(row.get(0), row.get(1), "", row.get(2),
-						Sql.row(connection, "show session status like 'Ssl_version'").get(1));
+						Sql.row(connection, "show session status like 'Ssl_version'").get(1),
+						Sql.row(connection, MYSQL_READ_ONLY).get(1).equals("ON"), url.hashCode());
 			}
 			case H2 -> {
-				String url = connection.getMetaData().getURL();
 				List<String> row = Sql.row(connection, "select current_catalog, current_schema, current_user");
 				yield new Login(url.replaceFirst(":ssl:", ":tcp:"), row.get(0), row.get(1), row.get(2),
-						url.startsWith("jdbc:h2:ssl:") ? "TLS" : "");
+						url.startsWith("jdbc:h2:ssl:") ? "TLS" : "", false, url.hashCode());
 			}
 		};
 		if (!connection.getAutoCommit()) {
@@ -57,21 +68,33 @@ record Login(String server, String database, String schema, String user, String 
 		return login;
 	}
 
-	/** Returns why this login cannot replace another, or {@code null} if it can. */
-	@Nullable String differenceFrom(Login other) {
+	/**
+	 * Returns why this login cannot replace another, or {@code null} if it can. The
+	 * caller says which database and user it expects.
+	 */
+	private @Nullable String differenceFrom(Login other, String database, String user) {
 		if (!this.server.equals(other.server)) {
 			return "reaches another server";
 		}
-		if (!this.database.equals(other.database)) {
+		if (!this.database.equals(database)) {
 			return "reaches another database";
 		}
-		if (!this.user.equals(other.user)) {
+		if (!this.user.equals(user)) {
 			return "has another user or role";
 		}
-		if (!this.schema.equals(other.schema)) {
-			return "has another schema";
-		}
-		return (this.encryption.compareTo(other.encryption) < 0) ? "has weaker encryption" : null;
+		return isWeakerThan(other) ? "has weaker encryption" : null;
+	}
+
+	private boolean isWeakerThan(Login other) {
+		return this.encryption.compareTo(other.encryption) < 0;
+	}
+
+	/**
+	 * Returns whether this login leads to another server. The URL must differ too,
+	 * because PostgreSQL is identified by the time of its start.
+	 */
+	boolean isElsewhereThan(Login other) {
+		return !this.server.equals(other.server) && this.urlHash != other.urlHash;
 	}
 
 	/**
@@ -81,17 +104,18 @@ record Login(String server, String database, String schema, String user, String 
 	 */
 	@Nullable String differenceFromPooled(Login pooled, Dialect dialect) {
 		String expected = (dialect == Dialect.POSTGRESQL) ? pooled.database : this.database;
-		return differenceFrom(new Login(pooled.server, expected, this.schema, this.user, pooled.encryption));
+		return differenceFrom(pooled, expected, this.user);
 	}
 
 	/**
 	 * Compares this login with a connection from an unknown wrapper, which may have
-	 * chosen the user and the role. The schema is left to {@link TableSchema}. So is the
-	 * database on MySQL, unless only the wrapper selects one.
+	 * chosen the user and the role, or made the session writable. The schema is left to
+	 * {@link TableSchema}. So is the database on MySQL, unless only the wrapper selects
+	 * one.
 	 */
 	@Nullable String differenceFromWrapped(Login lent, Dialect dialect) {
 		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? lent.database : this.database;
-		return differenceFrom(new Login(lent.server, expected, this.schema, lent.user, lent.encryption));
+		return (this.isReadOnly && !lent.isReadOnly) ? "is read-only" : differenceFrom(lent, expected, lent.user);
 	}
 
 	/**
@@ -100,8 +124,7 @@ record Login(String server, String database, String schema, String user, String 
 	 * them for all connections of the pool.
 	 */
 	boolean continues(Login earlier) {
-		return new Login(earlier.server, this.database, this.schema, earlier.user, this.encryption)
-			.differenceFrom(earlier) == null;
+		return this.database.equals(earlier.database) && this.schema.equals(earlier.schema) && !isWeakerThan(earlier);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
@@ -81,6 +82,12 @@ final class Reflected {
 
 	@Nullable String text(String getter) throws SQLException {
 		return (String) call(getter);
+	}
+
+	/** Looks up a public getter once, so that it is cheap to call often. */
+	BooleanSupplier flag(String getter) {
+		Method method = ClassUtils.getMethod(this.target.getClass(), getter);
+		return () -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(method, this.target));
 	}
 
 	Reflected field(ForeignField field) {

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +20,28 @@ final class ReleasingConnection implements InvocationHandler {
 
 	private final Release release;
 
+	private final BooleanSupplier hasEnded;
+
 	private final AtomicBoolean released = new AtomicBoolean();
 
-	private ReleasingConnection(Connection target, Release release) {
+	private ReleasingConnection(Connection target, Release release, BooleanSupplier hasEnded) {
 		this.target = target;
 		this.release = release;
+		this.hasEnded = hasEnded;
 	}
 
 	static Connection of(Connection target, Release release) {
+		return new ReleasingConnection(target, release, () -> false).proxy();
+	}
+
+	/** Returns a view that also counts as closed once a condition holds. */
+	static Connection until(BooleanSupplier hasEnded, Connection target) {
+		return new ReleasingConnection(target, target::close, hasEnded).proxy();
+	}
+
+	private Connection proxy() {
 		return (Connection) Proxy.newProxyInstance(ReleasingConnection.class.getClassLoader(),
-				new Class<?>[] { Connection.class }, new ReleasingConnection(target, release));
+				new Class<?>[] { Connection.class }, this);
 	}
 
 	@Override
@@ -36,10 +49,14 @@ final class ReleasingConnection implements InvocationHandler {
 	public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
 		return switch (method.getName()) {
 			case "equals" -> proxy == arguments[0];
-			case "isClosed" -> this.released.get() || this.target.isClosed();
+			case "isClosed" -> isOver() || this.target.isClosed();
 			case "close", "abort" -> end(method.getName().equals("abort"));
 			default -> forward(method, arguments);
 		};
+	}
+
+	private boolean isOver() {
+		return this.released.get() || this.hasEnded.getAsBoolean();
 	}
 
 	private @Nullable Object end(boolean abort) throws SQLException {
@@ -57,7 +74,7 @@ final class ReleasingConnection implements InvocationHandler {
 	}
 
 	private @Nullable Object forward(Method method, Object[] arguments) throws Throwable {
-		if (this.released.get() && method.getDeclaringClass() != Object.class) {
+		if (isOver() && method.getDeclaringClass() != Object.class) {
 			// By now, a pool may have given the connection to somebody else
 			throw new SQLException("The connection is closed", "08003");
 		}

@@ -97,9 +97,8 @@ final class TableSchema {
 		Place current = Place.of(connection, this.prefix);
 		Choice known = this.choice.get();
 		if (known == null || known.schema.isEmpty() || !known.database.equals(current.database())) {
-			this.choice.compareAndSet(known,
-					(lent != null) ? chooseForBorrowed(connection, dialect, Place.of(lent, this.prefix))
-							: choose(connection, dialect, current));
+			this.choice.compareAndSet(known, (lent != null) ? chooseForBorrowed(connection, dialect, lent)
+					: choose(connection, dialect, current));
 			known = this.choice.get();
 			current = Place.of(connection, this.prefix);
 		}
@@ -124,8 +123,11 @@ final class TableSchema {
 		return differs;
 	}
 
-	private Choice chooseForBorrowed(Connection connection, Dialect dialect, Place current) throws SQLException {
-		Place configured = this.used.configured(this.prefix);
+	@SuppressWarnings("ReferenceEquality")
+	private Choice chooseForBorrowed(Connection connection, Dialect dialect, Connection borrowed) throws SQLException {
+		Place current = Place.of(borrowed, this.prefix);
+		Place configured = (connection != borrowed) ? this.used.configured(this.prefix, connection)
+				: this.used.configured(this.prefix);
 		if (configured == null || configured.schema().isEmpty() || !configured.database().equals(current.database())) {
 			Choice chosen = choose(connection, dialect, new Place(current.database(), current.schema(), ""));
 			if (this.used.areKept()) {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class UsedConnections {
 
+	private final DataSource dataSource;
+
 	private final Borrower borrower;
 
 	private final Borrower ofPool;
@@ -24,6 +26,7 @@ final class UsedConnections {
 	private final boolean areKept;
 
 	UsedConnections(DataSource dataSource, Borrower borrower, Duration timeout, boolean areKept) {
+		this.dataSource = dataSource;
 		this.borrower = borrower;
 		this.ofPool = new Borrower(() -> Origin.poolBehind(dataSource).orElseThrow().opener().open());
 		this.timeout = timeout;
@@ -54,6 +57,14 @@ final class UsedConnections {
 			}
 			return null;
 		}
+	}
+
+	/**
+	 * Returns the same as {@link #configured(String)}, from a connection that the pool's
+	 * code has just opened. The server may have no room for a further connection.
+	 */
+	@Nullable Place configured(String prefix, Connection fresh) throws SQLException {
+		return Origin.poolBehind(this.dataSource).isPresent() ? Place.of(fresh, prefix) : null;
 	}
 
 	/** Returns the place of a second connection, or {@code null} if none is free. */

@@ -32,6 +32,8 @@ class ForeignFieldTests {
 			case MONGO_CLIENT -> "Object";
 			case MONGO_REACTIVE_CLIENT -> "MongoClient";
 			case MONGO_DATABASE -> "String";
+			case HIKARI_STATE -> "int";
+			case C3P0_CLOSED -> "boolean";
 			case DATASOURCE_PROXY_TARGET -> "DataSource";
 			case P6SPY_TARGET -> "CommonDataSource";
 			case OPEN_TELEMETRY_TARGET -> "DataSource";

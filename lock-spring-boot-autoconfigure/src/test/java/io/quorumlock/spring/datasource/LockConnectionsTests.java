@@ -15,6 +15,7 @@ import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
@@ -310,7 +311,8 @@ class LockConnectionsTests {
 		if (!mariaDb) {
 			try (Connection plain = DriverManager.getConnection(url + "&sslMode=DISABLED");
 					Connection encrypted = DriverManager.getConnection(url + "&sslMode=REQUIRED")) {
-				assertThat(Login.of(plain).differenceFrom(Login.of(encrypted))).isEqualTo("has weaker encryption");
+				assertThat(Login.of(plain).differenceFromPooled(Login.of(encrypted), Dialect.of(plain)))
+					.isEqualTo("has weaker encryption");
 			}
 		}
 	}

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.datasource;
 
+import io.quorumlock.jdbc.store.Dialect;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -7,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class LoginTests {
 
-	private static final Login POOL = new Login("server", "shop", "{app}", "app", "TLSv1.2");
+	private static final Login POOL = new Login("server", "shop", "{app}", "app", "TLSv1.2", false, 1);
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
@@ -18,13 +19,13 @@ class LoginTests {
 			standby, shop, {app},    app,   TLSv1.2, reaches another server,   true
 			standby, shop, {app},    app,   '',      reaches another server,   false
 			server,  mail, {app},    app,   TLSv1.2, reaches another database, false
-			server,  shop, {public}, app,   TLSv1.2, has another schema,       false
+			server,  shop, {public}, app,   TLSv1.2, ,                         false
 			server,  shop, {app},    other, TLSv1.2, has another user or role, true
 			""")
 	void differences(String server, String database, String schema, String user, String encryption, String difference,
 			boolean continues) {
-		Login login = new Login(server, database, schema, user, encryption);
-		assertThat(login.differenceFrom(POOL)).isEqualTo(difference);
+		Login login = new Login(server, database, schema, user, encryption, false, 1);
+		assertThat(login.differenceFromWrapped(POOL, Dialect.POSTGRESQL)).isEqualTo(difference);
 		assertThat(login.continues(POOL)).isEqualTo(continues);
 	}
 

@@ -109,6 +109,23 @@ class PassingFailureTests {
 		requireOutside(connections);
 	}
 
+	@Test
+	@RealTime
+	void restartedServerIsNotTakenForAnotherServerWhenItStopsAgain() throws SQLException {
+		try (PostgresServer server = PostgresServer.start(); HikariDataSource real = new HikariDataSource()) {
+			real.setJdbcUrl(server.url());
+			LockConnections connections = connected(Wrapper.ROUTING.around(real));
+			server.stop();
+			server.restart();
+			real.getHikariPoolMXBean().softEvictConnections();
+			Await.until("the pool connects again", () -> stateOf(real::getConnection), ""::equals);
+			ProcessHandle.of(server.pid()).orElseThrow().destroy();
+			Await.until("the server is stopping", () -> stateOf(() -> DriverManager.getConnection(server.url())),
+					"57P03"::equals);
+			requireFailures(connections, 5);
+		}
+	}
+
 	/** In a smart shutdown, PostgreSQL refuses new connections and serves the others. */
 	@ParameterizedTest
 	@EnumSource(names = { "NONE", "ROUTING" })

@@ -163,7 +163,7 @@ final class JdbcConnection implements WorkerConnection {
 	 */
 	@Override
 	public boolean isAlive() throws SQLException {
-		return !hasRested() || this.connection.isValid(TEST_SECONDS);
+		return !this.connection.isClosed() && (!hasRested() || this.connection.isValid(TEST_SECONDS));
 	}
 
 	/**

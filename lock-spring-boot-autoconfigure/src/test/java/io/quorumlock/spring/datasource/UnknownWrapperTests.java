@@ -1,0 +1,133 @@
+package io.quorumlock.spring.datasource;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Setups that work with a borrowed connection, and so must work outside of the pool. */
+class UnknownWrapperTests {
+
+	@ParameterizedTest
+	@EnumSource(names = { "HIKARI", "TOMCAT", "DBCP2", "C3P0", "DRUID" })
+	void connectionEndsWithThePoolToWhichTheWrapperLed(Pool kind) throws Exception {
+		try (PostgresDatabase database = PostgresDatabase.create(); HikariDataSource visible = hikari(database.url())) {
+			Pool.Running used = kind.start(new Pool.Settings(database.url(), "postgres", null, "disable", 1, false));
+			LockConnections connections = connections(wrapper(visible, used.dataSource()::getConnection));
+			try (Connection kept = connections.getConnection()) {
+				assertThat(connections.report()).isEmpty();
+				assertThat(kept.isClosed()).isFalse();
+				used.close();
+				assertThat(kept.isClosed()).isTrue();
+			}
+		}
+	}
+
+	@Test
+	void locksLeaveTheFormerDatabaseWhenItsPoolIsClosed() {
+		try (PostgresDatabase blue = PostgresDatabase.create();
+				PostgresDatabase green = PostgresDatabase.create();
+				HikariDataSource first = hikari(blue.url());
+				HikariDataSource second = hikari(green.url())) {
+			AtomicReference<HikariDataSource> current = new AtomicReference<>(first);
+			DataSource router = wrapper(first, () -> current.get().getConnection());
+			Applications.withoutDataSource().withBean(DataSource.class, () -> router).run((context) -> {
+				LockManager locks = context.getBean(LockManager.class);
+				locks.acquire(LeaseRequest.of("before")).close();
+				current.getAndSet(second).close();
+				// The new database begins in quarantine
+				assertThatExceptionOfType(QuorumUnavailableException.class)
+					.isThrownBy(() -> locks.acquire(LeaseRequest.of("after").withWaitTime(Duration.ZERO)));
+				assertThat(blue.query("select name from lock_name").toString()).contains("before")
+					.doesNotContain("after");
+				Await.until("the locks have moved",
+						() -> !green.query("select 1 from pg_tables where tablename = 'lock_name'").isEmpty());
+			});
+		}
+	}
+
+	@Test
+	void oneSpareConnectionIsEnough() throws SQLException {
+		try (PostgresDatabase database = PostgresDatabase.create(); HikariDataSource pool = hikari(database.url())) {
+			database.execute("create role frugal login connection limit 2");
+			pool.setJdbcUrl(database.url().replace("user=postgres", "user=frugal"));
+			pool.setUsername("frugal");
+			LockConnections connections = connections(Wrapper.ROUTING.around(pool));
+			try (Connection kept = connections.getConnection()) {
+				assertThat(Sql.value(kept, "select current_user")).isEqualTo("frugal");
+				assertThat(connections.report()).isEmpty();
+			}
+		}
+	}
+
+	@Test
+	void sessionThatOnlyTheWrapperMakesWritableIsKept() throws SQLException {
+		try (PostgresDatabase database = PostgresDatabase.create()) {
+			requireWritable(database.url(), "set session characteristics as transaction ");
+		}
+	}
+
+	@Test
+	@Installed("mariadbd")
+	void sessionThatOnlyTheWrapperMakesWritableIsKeptOnMariaDb() throws SQLException {
+		requireWritable(SharedDatabases.mariaDb(), "set session transaction ");
+	}
+
+	private static void requireWritable(String url, String setMode) throws SQLException {
+		try (HikariDataSource pool = hikari(url)) {
+			pool.setConnectionInitSql(setMode + "read only");
+			LockConnections connections = connections(wrapper(pool, () -> {
+				Connection connection = pool.getConnection();
+				Sql.run(connection, setMode + "read write");
+				return connection;
+			}));
+			try (Connection kept = connections.getConnection()) {
+				Sql.run(kept, "create temporary table written (id int)");
+				assertThat(connections.report()).contains("a connection outside of the pool is read-only");
+			}
+		}
+	}
+
+	private static DataSource wrapper(DataSource visible, Opener opener) {
+		return new DelegatingDataSource(visible) {
+			@Override
+			public Connection getConnection() throws SQLException {
+				return opener.open();
+			}
+		};
+	}
+
+	private static HikariDataSource hikari(String url) {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(url);
+		pool.setMaximumPoolSize(1);
+		return pool;
+	}
+
+	private static LockConnections connections(DataSource dataSource) {
+		Member self = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
+		return LockConnections.toKeep(dataSource, "lock_", self, Patience.LIMIT);
+	}
+
+}
