@@ -5,7 +5,6 @@ import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.NodeHealth;
 import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -34,11 +33,11 @@ class RollCallTests {
 		try (RedisServer server = start();
 				Instance holder = join("holder", server.uri());
 				Instance other = join("other", server.uri())) {
+			awaitRollOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			server.flushAll();
 			awaitLift(other, lease);
-			awaitRoll(holder);
-			awaitRoll(other);
+			awaitRollOfBoth(server, holder, other);
 			server.restart();
 			awaitLift(other, lease);
 			requireHandOver(other, lease);
@@ -50,6 +49,7 @@ class RollCallTests {
 		try (RedisServer server = start("--appendonly", "yes", "--appendfsync", "always");
 				Instance holder = join("holder", server.uri());
 				Instance other = join("other", server.uri())) {
+			awaitRollOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			server.restart();
 			awaitLift(other, lease);
@@ -66,6 +66,7 @@ class RollCallTests {
 			Await.until("the replica has the roll", () -> hasRoll(replica));
 			replica.execute("REPLICAOF NO ONE");
 			try (Instance holder = join("holder", address.redisUri())) {
+				awaitRollOfBoth(primary, holder, other);
 				Lease lease = holder.acquire(JOB);
 				address.redirect(replica.port());
 				primary.kill();
@@ -90,8 +91,10 @@ class RollCallTests {
 	void silentInstancePreventsTheLiftUntilItReportsBack() throws InterruptedException {
 		try (RedisServer server = start();
 				FaultProxy network = FaultProxy.start(server.port());
-				Instance other = join("other", server.uri());
+				FaultProxy distant = distant(server);
+				Instance other = join("other", distant.redisUri());
 				Instance holder = join("holder", network.redisUri())) {
+			awaitRollOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			network.refuse();
 			server.restart();
@@ -119,6 +122,13 @@ class RollCallTests {
 		return server;
 	}
 
+	/** An instance behind this proxy hears late that another instance has joined. */
+	private static FaultProxy distant(RedisServer server) {
+		FaultProxy proxy = FaultProxy.start(server.port());
+		proxy.delay(Duration.ofMillis(200));
+		return proxy;
+	}
+
 	private static Instance join(String id, String uri) {
 		Instance instance = Instance.start(InstanceSettings.of(id, List.of(uri)),
 				PatientNodes.settings().withFailover(true, 0));
@@ -126,10 +136,16 @@ class RollCallTests {
 		return instance;
 	}
 
-	/** A lift is followed by a beat, which is answered before the next health check. */
-	private static void awaitRoll(Instance instance) {
-		Await.until("the node votes", () -> instance.nodes().get(0).voting());
-		instance.awaitAllAnswers();
+	/**
+	 * Waits until both instances have taken the same roll. The second instance is known a
+	 * moment earlier, and no roll call could end a quarantine that began in that moment.
+	 */
+	private static void awaitRollOfBoth(RedisServer server, Instance one, Instance other) {
+		String hasTwoTakers = "return string.find(redis.call('HGET', KEYS[1], 'call'), ' 2 c 2 ') and 1 or 0";
+		Await.until("both instances have taken the roll",
+				() -> server.execute("EVAL \"" + hasTwoTakers + "\" 1 lock:{0}:v1").equals(":1"));
+		one.awaitAllAnswers();
+		other.awaitAllAnswers();
 	}
 
 	private static void awaitLift(Instance other, Lease lease) {
@@ -147,10 +163,8 @@ class RollCallTests {
 	}
 
 	private static void requireQuarantineLasts(Instance instance, String reason) throws InterruptedException {
-		Await.until("the health names the reason", () -> {
-			NodeHealth health = instance.nodes().get(0);
-			return !health.voting() && health.detail().contains(reason);
-		});
+		Await.until("the health names the reason", () -> instance.nodes().get(0),
+				(health) -> !health.voting() && health.detail().contains(reason));
 		Thread.sleep(TIME_FOR_A_LIFT.toMillis());
 		assertThat(instance.isGranted(FREE)).isFalse();
 	}
