@@ -1,7 +1,6 @@
 package io.quorumlock.spring.versions;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -9,12 +8,13 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.test.util.ReflectionTestUtils;
+
+import static io.quorumlock.spring.versions.Internals.call;
+import static io.quorumlock.spring.versions.Internals.list;
 
 /**
  * The part of {@link CounterApplication} that uses what version 0.3 has added: items,
@@ -71,23 +71,23 @@ class Catalog {
 			case "refresh" -> refreshUntilDone(Integer.parseInt(words.get(1)), words.subList(2, words.size()));
 			case "export" -> {
 				this.jobs.run(EXPORT);
-				Await.until("the export has ended", () -> hasEnded(status(EXPORT).runs()));
+				Await.until("the export has ended", () -> hasEnded(runs(EXPORT)));
 				// The lock is free once the run is saved
 				this.context.getBean(LockManager.class).acquire(LeaseRequest.of("export")).close();
 			}
 			case "pause" -> this.jobs.pause(INVOICES, null);
 			case "tick" -> this.context.getBean(TickingScheduler.class).tick("sendInvoices");
-			case "await-invoices" -> Await.until("the invoices are sent", () -> hasEnded(status(INVOICES).runs()));
+			case "await-invoices" -> Await.until("the invoices are sent", () -> hasEnded(runs(INVOICES)));
 			case "resume" -> this.jobs.resume(INVOICES);
 			case "permit" -> {
 				return this.context.getBean(LockManager.class).tryAcquire(PRINTERS).isPresent() ? "granted" : "refused";
 			}
 			case "paused-by" -> {
-				JobStatus status = status(INVOICES);
-				return (status.paused() != null) ? status.paused().instance() : "nobody";
+				Object pause = call(Internals.status(this.context, INVOICES), "paused");
+				return (pause != null) ? (String) call(pause, "instance") : "nobody";
 			}
 			case "last-export" -> {
-				Object run = status(EXPORT).runs().get(0);
+				Object run = runs(EXPORT).get(0);
 				return call(run, "outcome") + " on " + call(run, "instance") + " with " + call(run, "error");
 			}
 			case "work" -> {
@@ -103,12 +103,12 @@ class Catalog {
 	 * changes when this instance has looked at them all.
 	 */
 	private void refreshUntilDone(int newItems, List<String> items) {
-		List<?> before = status(REFRESH).runs();
+		List<?> before = runs(REFRESH);
 		this.products.addAll(items);
 		Await.until("the round has ended", () -> {
 			// A call is dropped while the one that follows the start is still under way
 			this.context.getBean(TickingScheduler.class).tick("refresh");
-			List<?> runs = status(REFRESH).runs();
+			List<?> runs = runs(REFRESH);
 			return hasEnded(runs) && !runs.equals(before) && this.work.size() >= newItems;
 		});
 	}
@@ -117,15 +117,8 @@ class Catalog {
 		return !runs.isEmpty() && call(runs.get(0), "duration") != null;
 	}
 
-	private JobStatus status(String job) {
-		CompletableFuture<?> status = (CompletableFuture<?>) call(this.context.getBean("lockScheduledRuns"),
-				"readStatus", job);
-		return (JobStatus) status.join();
-	}
-
-	/** This class also runs on version 0.3, whose internal classes have other names. */
-	private static Object call(Object target, String method, Object... arguments) {
-		return ReflectionTestUtils.invokeMethod(target, method, arguments);
+	private List<?> runs(String job) {
+		return list(Internals.status(this.context, job), "runs");
 	}
 
 }

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.stored.HistoryEntry;
-import io.quorumlock.spring.schedule.stored.ItemProgress;
-import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 
+import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
+
+import static io.quorumlock.spring.versions.Internals.call;
+import static io.quorumlock.spring.versions.Internals.list;
 
 /**
  * The part of {@link CounterApplication} that uses what version 0.4 has added to jobs: an
@@ -35,15 +35,15 @@ class Shipping {
 
 	private final Jobs jobs;
 
-	private final JobCoordinator coordinator;
+	private final ApplicationContext context;
 
 	private final List<String> work = new CopyOnWriteArrayList<>();
 
 	private volatile boolean hasCrane;
 
-	Shipping(Jobs jobs, JobCoordinator coordinator) {
+	Shipping(Jobs jobs, ApplicationContext context) {
 		this.jobs = jobs;
-		this.coordinator = coordinator;
+		this.context = context;
 	}
 
 	@JobName(JOB)
@@ -70,10 +70,10 @@ class Shipping {
 	public String answer(String command) {
 		switch (command) {
 			case "pause-tracking" -> this.jobs.pause(TRACKING, null);
-			case "fail" -> runUntil(HistoryEntry.Outcome.FAILED);
+			case "fail" -> runUntil("FAILED");
 			case "repeat" -> {
 				this.hasCrane = true;
-				runUntil(HistoryEntry.Outcome.SUCCEEDED);
+				runUntil("SUCCEEDED");
 			}
 			case "progress" -> {
 				return progress();
@@ -86,27 +86,34 @@ class Shipping {
 		return CounterApplication.DONE;
 	}
 
-	private void runUntil(HistoryEntry.Outcome outcome) {
+	private void runUntil(String outcome) {
 		this.jobs.run(JOB);
 		Await.until("the round has ended as " + outcome, () -> {
-			JobStatus status = status();
-			ItemProgress items = status.items();
-			return items != null && items.done() + items.failed() == PARCELS.size()
-					&& status.runs().stream().anyMatch((run) -> run.outcome() == outcome && run.duration() != null);
+			Object status = status();
+			Object items = call(status, "items");
+			return items != null
+					&& ((Number) call(items, "done")).intValue()
+							+ ((Number) call(items, "failed")).intValue() == PARCELS.size()
+					&& list(status, "runs").stream()
+						.anyMatch((run) -> call(run, "outcome").toString().equals(outcome)
+								&& call(run, "duration") != null);
 		});
 	}
 
 	private String progress() {
-		ItemProgress items = status().items();
+		Object items = call(status(), "items");
 		if (items == null) {
 			return "no round";
 		}
-		return "%d of %d done, %d failed: %s".formatted(items.done(), items.total(), items.failed(),
-				items.failures().stream().map((failure) -> failure.item() + " " + failure.error()).toList());
+		return "%s of %s done, %s failed: %s".formatted(call(items, "done"), call(items, "total"),
+				call(items, "failed"),
+				list(items, "failures").stream()
+					.map((failure) -> call(failure, "item") + " " + call(failure, "error"))
+					.toList());
 	}
 
-	private JobStatus status() {
-		return this.coordinator.readStatus(JOB).join();
+	private Object status() {
+		return Internals.status(this.context, JOB);
 	}
 
 }
