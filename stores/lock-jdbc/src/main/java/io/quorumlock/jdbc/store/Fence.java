@@ -331,7 +331,7 @@ public final class Fence {
 			return change(entry, "insert into lock_fence (token, name) values (?, ?)", List.of(token, key)) > 0;
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).startsWith(SqlRunner.CONSTRAINT)) {
+			if (SqlRunner.breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;

@@ -149,7 +149,7 @@ public final class Instances {
 					+ "'), ?, " + expiry + ")" + this.dialect.unlessPresent(), text, namespace, instance);
 		}
 		catch (SQLException ex) {
-			if (!String.valueOf(ex.getSQLState()).startsWith(SqlRunner.CONSTRAINT)) {
+			if (!SqlRunner.breaksConstraint(ex)) {
 				throw ex;
 			}
 		}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlRunner {
 
 	/** The first characters of the SQL states for a row that breaks a constraint. */
-	static final String CONSTRAINT = "23";
+	private static final String CONSTRAINT = "23";
 
 	final Connection connection;
 
@@ -81,11 +81,16 @@ final class SqlRunner {
 			return prepare(statement, values).executeUpdate() > 0;
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).startsWith(CONSTRAINT)) {
+			if (breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;
 		}
+	}
+
+	/** Returns whether a statement has failed because a row breaks a constraint. */
+	static boolean breaksConstraint(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
 	}
 
 	/** A statement as it is sent to this database. */
