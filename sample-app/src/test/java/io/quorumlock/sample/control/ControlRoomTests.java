@@ -13,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import io.quorumlock.sample.launcher.LauncherProcess;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the control room, on real processes and without a browser.
  * {@code ControlRoomPageTests} shows what the pause of a holder does to the books.
+ * <p>
+ * The sample is started before each test method. On a busy machine, its four JVMs would
+ * otherwise use up most of the time after which the method counts as hanging.
  */
 @RealTime
 @DisabledOnOs(OS.WINDOWS)
@@ -35,47 +41,27 @@ class ControlRoomTests {
 
 	private final PageClient page = new PageClient(FreePorts.next(4));
 
-	// In one test, as the processes take longer to start than all of it to run
-	@Test
-	void faultsAreSurvivedAndSeen() throws Exception {
-		try (LauncherProcess launcher = launch("--sample.redis-port=" + FreePorts.next(3))) {
-			foreignPagesAreRefused();
-			unknownAndImpossibleActionsAreRefused();
-			killedLeaderIsReplaced();
-			wipedNodeIsQuarantined();
-			nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused(launcher);
+	private LauncherProcess launcher;
+
+	@AfterEach
+	void stop() {
+		if (this.launcher != null) {
+			this.launcher.close();
 		}
 	}
 
-	@Test
-	void databaseThatHoldsTheLocksCanBeKilledAndFailsOver() throws Exception {
-		try (LauncherProcess launcher = launch("--sample.store=postgresql")) {
-			assertThat(this.page.press("postgresql", "wipe").statusCode()).isEqualTo(409);
-			assertThat(this.page.press("postgresql", "stop").statusCode()).isEqualTo(202);
-			this.page.await("the stop", (page) -> page.process("postgresql").equals("stopped"));
-			this.page.await("no quorum", (page) -> page.locks().contains("no lock can be acquired"));
-			locksAreGrantedAgainAfter("start");
-			// Twice, as the next standby server takes the place of the former primary
-			locksAreGrantedAgainAfter("failover");
-			locksAreGrantedAgainAfter("failover");
-			assertThat(this.page.total("guarded")).isEqualTo(MONEY);
-			launcher.process().destroy();
-			assertThat(launcher.allLines()).noneMatch((line) -> line.contains("\tat "));
-		}
-	}
-
-	private LauncherProcess launch(String store) {
-		LauncherProcess launcher = new LauncherProcess(this.directory, store, "--sample.http-port=" + this.page.port(),
+	private void launch(String store) {
+		this.launcher = new LauncherProcess(this.directory, store, "--sample.http-port=" + this.page.port(),
 				"--lock.lease-time=3s");
-		try {
-			launcher.awaitLine((line) -> line.contains("http://localhost:" + this.page.port() + "/"));
-			this.page.awaitCalm();
-			return launcher;
-		}
-		catch (RuntimeException | AssertionError ex) {
-			launcher.close();
-			throw ex;
-		}
+		this.launcher.awaitLine((line) -> line.contains("http://localhost:" + this.page.port() + "/"));
+		this.page.awaitCalm();
+	}
+
+	private void stoppedDatabaseGrantsNoLocks() {
+		assertThat(this.page.press("postgresql", "wipe").statusCode()).isEqualTo(409);
+		assertThat(this.page.press("postgresql", "stop").statusCode()).isEqualTo(202);
+		this.page.await("the stop", (page) -> page.process("postgresql").equals("stopped"));
+		this.page.await("no quorum", (page) -> page.locks().contains("no lock can be acquired"));
 	}
 
 	/** The quarantine may be over before a failover has made its next standby server. */
@@ -87,6 +73,12 @@ class ControlRoomTests {
 		this.page.await("the vote", (page) -> page.locks().contains(">votes</span>"));
 		this.page.awaitCalm();
 		this.page.await("a lock", (page) -> page.locks().contains("data-lock="));
+	}
+
+	private void moneyIsCompleteAndNoStackTraceIsPrinted() {
+		assertThat(this.page.total("guarded")).isEqualTo(MONEY);
+		this.launcher.process().destroy();
+		assertThat(this.launcher.allLines()).noneMatch((line) -> line.contains("\tat "));
 	}
 
 	private void foreignPagesAreRefused() throws Exception {
@@ -131,15 +123,55 @@ class ControlRoomTests {
 		this.page.await("the vote", (page) -> page.locks().contains("3 of 3 vote"));
 	}
 
-	private void nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused(LauncherProcess launcher) throws Exception {
+	private void nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused() throws Exception {
 		this.page.press("redis-3", "pause");
 		assertThat(this.page.press("C", "pause").statusCode()).isEqualTo(202);
 		this.page.await("the pause", (page) -> page.process("C").equals("paused"));
 		assertThat(this.page.press("C", "pause").statusCode()).isEqualTo(409);
-		List<ProcessHandle> processes = launcher.process().descendants().toList();
+		List<ProcessHandle> processes = this.launcher.process().descendants().toList();
 		assertThat(processes).hasSizeGreaterThan(6);
-		launcher.process().destroyForcibly();
+		this.launcher.process().destroyForcibly();
 		CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new)).get();
+	}
+
+	@Nested
+	class OnRedis {
+
+		@BeforeEach
+		void start() {
+			launch("--sample.redis-port=" + FreePorts.next(3));
+		}
+
+		// In one test, as the processes take longer to start than all of it to run
+		@Test
+		void faultsAreSurvivedAndSeen() throws Exception {
+			foreignPagesAreRefused();
+			unknownAndImpossibleActionsAreRefused();
+			killedLeaderIsReplaced();
+			wipedNodeIsQuarantined();
+			nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused();
+		}
+
+	}
+
+	@Nested
+	class OnPostgres {
+
+		@BeforeEach
+		void start() {
+			launch("--sample.store=postgresql");
+		}
+
+		@Test
+		void databaseThatHoldsTheLocksCanBeKilledAndFailsOver() {
+			stoppedDatabaseGrantsNoLocks();
+			locksAreGrantedAgainAfter("start");
+			// Twice, as the next standby server takes the place of the former primary
+			locksAreGrantedAgainAfter("failover");
+			locksAreGrantedAgainAfter("failover");
+			moneyIsCompleteAndNoStackTraceIsPrinted();
+		}
+
 	}
 
 }
