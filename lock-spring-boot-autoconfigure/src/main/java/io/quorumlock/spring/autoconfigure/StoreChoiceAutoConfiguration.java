@@ -8,8 +8,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 /**
  * Marks the point among the auto-configurations at which the store can be chosen, because
  * all beans that give a {@link StoreReason} are defined. The auto-configuration of each
- * store runs after this point, so that all of them arrive at the same choice without
- * naming each other.
+ * store runs after this point, so that all of them arrive at the same choice.
  */
 @AutoConfiguration(afterName = { BootLine.REDIS_3, BootLine.REDIS_4,
 		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
