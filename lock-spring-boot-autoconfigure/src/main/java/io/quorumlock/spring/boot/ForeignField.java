@@ -78,6 +78,9 @@ public enum ForeignField {
 	/** Whether a HikariCP pool is running, suspended or shut down. */
 	HIKARI_STATE("poolState", "com.zaxxer.hikari.pool.HikariPool"),
 
+	/** The running pool of Tomcat's {@code DataSource}, which closing removes. */
+	TOMCAT_RUNNING("pool", "org.apache.tomcat.jdbc.pool.DataSourceProxy"),
+
 	/** Tomcat's record of a borrowed connection. */
 	TOMCAT_ENTRY("connection", "org.apache.tomcat.jdbc.pool.ProxyConnection"),
 
@@ -106,7 +109,7 @@ public enum ForeignField {
 	C3P0_RESOURCES("rp", "com.mchange.v2.c3p0.impl.C3P0PooledConnectionPool"),
 
 	/** Whether c3p0's pool has been closed. */
-	C3P0_CLOSED("broken", "com.mchange.v2.resourcepool.BasicResourcePool"),
+	C3P0_CLOSED("is_closed", "com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource"),
 
 	/** Druid's record of a borrowed connection. */
 	DRUID_ENTRY("holder", "com.alibaba.druid.pool.DruidPooledConnection"),

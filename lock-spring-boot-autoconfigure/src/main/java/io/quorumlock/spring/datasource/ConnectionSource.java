@@ -129,7 +129,7 @@ final class ConnectionSource {
 			throw ex;
 		}
 		if (difference == null) {
-			return Opened.outside(own.connection);
+			return Opened.outside(watched(own, pool.origin, () -> false));
 		}
 		JdbcUtils.closeConnection(own.connection);
 		this.hasDiffered = true;
@@ -191,21 +191,23 @@ final class ConnectionSource {
 	 * connection is therefore compared with a borrowed connection, which wins if they
 	 * differ.
 	 * <p>
-	 * An application that moves to another server closes its former pool. The connection
-	 * must then end as a borrowed connection would, or the locks would stay behind.
+	 * Such a wrapper may also switch to another pool without showing it to the
+	 * {@link PoolWatch}. The connection therefore ends whenever the pool would have
+	 * aborted the borrowed connection.
 	 */
 	private Opened behindUnknownWrapper(Origin wrapper) throws SQLException {
 		Connection borrowed = this.borrower.borrow(this.timeout);
 		// A connection that is returned after a few statements does not burden the pool
-		if (!this.areKept || Origin.anyPoolBehind(this.dataSource).isEmpty()) {
+		Origin pool = this.areKept ? Origin.anyPoolBehind(this.dataSource).orElse(null) : null;
+		if (pool == null) {
 			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
 		Dialect dialect = Sql.closingOnFailure(borrowed, () -> beginSession(borrowed));
 		if (dialect == Dialect.POSTGRESQL && Sql.closingOnFailure(borrowed, () -> hasRowSecurity(borrowed))) {
 			return keep(borrowed, "the tables for locks have row-level security");
 		}
-		BooleanSupplier isPoolClosed = Loan.poolClosed(borrowed);
-		if (isPoolClosed == null) {
+		BooleanSupplier isAborted = Loan.abortedByPool(borrowed);
+		if (isAborted == null) {
 			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
 		Login lent = null;
@@ -224,10 +226,22 @@ final class ConnectionSource {
 		}
 		String difference = own.login.differenceFromWrapped(lent, dialect);
 		if (difference == null) {
-			return new Opened(ReleasingConnection.until(isPoolClosed, own.connection), borrowed, "");
+			return new Opened(watched(own, pool, isAborted), borrowed, "");
 		}
 		JdbcUtils.closeConnection(own.connection);
 		return keep(borrowed, OUTSIDE + difference);
+	}
+
+	/**
+	 * Lets a connection behind a wrapper end when the application leaves its database.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	private Connection watched(Outside own, Origin pool, BooleanSupplier isAborted) {
+		if (!this.areKept || pool.dataSource() == this.dataSource) {
+			return own.connection;
+		}
+		PoolWatch watch = new PoolWatch(this.dataSource, pool, own.login, this.timeout.dividedBy(2));
+		return ReleasingConnection.until(() -> isAborted.getAsBoolean() || watch.hasLeft(), own.connection);
 	}
 
 	/**

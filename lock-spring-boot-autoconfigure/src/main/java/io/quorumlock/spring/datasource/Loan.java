@@ -85,16 +85,16 @@ abstract class Loan {
 	}
 
 	/**
-	 * Returns a quick test of whether the pool that has lent a connection is closed, or
-	 * {@code null} if the pool is not known. The test still works after the connection
-	 * has been returned.
+	 * Returns a quick test of whether the pool would have aborted a connection if it had
+	 * been kept, or {@code null} if the pool is not known. Only HikariCP aborts it, when
+	 * the pool is closed. The test still works after the connection has been returned.
 	 */
-	static @Nullable BooleanSupplier poolClosed(Connection borrowed) {
+	static @Nullable BooleanSupplier abortedByPool(Connection borrowed) {
 		try {
 			Loan loan = of(borrowed);
-			BooleanSupplier isClosed = (loan != null) ? loan.poolClosed() : null;
+			BooleanSupplier isAborted = (loan != null) ? loan.abortedByPool() : null;
 			// The first call fails if this version of the pool lacks the member
-			return (isClosed != null && !isClosed.getAsBoolean()) ? isClosed : null;
+			return (isAborted != null && !isAborted.getAsBoolean()) ? isAborted : null;
 		}
 		catch (RuntimeException ex) {
 			return null;
@@ -137,7 +137,9 @@ abstract class Loan {
 		}
 	}
 
-	abstract BooleanSupplier poolClosed();
+	BooleanSupplier abortedByPool() {
+		return () -> false;
+	}
 
 	abstract Connection physical() throws SQLException;
 
@@ -172,7 +174,7 @@ abstract class Loan {
 		}
 
 		@Override
-		BooleanSupplier poolClosed() {
+		BooleanSupplier abortedByPool() {
 			return () -> this.pool.field(ForeignField.HIKARI_STATE).as(Integer.class) == SHUT_DOWN;
 		}
 
@@ -221,11 +223,6 @@ abstract class Loan {
 		}
 
 		@Override
-		BooleanSupplier poolClosed() {
-			return this.pool.flag("isClosed");
-		}
-
-		@Override
 		Connection physical() throws SQLException {
 			return this.entry.get("getConnection").as(Connection.class);
 		}
@@ -261,11 +258,6 @@ abstract class Loan {
 
 		Dbcp2(Reflected handle) {
 			super(handle);
-		}
-
-		@Override
-		BooleanSupplier poolClosed() {
-			return this.handle.field(ForeignField.DBCP2_POOL).flag("isClosed");
 		}
 
 		@Override
@@ -326,11 +318,6 @@ abstract class Loan {
 		}
 
 		@Override
-		BooleanSupplier poolClosed() {
-			return () -> this.pool.field(ForeignField.C3P0_CLOSED).as(Boolean.class);
-		}
-
-		@Override
 		Connection physical() {
 			return this.handle.field(ForeignField.C3P0_PHYSICAL).as(Connection.class);
 		}
@@ -370,11 +357,6 @@ abstract class Loan {
 			super(handle);
 			this.holder = handle.field(ForeignField.DRUID_ENTRY);
 			this.pool = this.holder.field(ForeignField.DRUID_POOL);
-		}
-
-		@Override
-		BooleanSupplier poolClosed() {
-			return this.pool.flag("isClosed");
 		}
 
 		@Override

@@ -29,10 +29,11 @@ final class PoolOpeners {
 
 	static final String TOMCAT = "org.apache.tomcat.jdbc.pool.DataSourceProxy";
 
+	static final String C3P0 = "com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource";
+
 	private static final Map<String, Function<PoolOpeners, Opener>> POOLS = Map.of(HIKARI, (pool) -> pool::hikari,
-			TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource", (pool) -> pool::dbcp2,
-			"com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource", (pool) -> pool::c3p0,
-			"com.alibaba.druid.pool.DruidDataSource", (pool) -> pool::druid);
+			TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource", (pool) -> pool::dbcp2, C3P0,
+			(pool) -> pool::c3p0, "com.alibaba.druid.pool.DruidDataSource", (pool) -> pool::druid);
 
 	/**
 	 * A socket timeout of ten seconds, in the unit of each driver. It ends attempts to

@@ -87,6 +87,7 @@ final class Reflected {
 	/** Looks up a public getter once, so that it is cheap to call often. */
 	BooleanSupplier flag(String getter) {
 		Method method = ClassUtils.getMethod(this.target.getClass(), getter);
+		ReflectionUtils.makeAccessible(method);
 		return () -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(method, this.target));
 	}
 

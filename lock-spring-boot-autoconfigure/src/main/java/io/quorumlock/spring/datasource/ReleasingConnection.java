@@ -34,7 +34,10 @@ final class ReleasingConnection implements InvocationHandler {
 		return new ReleasingConnection(target, release, () -> false).proxy();
 	}
 
-	/** Returns a view that also counts as closed once a condition holds. */
+	/**
+	 * Returns a view that reports being closed once a condition holds. Statements still
+	 * work, so that a batch that has begun can finish.
+	 */
 	static Connection until(BooleanSupplier hasEnded, Connection target) {
 		return new ReleasingConnection(target, target::close, hasEnded).proxy();
 	}
@@ -49,14 +52,10 @@ final class ReleasingConnection implements InvocationHandler {
 	public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
 		return switch (method.getName()) {
 			case "equals" -> proxy == arguments[0];
-			case "isClosed" -> isOver() || this.target.isClosed();
+			case "isClosed" -> this.released.get() || this.target.isClosed() || this.hasEnded.getAsBoolean();
 			case "close", "abort" -> end(method.getName().equals("abort"));
 			default -> forward(method, arguments);
 		};
-	}
-
-	private boolean isOver() {
-		return this.released.get() || this.hasEnded.getAsBoolean();
 	}
 
 	private @Nullable Object end(boolean abort) throws SQLException {
@@ -74,7 +73,7 @@ final class ReleasingConnection implements InvocationHandler {
 	}
 
 	private @Nullable Object forward(Method method, Object[] arguments) throws Throwable {
-		if (isOver() && method.getDeclaringClass() != Object.class) {
+		if (this.released.get() && method.getDeclaringClass() != Object.class) {
 			// By now, a pool may have given the connection to somebody else
 			throw new SQLException("The connection is closed", "08003");
 		}

@@ -42,7 +42,7 @@ class ForeignFieldTests {
 			case HIKARI_POOL -> "HikariPool";
 			case HIKARI_CONFIG -> "HikariConfig";
 			case TOMCAT_ENTRY -> "PooledConnection";
-			case TOMCAT_POOL -> "ConnectionPool";
+			case TOMCAT_POOL, TOMCAT_RUNNING -> "ConnectionPool";
 			case DBCP2_POOL -> "ObjectPool";
 			case C3P0_ENTRY -> "NewPooledConnection";
 			case C3P0_PHYSICAL -> "Connection";

@@ -18,8 +18,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
@@ -29,11 +27,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Setups that work with a borrowed connection, and so must work outside of the pool. */
 class UnknownWrapperTests {
 
-	@ParameterizedTest
-	@EnumSource(names = { "HIKARI", "TOMCAT", "DBCP2", "C3P0", "DRUID" })
-	void connectionEndsWithThePoolToWhichTheWrapperLed(Pool kind) throws Exception {
+	@Test
+	void connectionEndsWithTheHikariPoolToWhichTheWrapperLed() throws Exception {
 		try (PostgresDatabase database = PostgresDatabase.create(); HikariDataSource visible = hikari(database.url())) {
-			Pool.Running used = kind.start(new Pool.Settings(database.url(), "postgres", null, "disable", 1, false));
+			Pool.Running used = Pool.HIKARI
+				.start(new Pool.Settings(database.url(), "postgres", null, "disable", 1, false));
 			LockConnections connections = connections(wrapper(visible, used.dataSource()::getConnection));
 			try (Connection kept = connections.getConnection()) {
 				assertThat(connections.report()).isEmpty();

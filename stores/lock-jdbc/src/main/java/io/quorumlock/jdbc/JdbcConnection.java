@@ -173,7 +173,7 @@ final class JdbcConnection implements WorkerConnection {
 	 */
 	@Override
 	public boolean isAlive(List<Request> requests) throws SQLException {
-		if (!hasRested() || requests.isEmpty()
+		if (!hasRested() || requests.isEmpty() || this.connection.isClosed()
 				|| !requests.stream().map(Request::operation).allMatch(Operation.Beat.class::isInstance)) {
 			return isAlive();
 		}

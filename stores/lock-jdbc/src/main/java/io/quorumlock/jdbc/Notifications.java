@@ -44,6 +44,9 @@ final class Notifications {
 	/** How long a wake-up may take before the connection counts as lost. */
 	private static final long WAKE_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+	/** How often a silent connection behind a wrapper is asked whether it is closed. */
+	private static final int WRAPPER_CHECK_MILLIS = 100;
+
 	private final DataSource dataSource;
 
 	private final Duration readTimeout;
@@ -179,22 +182,40 @@ final class Notifications {
 	}
 
 	private void deliver(Connection opened, Map<String, String> listening) throws SQLException {
-		PGNotification[] notifications = opened.unwrap(PGConnection.class)
-			.getNotifications((int) this.readTimeout.multipliedBy(3).toMillis());
-		if ((notifications == null || notifications.length == 0) && this.used.getAndSet(false)
+		PGNotification[] notifications = awaitNotifications(opened);
+		if (notifications.length == 0 && this.used.getAndSet(false)
 				&& !ConnectionOpener.isValid(opened, this.readTimeout)) {
 			throw new SQLException("The connection is lost");
 		}
-		if (notifications != null) {
-			for (PGNotification each : notifications) {
-				this.doubted = null;
-				String channel = listening.get(each.getName());
-				Consumer<String> messages = (channel != null) ? this.channels.get(channel) : null;
-				if (messages != null) {
-					this.thread.later(() -> messages.accept(NameColumn.unescape(each.getParameter())));
-				}
+		for (PGNotification each : notifications) {
+			this.doubted = null;
+			String channel = listening.get(each.getName());
+			Consumer<String> messages = (channel != null) ? this.channels.get(channel) : null;
+			if (messages != null) {
+				this.thread.later(() -> messages.accept(NameColumn.unescape(each.getParameter())));
 			}
 		}
+	}
+
+	/**
+	 * Waits for notifications, and returns none after a long silence. A wrapper may
+	 * report that it is closed while the socket stays open, so it is asked in between.
+	 * That sends nothing to the database.
+	 */
+	private PGNotification[] awaitNotifications(Connection opened) throws SQLException {
+		PGConnection driver = opened.unwrap(PGConnection.class);
+		int totalMillis = (int) this.readTimeout.multipliedBy(3).toMillis();
+		int stepMillis = (opened instanceof PGConnection) ? totalMillis : WRAPPER_CHECK_MILLIS;
+		for (int left = totalMillis; left > 0; left -= stepMillis) {
+			if (opened.isClosed()) {
+				throw new SQLException("The connection is closed", "08003");
+			}
+			PGNotification[] notifications = driver.getNotifications(stepMillis);
+			if (notifications != null && notifications.length > 0) {
+				return notifications;
+			}
+		}
+		return new PGNotification[0];
 	}
 
 	/** Closes the connection, which ends the thread. From any thread. */

@@ -1,5 +1,7 @@
 package io.quorumlock.jdbc;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -9,6 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.NameColumn;
 import io.quorumlock.node.Answer;
@@ -36,6 +40,10 @@ class BeatConnectionTests {
 	private final RecordedStatements statements = new RecordedStatements();
 
 	private final AtomicLong rested = new AtomicLong();
+
+	private final AtomicLong generation = new AtomicLong();
+
+	private final AtomicLong closedChecks = new AtomicLong();
 
 	@AfterEach
 	void stop() {
@@ -117,6 +125,37 @@ class BeatConnectionTests {
 		}
 	}
 
+	@Test
+	void idleInstanceReconnectsWhenAWrapperReportsThatItsListenerIsClosed() {
+		List<String> births = new CopyOnWriteArrayList<>();
+		try (DatabaseClient client = recordedClient(wrapper())) {
+			AtomicLong connections = new AtomicLong();
+			client.node.onConnected(connections::incrementAndGet);
+			client.on((node) -> node.subscribe(Incarnation.CHANNEL, births::add));
+			Await.until("the instance listens", () -> !births.isEmpty());
+			client.run();
+			// A wake-up that is still under way causes only one check
+			this.closedChecks.set(0);
+			Await.until("the silent listener keeps checking", this.closedChecks::get, (seen) -> seen > 3);
+			births.clear();
+			this.generation.incrementAndGet();
+			Await.until("both connections are back", () -> connections.get() > 1 && !births.isEmpty());
+		}
+	}
+
+	@Test
+	void idleBeatIsNotSentOnAConnectionThatAWrapperReportsAsClosed() {
+		try (DatabaseClient client = recordedClient(wrapper())) {
+			AtomicLong connections = new AtomicLong();
+			client.node.onConnected(connections::incrementAndGet);
+			client.answers(beat());
+			rest();
+			this.generation.incrementAndGet();
+			assertThat(client.answers(beat())).hasOnlyElementsOfType(Answer.Called.class);
+			Await.until("the node has reconnected", connections::get, (seen) -> seen > 1);
+		}
+	}
+
 	/**
 	 * Messages do not cross databases, so the listener is as deaf as on a lost server.
 	 */
@@ -150,7 +189,42 @@ class BeatConnectionTests {
 		}
 	}
 
+	/**
+	 * Its connections still work in the next generation, but report that they are closed.
+	 */
+	private DataSource wrapper() {
+		PGSimpleDataSource wrapper = new PGSimpleDataSource() {
+			@Override
+			public Connection getConnection() throws SQLException {
+				return ofThisGeneration(super.getConnection());
+			}
+		};
+		wrapper.setUrl(this.database.url());
+		return wrapper;
+	}
+
+	private Connection ofThisGeneration(Connection target) {
+		long opened = this.generation.get();
+		return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Connection.class },
+				(proxy, method, arguments) -> {
+					if (method.getName().equals("isClosed")) {
+						this.closedChecks.incrementAndGet();
+						return this.generation.get() > opened || target.isClosed();
+					}
+					try {
+						return method.invoke(target, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getTargetException();
+					}
+				});
+	}
+
 	private DatabaseClient recordedClient() {
+		return recordedClient(this.database.dataSource());
+	}
+
+	private DatabaseClient recordedClient(DataSource dataSource) {
 		Ticker ticker = new Ticker() {
 
 			@Override
@@ -166,8 +240,7 @@ class BeatConnectionTests {
 			}
 
 		};
-		return new DatabaseClient(this.statements.of(this.database.dataSource()), Managers.PATIENT,
-				UnaryOperator.identity(), ticker)
+		return new DatabaseClient(this.statements.of(dataSource), Managers.PATIENT, UnaryOperator.identity(), ticker)
 			.connected();
 	}
 

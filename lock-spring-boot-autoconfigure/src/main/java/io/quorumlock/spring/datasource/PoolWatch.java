@@ -1,0 +1,93 @@
+package io.quorumlock.spring.datasource;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.spring.boot.ForeignField;
+
+/**
+ * Notices that the application has left the database of a connection for locks. The
+ * connection must then end, or the locks would stay behind.
+ * <p>
+ * The application has left if it has closed the pool behind its wrapper, and the next
+ * pool leads to another database. Neither sign is enough alone. A router may choose
+ * another pool just for a while. A pool is also closed at shutdown or for new settings,
+ * and a new connection might then have to wait for a pool that is closed or exhausted.
+ * <p>
+ * Only the thread that uses the connection may call an instance.
+ */
+final class PoolWatch {
+
+	private final DataSource wrapper;
+
+	private final Login login;
+
+	private final Duration timeout;
+
+	private Origin pool;
+
+	private BooleanSupplier isPoolClosed;
+
+	private boolean hasLeft;
+
+	/**
+	 * Begins to watch the pool that has opened a connection.
+	 * @param login the login of that connection
+	 * @param timeout how long to wait for the database of the next pool
+	 */
+	PoolWatch(DataSource wrapper, Origin pool, Login login, Duration timeout) {
+		this.wrapper = wrapper;
+		this.login = login;
+		this.timeout = timeout;
+		this.pool = pool;
+		this.isPoolClosed = closedTest(pool.dataSource());
+	}
+
+	/**
+	 * Returns whether the application has left the database. While the pool is open, this
+	 * only reads a flag. It connects once for each pool that follows.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	boolean hasLeft() {
+		if (!this.hasLeft && this.isPoolClosed.getAsBoolean()) {
+			Origin next = Origin.anyPoolBehind(this.wrapper).orElse(this.pool);
+			if (next.dataSource() != this.pool.dataSource()) {
+				this.hasLeft = !reachesSameDatabase(next);
+				this.pool = next;
+				this.isPoolClosed = closedTest(next.dataSource());
+			}
+		}
+		return this.hasLeft;
+	}
+
+	private boolean reachesSameDatabase(Origin next) {
+		try (Connection probe = new Borrower(next.opener()).borrow(this.timeout)) {
+			probe.setNetworkTimeout(Runnable::run, (int) this.timeout.toMillis());
+			Login other = Login.of(probe);
+			return other.server().equals(this.login.server()) && other.database().equals(this.login.database());
+		}
+		catch (SQLException | RuntimeException ex) {
+			// Reconnecting is safe in either case, and reports a failure that lasts
+			return false;
+		}
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private static BooleanSupplier closedTest(DataSource pool) {
+		Reflected reflected = new Reflected(pool);
+		if (reflected.is(PoolOpeners.TOMCAT)) {
+			// A late caller restarts a closed pool, and so would its getter
+			Object running = ForeignField.TOMCAT_RUNNING.read(pool);
+			return () -> running == null || ForeignField.TOMCAT_RUNNING.read(pool) != running;
+		}
+		if (reflected.is(PoolOpeners.C3P0)) {
+			return () -> Boolean.TRUE.equals(ForeignField.C3P0_CLOSED.read(pool));
+		}
+		return reflected.flag("isClosed");
+	}
+
+}

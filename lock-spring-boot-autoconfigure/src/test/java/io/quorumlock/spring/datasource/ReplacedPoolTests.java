@@ -1,0 +1,94 @@
+package io.quorumlock.spring.datasource;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.node.set.Member;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What becomes of a connection for locks when the pool behind a wrapper is closed or
+ * replaced. {@link UnknownWrapperTests} covers HikariCP behind an unknown wrapper.
+ */
+class ReplacedPoolTests {
+
+	@AutoClose
+	private static final PostgresDatabase blue = PostgresDatabase.create();
+
+	@AutoClose
+	private static final PostgresDatabase green = PostgresDatabase.create();
+
+	private final DelegatingDataSource target = new DelegatingDataSource();
+
+	@ParameterizedTest
+	@CsvSource({ "HIKARI, NONE", "TOMCAT, LAZY", "TOMCAT, ROUTING", "DBCP2, ROUTING", "C3P0, ROUTING",
+			"DRUID, ROUTING" })
+	void connectionLastsUntilAClosedPoolIsReplacedByOneForAnotherDatabase(Pool kind, Wrapper wrapper) throws Exception {
+		try (Pool.Running first = switchTo(kind, blue.url()); Connection kept = open(wrapper)) {
+			first.close();
+			assertThat(kept.isClosed()).as("without a successor").isFalse();
+			try (Pool.Running second = switchTo(kind, blue.url())) {
+				assertThat(kept.isClosed()).as("with a successor for the same database").isFalse();
+				try (Pool.Running third = switchTo(kind, green.url())) {
+					assertThat(kept.isClosed()).as("while the former pool is open").isFalse();
+					assertThat(Sql.value(kept, "select 1")).isEqualTo("1");
+					second.close();
+					assertThat(kept.isClosed()).as("after the move").isTrue();
+				}
+			}
+		}
+	}
+
+	@Test
+	void connectionEndsIfTheSuccessorCannotBeCompared() throws Exception {
+		try (Pool.Running first = switchTo(Pool.DBCP2, blue.url());
+				Connection kept = open(Wrapper.ROUTING);
+				Pool.Running second = switchTo(Pool.DBCP2, blue.url().replace("user=postgres", "user=nobody"))) {
+			first.close();
+			assertThat(kept.isClosed()).isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "TOMCAT", "DBCP2" })
+	void locksWorkWhileTheSuccessorIsExhaustedAndAfterItIsClosed(Pool kind) throws Exception {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				Pool.Running first = switchTo(kind, database.url())) {
+			Applications.on(Wrapper.ROUTING.around(this.target)).run((context) -> {
+				LockManager locks = context.getBean(LockManager.class);
+				try (var held = locks.acquire(LeaseRequest.of("held"));
+						Pool.Running second = switchTo(kind, database.url());
+						Connection only = second.dataSource().getConnection()) {
+					first.close();
+					locks.acquire(LeaseRequest.of("next")).close();
+					assertThat(held.isHeld()).isTrue();
+				}
+			});
+			assertThat(database.query("select name from lock_name where holder is not null")).isEmpty();
+		}
+	}
+
+	private Pool.Running switchTo(Pool kind, String url) throws Exception {
+		Pool.Running pool = kind.start(new Pool.Settings(url, "postgres", null, "disable", 1, false));
+		this.target.setTargetDataSource(pool.dataSource());
+		return pool;
+	}
+
+	private Connection open(Wrapper wrapper) throws SQLException {
+		Member self = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
+		return LockConnections.toKeep(wrapper.around(this.target), "lock_", self, Patience.LIMIT).getConnection();
+	}
+
+}
