@@ -129,7 +129,7 @@ final class ConnectionSource {
 			throw ex;
 		}
 		if (difference == null) {
-			return Opened.outside(watched(own, pool.origin, () -> false));
+			return Opened.outside(own.connection);
 		}
 		JdbcUtils.closeConnection(own.connection);
 		this.hasDiffered = true;
@@ -226,22 +226,12 @@ final class ConnectionSource {
 		}
 		String difference = own.login.differenceFromWrapped(lent, dialect);
 		if (difference == null) {
-			return new Opened(watched(own, pool, isAborted), borrowed, "");
+			PoolWatch watch = new PoolWatch(this.dataSource, pool, own.login, this.timeout.dividedBy(2));
+			BooleanSupplier hasEnded = () -> isAborted.getAsBoolean() || watch.hasLeft();
+			return new Opened(ReleasingConnection.until(hasEnded, own.connection), borrowed, "");
 		}
 		JdbcUtils.closeConnection(own.connection);
 		return keep(borrowed, OUTSIDE + difference);
-	}
-
-	/**
-	 * Lets a connection behind a wrapper end when the application leaves its database.
-	 */
-	@SuppressWarnings("ReferenceEquality")
-	private Connection watched(Outside own, Origin pool, BooleanSupplier isAborted) {
-		if (!this.areKept || pool.dataSource() == this.dataSource) {
-			return own.connection;
-		}
-		PoolWatch watch = new PoolWatch(this.dataSource, pool, own.login, this.timeout.dividedBy(2));
-		return ReleasingConnection.until(() -> isAborted.getAsBoolean() || watch.hasLeft(), own.connection);
 	}
 
 	/**

@@ -8,13 +8,14 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 import io.quorumlock.spring.boot.ForeignField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that the application has left the database of a connection for locks. The
  * connection must then end, or the locks would stay behind.
  * <p>
- * The application has left if it has closed the pool behind its wrapper, and the next
- * pool leads to another database. Neither sign is enough alone. A router may choose
+ * The application has left if it has closed the pool behind an unknown wrapper, and the
+ * next pool leads to another database. Neither sign is enough alone. A router may choose
  * another pool just for a while. A pool is also closed at shutdown or for new settings,
  * and a new connection might then have to wait for a pool that is closed or exhausted.
  * <p>
@@ -49,19 +50,36 @@ final class PoolWatch {
 
 	/**
 	 * Returns whether the application has left the database. While the pool is open, this
-	 * only reads a flag. It connects once for each pool that follows.
+	 * only reads a flag. It connects once for each pool that follows with another URL.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	boolean hasLeft() {
 		if (!this.hasLeft && this.isPoolClosed.getAsBoolean()) {
 			Origin next = Origin.anyPoolBehind(this.wrapper).orElse(this.pool);
 			if (next.dataSource() != this.pool.dataSource()) {
-				this.hasLeft = !reachesSameDatabase(next);
+				this.hasLeft = !hasSameUrl(next) && !reachesSameDatabase(next);
 				this.pool = next;
 				this.isPoolClosed = closedTest(next.dataSource());
 			}
 		}
 		return this.hasLeft;
+	}
+
+	/** Spares the usual replacement a login, which may be slow or be refused. */
+	private boolean hasSameUrl(Origin next) {
+		String url = urlOf(next);
+		return url != null && url.equals(urlOf(this.pool));
+	}
+
+	private static @Nullable String urlOf(Origin pool) {
+		Reflected reflected = new Reflected(pool.dataSource());
+		try {
+			return reflected.text(reflected.has("getJdbcUrl") ? "getJdbcUrl" : "getUrl");
+		}
+		catch (SQLException | RuntimeException ex) {
+			// This kind of pool gets its connections from another DataSource
+			return null;
+		}
 	}
 
 	private boolean reachesSameDatabase(Origin next) {

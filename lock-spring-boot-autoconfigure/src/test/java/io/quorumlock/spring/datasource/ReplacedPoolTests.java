@@ -11,7 +11,6 @@ import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -19,8 +18,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of a connection for locks when the pool behind a wrapper is closed or
- * replaced. {@link UnknownWrapperTests} covers HikariCP behind an unknown wrapper.
+ * What becomes of a connection for locks when the pool behind an unknown wrapper is
+ * closed or replaced. {@link UnknownWrapperTests} covers HikariCP.
  */
 class ReplacedPoolTests {
 
@@ -33,13 +32,12 @@ class ReplacedPoolTests {
 	private final DelegatingDataSource target = new DelegatingDataSource();
 
 	@ParameterizedTest
-	@CsvSource({ "HIKARI, NONE", "TOMCAT, LAZY", "TOMCAT, ROUTING", "DBCP2, ROUTING", "C3P0, ROUTING",
-			"DRUID, ROUTING" })
-	void connectionLastsUntilAClosedPoolIsReplacedByOneForAnotherDatabase(Pool kind, Wrapper wrapper) throws Exception {
-		try (Pool.Running first = switchTo(kind, blue.url()); Connection kept = open(wrapper)) {
+	@EnumSource(names = { "TOMCAT", "DBCP2", "C3P0", "DRUID" })
+	void connectionLastsUntilAClosedPoolIsReplacedByOneForAnotherDatabase(Pool kind) throws Exception {
+		try (Pool.Running first = switchTo(kind, blue.url()); Connection kept = open(Wrapper.ROUTING)) {
 			first.close();
 			assertThat(kept.isClosed()).as("without a successor").isFalse();
-			try (Pool.Running second = switchTo(kind, blue.url())) {
+			try (Pool.Running second = switchTo(kind, blue.url() + "&ApplicationName=second")) {
 				assertThat(kept.isClosed()).as("with a successor for the same database").isFalse();
 				try (Pool.Running third = switchTo(kind, green.url())) {
 					assertThat(kept.isClosed()).as("while the former pool is open").isFalse();
@@ -51,8 +49,34 @@ class ReplacedPoolTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "TOMCAT", "DBCP2", "C3P0", "DRUID" })
+	void successorWithTheSameUrlNeedsNoLogin(Pool kind) throws Exception {
+		String user = "replaced_" + kind.ordinal();
+		blue.execute("create role " + user + " login");
+		String url = blue.url().replace("user=postgres", "user=" + user);
+		try (Pool.Running first = switchTo(kind, url);
+				Connection kept = open(Wrapper.ROUTING);
+				Pool.Running second = switchTo(kind, url)) {
+			blue.execute("alter role " + user + " nologin");
+			first.close();
+			assertThat(kept.isClosed()).isFalse();
+		}
+	}
+
+	/** Instances that switch one after the other then still exclude each other. */
 	@Test
-	void connectionEndsIfTheSuccessorCannotBeCompared() throws Exception {
+	void connectionBehindAKnownWrapperStaysInItsDatabase() throws Exception {
+		try (Pool.Running first = switchTo(Pool.HIKARI, blue.url());
+				Connection kept = open(Wrapper.NONE);
+				Pool.Running second = switchTo(Pool.HIKARI, green.url())) {
+			first.close();
+			assertThat(kept.isClosed()).isFalse();
+		}
+	}
+
+	@Test
+	void connectionEndsIfASuccessorWithAnotherUrlCannotBeCompared() throws Exception {
 		try (Pool.Running first = switchTo(Pool.DBCP2, blue.url());
 				Connection kept = open(Wrapper.ROUTING);
 				Pool.Running second = switchTo(Pool.DBCP2, blue.url().replace("user=postgres", "user=nobody"))) {
