@@ -60,14 +60,26 @@ final class Signals {
 	}
 
 	static void killWithChildren(Process process) {
-		if (process.isAlive()) {
-			// Or it might start another child
-			send("STOP", process);
-		}
+		// A running process might start another child
+		stopUnlessEnded(process);
 		List<ProcessHandle> children = process.children().toList();
 		children.forEach(ProcessHandle::destroyForcibly);
 		kill(process);
 		Await.until("its children have ended", () -> children.stream().allMatch(Signals::hasEnded));
+	}
+
+	private static void stopUnlessEnded(Process process) {
+		try {
+			if (process.isAlive()) {
+				send("STOP", process);
+			}
+		}
+		catch (IllegalStateException ex) {
+			// A server that is shutting down may end before the signal is sent
+			if (process.toHandle().isAlive()) {
+				throw ex;
+			}
+		}
 	}
 
 	/**
