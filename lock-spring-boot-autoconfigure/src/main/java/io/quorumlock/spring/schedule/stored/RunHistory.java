@@ -35,6 +35,12 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 
 	private static final String MISSED_SINCE = "since";
 
+	/**
+	 * How long an instance may need to report the end of a round whose last item another
+	 * instance has run. It looks at such an item once a second.
+	 */
+	private static final Duration TIME_TO_REPORT = Duration.ofSeconds(3);
+
 	public static String key(String job) {
 		return SavedText.RUNS + job;
 	}
@@ -90,6 +96,25 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 	 */
 	public RunHistory end(@Nullable Instant at, HistoryEntry.Outcome outcome, @Nullable String error) {
 		return change((run) -> run.outcome() == HistoryEntry.Outcome.RUNNING, (run) -> run.ended(at, outcome, error));
+	}
+
+	/**
+	 * Returns a history of rounds as it is shown. A round is stored as cut short as soon
+	 * as a later round has ended. The same item often ends both, so the earlier round
+	 * counts as running until its instance has had time to report.
+	 */
+	public RunHistory awaitingOvertakenRounds(Instant now) {
+		return change((round) -> round.outcome() == HistoryEntry.Outcome.CUT_SHORT && wasJustOvertaken(round, now),
+				(round) -> round.ended(null, HistoryEntry.Outcome.RUNNING, null));
+	}
+
+	private boolean wasJustOvertaken(HistoryEntry round, Instant now) {
+		return this.runs.stream()
+			.filter((later) -> later.startedAt().isAfter(round.startedAt()) && later.duration() != null)
+			.map(RunHistory::lastNewsOf)
+			.min(Instant::compareTo)
+			.filter((overtakenAt) -> Duration.between(overtakenAt, now).abs().compareTo(TIME_TO_REPORT) < 0)
+			.isPresent();
 	}
 
 	RunHistory change(Predicate<HistoryEntry> which, UnaryOperator<HistoryEntry> how) {

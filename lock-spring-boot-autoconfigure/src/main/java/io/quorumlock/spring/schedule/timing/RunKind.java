@@ -26,6 +26,11 @@ public enum RunKind {
 		}
 
 		@Override
+		public List<HistoryEntry> shown(JobView view, Instant now) {
+			return view.history().runs();
+		}
+
+		@Override
 		@Nullable HistoryEntry unsaved(JobView view, HistoryEntry.Outcome outcome) {
 			HistoryEntry latest = view.latestRun();
 			return (latest != null && latest.outcome() == outcome) ? latest : null;
@@ -69,6 +74,11 @@ public enum RunKind {
 		@Override
 		public JobView withoutHolder(JobView view) {
 			return view;
+		}
+
+		@Override
+		public List<HistoryEntry> shown(JobView view, Instant now) {
+			return view.history().awaitingOvertakenRounds(now).runs();
 		}
 
 		@Override
@@ -116,6 +126,9 @@ public enum RunKind {
 
 	/** Returns a view as it would be if the job's lock turned out to be free. */
 	public abstract JobView withoutHolder(JobView view);
+
+	/** Returns the history that an operator sees, the latest run first. */
+	public abstract List<HistoryEntry> shown(JobView view, Instant now);
 
 	/**
 	 * Returns the latest run if it has an outcome that keeps it from being saved as the

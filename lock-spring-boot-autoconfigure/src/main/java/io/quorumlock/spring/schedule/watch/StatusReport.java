@@ -40,7 +40,7 @@ record StatusReport(JobState job, JobHost host) {
 				this.job.definition().describe(), this.job.definition().zone(), state(view, pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
-				view.history().runs());
+				this.job.type().runKind().shown(view, timing.now()));
 	}
 
 	private JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {

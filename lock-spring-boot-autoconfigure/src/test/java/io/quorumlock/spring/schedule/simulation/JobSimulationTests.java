@@ -54,6 +54,7 @@ class JobSimulationTests {
 			1798441160250, a later round ends while the method of an earlier one is slow
 			1798441160267, two instances in a row are cut off while they open a round
 			1798444866202, a round that the store has lost is opened again and overtaken
+			1798508571295, one item ends two rounds and the later round is reported first
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
