@@ -100,9 +100,9 @@ public final class MongoRecords implements RecordStore {
 	private RecordCollection begin(OwnClient client) {
 		boolean isReplicaSet = client.checkServer();
 		RecordCollection opened = new RecordCollection(client, this.namespace.getCollectionName(),
-				OwnClientSettings.millis(this.timeout));
+				OwnClientSettings.millis(this.timeout), isReplicaSet);
 		try {
-			opened.begin(isReplicaSet);
+			opened.begin();
 			return opened;
 		}
 		catch (RuntimeException ex) {

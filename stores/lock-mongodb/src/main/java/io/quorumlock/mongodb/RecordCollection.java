@@ -48,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  * The collection of the records, as one causally consistent session sees it. A document
  * has the key in {@code _id}, the version in {@code v} and the text in {@code t}.
  * <p>
- * Reads and writes ask for a majority, so an election takes nothing back. A former
- * primary may not know yet that it was replaced. It cannot confirm a write, and the
- * session keeps it from showing less than this client has already seen.
+ * In a replica set, reads and writes ask for a majority, so an election takes nothing
+ * back. A former primary may not know yet that it was replaced. It cannot confirm a
+ * write, and the session keeps it from showing less than this client has already seen.
  * <p>
  * An instance lasts until a request fails. Not thread-safe.
  */
@@ -74,6 +74,8 @@ final class RecordCollection {
 
 	private final OwnClient client;
 
+	private final boolean isReplicaSet;
+
 	private final MongoCollection<BsonDocument> records;
 
 	private final ClientSession session;
@@ -92,14 +94,17 @@ final class RecordCollection {
 
 	private long originAskedAt;
 
-	RecordCollection(OwnClient client, String name, int timeoutMillis) {
+	RecordCollection(OwnClient client, String name, int timeoutMillis, boolean isReplicaSet) {
 		this.client = client;
+		this.isReplicaSet = isReplicaSet;
 		this.serverMillis = timeoutMillis * 9L / 10;
+		// If it is asked for a majority, a single server of MongoDB 8.0 confirms a write
+		// before its journal has it
+		WriteConcern members = isReplicaSet ? WriteConcern.MAJORITY : WriteConcern.W1;
 		this.records = client.database()
 			.getCollection(name, BsonDocument.class)
 			.withReadConcern(ReadConcern.MAJORITY)
-			.withWriteConcern(
-					WriteConcern.MAJORITY.withJournal(true).withWTimeout(this.serverMillis, TimeUnit.MILLISECONDS));
+			.withWriteConcern(members.withJournal(true).withWTimeout(this.serverMillis, TimeUnit.MILLISECONDS));
 		this.session = client.driver().startSession(ClientSessionOptions.builder().causallyConsistent(true).build());
 	}
 
@@ -108,9 +113,9 @@ final class RecordCollection {
 	 * session begins after everything that earlier sessions have seen. It does not take
 	 * over their times, which a restored replica set might never reach.
 	 */
-	void begin(boolean isReplicaSet) {
+	void begin() {
 		MongoCollection<BsonDocument> strict = this.records
-			.withReadConcern(isReplicaSet ? ReadConcern.LINEARIZABLE : ReadConcern.MAJORITY);
+			.withReadConcern(this.isReplicaSet ? ReadConcern.LINEARIZABLE : ReadConcern.MAJORITY);
 		// MongoDB allows no linearizable read in a causally consistent session
 		try (ClientSession first = this.client.driver()
 			.startSession(ClientSessionOptions.builder().causallyConsistent(false).build());
@@ -119,7 +124,7 @@ final class RecordCollection {
 					.cursor()) {
 			this.session.advanceClusterTime(first.getClusterTime());
 			this.session.advanceOperationTime(first.getOperationTime());
-			this.singleServer = isReplicaSet ? null : cursor.getServerAddress();
+			this.singleServer = this.isReplicaSet ? null : cursor.getServerAddress();
 			this.processAtStart = this.client.processOfPrimary(cursor.getServerAddress());
 		}
 		askForOrigin();

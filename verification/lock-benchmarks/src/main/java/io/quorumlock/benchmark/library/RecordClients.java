@@ -13,6 +13,7 @@ import io.etcd.jetcd.support.Observers;
 import io.quorumlock.etcd.EtcdLocks;
 import io.quorumlock.mongodb.MongoLocks;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
+import org.bson.Document;
 
 /** Libraries that keep their locks in MongoDB or in etcd. */
 public final class RecordClients {
@@ -40,9 +41,10 @@ public final class RecordClients {
 
 	/** Returns ShedLock's provider with the write concern that this library uses. */
 	public static MongoLockProvider shedLockProvider(MongoClient client) {
-		return new MongoLockProvider(client.getDatabase(DATABASE)
-			.getCollection("shedLock")
-			.withWriteConcern(WriteConcern.MAJORITY.withJournal(true)));
+		boolean isReplicaSet = client.getDatabase("admin").runCommand(new Document("hello", 1)).containsKey("setName");
+		WriteConcern members = isReplicaSet ? WriteConcern.MAJORITY : WriteConcern.W1;
+		return new MongoLockProvider(
+				client.getDatabase(DATABASE).getCollection("shedLock").withWriteConcern(members.withJournal(true)));
 	}
 
 	/**

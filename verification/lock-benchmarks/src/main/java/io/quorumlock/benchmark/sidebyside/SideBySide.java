@@ -69,7 +69,7 @@ public final class SideBySide {
 				.formatted(rounds, seconds, WARM_UP_SECONDS, CROWDED_WARM_UP_SECONDS));
 			if (selected.stream().map(Workload::of).anyMatch(Workload::isOnRecords)) {
 				report.fact("MongoDB and etcd", Versions.ofMongoDbAndEtcd());
-				report.fact("write concern on MongoDB", "majority and journal, for both libraries");
+				report.fact("write concern on MongoDB", "journal, and majority in a replica set, for both libraries");
 			}
 			SideBySide comparison = new SideBySide(rounds, seconds);
 			for (String id : selected) {

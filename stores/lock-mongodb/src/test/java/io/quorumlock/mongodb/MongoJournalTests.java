@@ -1,0 +1,61 @@
+package io.quorumlock.mongodb;
+
+import java.util.concurrent.CompletableFuture;
+
+import com.mongodb.client.MongoCollection;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.MongoServer;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.junit.Installed;
+import org.bson.Document;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests that no write is confirmed while a crash could still take it back. */
+@Installed("mongod")
+class MongoJournalTests {
+
+	private static final String FAIL_POINTS = "--setParameter=enableTestCommands=1";
+
+	private static final String PAUSE = "pauseJournalFlusherBeforeFlush";
+
+	@Test
+	void writeToASingleServerWaitsForTheJournal() {
+		try (MongoServer server = MongoServer.start(FAIL_POINTS)) {
+			requireWaitForJournal(server);
+		}
+	}
+
+	@Test
+	void writeToAReplicaSetWaitsForTheJournal() {
+		try (MongoServer server = MongoServer.start(FAIL_POINTS, "--replSet=one")) {
+			server
+				.admin("{replSetInitiate: {_id: 'one', members: [{_id: 0, host: '%s'}]}}".formatted(server.address()));
+			Await.sparinglyUntil("there is a primary",
+					() -> server.admin("{hello: 1}").getBoolean("isWritablePrimary"));
+			requireWaitForJournal(server);
+		}
+	}
+
+	private static void requireWaitForJournal(MongoServer server) {
+		MongoCollection<Document> records = server.client()
+			.getDatabase("shop")
+			.getCollection(MongoRecords.DEFAULT_COLLECTION);
+		try (MongoRecords store = Stores.opened(server.uri(), "shop")) {
+			Stores.create(store, "first");
+			server.admin("{configureFailPoint: '%s', mode: 'alwaysOn'}".formatted(PAUSE));
+			server.admin("{waitForFailPoint: '%s', timesEntered: 1, maxTimeMS: %d}".formatted(PAUSE, Patience.MILLIS));
+			CompletableFuture<String> version = CompletableFuture.supplyAsync(() -> Stores.create(store, "second"));
+			Await.until("the server has made the write", records::countDocuments, (seen) -> seen == 2);
+			// An early answer would arrive long before these later ones
+			for (int i = 0; i < 100; i++) {
+				server.admin("{ping: 1}");
+			}
+			assertThat(version).as("the write while the journal stands still").isNotDone();
+			server.admin("{configureFailPoint: '%s', mode: 'off'}".formatted(PAUSE));
+			assertThat(version.join()).isNotEmpty();
+		}
+	}
+
+}
