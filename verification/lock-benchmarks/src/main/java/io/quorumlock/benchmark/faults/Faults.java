@@ -57,7 +57,7 @@ public final class Faults {
 
 	private static final String SECOND_METHOD = """
 			The same faults and the same method, for a single MongoDB server and one member of etcd. Both libraries on
-			MongoDB wait for the journal and for a majority, so the fault "Lagging replica" does not apply. The
+			MongoDB wait for the journal, and there is no replica, so the fault "Lagging replica" does not apply. The
 			transactions of Quorum Lock are fenced. Two faults run at the same time, each on servers of its own.
 			""";
 

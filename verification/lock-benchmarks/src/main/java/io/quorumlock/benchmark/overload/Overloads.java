@@ -29,7 +29,7 @@ public final class Overloads {
 
 	private static final String SECOND_METHOD = """
 			The same faults as in the sections "Slow store", "Burst" and "Ten times the burst", for a single MongoDB
-			server and one member of etcd. Both libraries on MongoDB wait for the journal and for a majority. ShedLock
+			server and one member of etcd. Both libraries on MongoDB wait for the journal. ShedLock
 			has the driver's default pool of 100 connections.
 			""";
 
