@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * another pool just for a while. A pool is also closed at shutdown or for new settings,
  * and a new connection might then have to wait for a pool that is closed or exhausted.
  * <p>
- * Only the thread that uses the connection may call an instance.
+ * Not thread-safe. Only the thread that uses the connection may call this class.
  */
 final class PoolWatch {
 
@@ -65,7 +65,10 @@ final class PoolWatch {
 		return this.hasLeft;
 	}
 
-	/** Spares the usual replacement a login, which may be slow or be refused. */
+	/**
+	 * Returns whether the URL is unchanged. The caller then skips the login, which may be
+	 * slow or be refused.
+	 */
 	private boolean hasSameUrl(Origin next) {
 		String url = urlOf(next);
 		return url != null && url.equals(urlOf(this.pool));
@@ -98,7 +101,8 @@ final class PoolWatch {
 	private static BooleanSupplier closedTest(DataSource pool) {
 		Reflected reflected = new Reflected(pool);
 		if (reflected.is(PoolOpeners.TOMCAT)) {
-			// A late caller restarts a closed pool, and so would its getter
+			// Tomcat restarts a closed pool on its next use, so a restart counts as
+			// closed
 			Object running = ForeignField.TOMCAT_RUNNING.read(pool);
 			return () -> running == null || ForeignField.TOMCAT_RUNNING.read(pool) != running;
 		}
