@@ -18,7 +18,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.SharedLease;
 import io.quorumlock.mongodb.MongoFence;
 import io.quorumlock.spring.fake.FakeLease;
-import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
@@ -71,12 +71,8 @@ class MongoFenceFailureTests {
 
 	@Test
 	void failedCommandLeavesNothingBehind() {
-		try (MongoServer started = MongoServer.start("--replSet=fence", "--setParameter=enableTestCommands=1")) {
-			this.server = started;
-			started.admin(
-					"{replSetInitiate: {_id: 'fence', members: [{_id: 0, host: '%s'}]}}".formatted(started.address()));
-			Await.sparinglyUntil("there is a primary",
-					() -> started.admin("{hello: 1}").getBoolean("isWritablePrimary"));
+		try (MongoReplicaSet set = MongoReplicaSet.start(1, "--setParameter=enableTestCommands=1")) {
+			this.server = set.primary();
 			try (MongoClient client = connect()) {
 				this.factory = new SimpleMongoClientDatabaseFactory(client, "shop");
 				this.factory.getMongoDatabase().createCollection("bookings");

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 
 import com.mongodb.client.MongoCollection;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.junit.Installed;
@@ -29,12 +30,8 @@ class MongoJournalTests {
 
 	@Test
 	void writeToAReplicaSetWaitsForTheJournal() {
-		try (MongoServer server = MongoServer.start(FAIL_POINTS, "--replSet=one")) {
-			server
-				.admin("{replSetInitiate: {_id: 'one', members: [{_id: 0, host: '%s'}]}}".formatted(server.address()));
-			Await.sparinglyUntil("there is a primary",
-					() -> server.admin("{hello: 1}").getBoolean("isWritablePrimary"));
-			requireWaitForJournal(server);
+		try (MongoReplicaSet set = MongoReplicaSet.start(1, FAIL_POINTS)) {
+			requireWaitForJournal(set.primary());
 		}
 	}
 

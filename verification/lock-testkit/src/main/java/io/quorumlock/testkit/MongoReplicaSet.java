@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.mongodb.MongoException;
 import org.bson.Document;
@@ -33,20 +34,22 @@ public final class MongoReplicaSet implements AutoCloseable {
 	}
 
 	/** Starts a replica set with MongoDB's own election timeout of ten seconds. */
-	public static MongoReplicaSet start(int size) {
-		return start(size, Duration.ofSeconds(10));
+	public static MongoReplicaSet start(int size, String... options) {
+		return start(size, Duration.ofSeconds(10), options);
 	}
 
 	/**
 	 * Starts a replica set, and waits until all members have joined it.
 	 * @param size the number of members
 	 * @param electionTimeout how long the members miss a primary before they elect one
+	 * @param options further options of each server
 	 * @return the replica set
 	 */
-	public static MongoReplicaSet start(int size, Duration electionTimeout) {
-		MongoReplicaSet set = new MongoReplicaSet(IntStream.range(0, size)
-			.mapToObj((i) -> new MongoServer(UnaryOperator.identity(), "--replSet=" + NAME, "--oplogSize=100"))
-			.toList());
+	public static MongoReplicaSet start(int size, Duration electionTimeout, String... options) {
+		String[] all = Stream.concat(Stream.of("--replSet=" + NAME, "--oplogSize=100"), Stream.of(options))
+			.toArray(String[]::new);
+		MongoReplicaSet set = new MongoReplicaSet(
+				IntStream.range(0, size).mapToObj((i) -> new MongoServer(UnaryOperator.identity(), all)).toList());
 		try {
 			set.initiate(electionTimeout.toMillis());
 			return set;
