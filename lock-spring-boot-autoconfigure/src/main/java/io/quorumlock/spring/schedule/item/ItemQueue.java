@@ -74,7 +74,7 @@ final class ItemQueue implements Rounds {
 		this.job = job;
 		this.host = host;
 		this.runner = SingletonSupplier.of(runner);
-		this.open = new OpenItems(host.time(), this::lookAgain);
+		this.open = new OpenItems(host.time(), job::now, this::lookAgain);
 		this.reports = new RoundReports(job, host, this::reportOf, this::worker);
 	}
 
@@ -96,7 +96,7 @@ final class ItemQueue implements Rounds {
 			ItemRound former = round;
 			round = new ItemRound(entry, isRepeat,
 					this.host.time().nanos() - ((last != null) ? last.age().toNanos() : 0));
-			this.latest = (former == null || round.follows(former, this.host.time().now())) ? round : former;
+			this.latest = (former == null || round.follows(former, this.job.now())) ? round : former;
 		}
 		this.overruled = (pause != null) ? pause : this.overruled;
 		this.errorHandler = handler;

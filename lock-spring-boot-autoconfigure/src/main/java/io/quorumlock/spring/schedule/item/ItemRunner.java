@@ -125,7 +125,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		ItemRecord counted = (former != null) ? countedIn(round, former) : null;
 		List<ItemStep.Id> done = new ArrayList<>((counted != null) ? counted.done() : List.of());
 		ScheduledRun run = scheduledRun(round, former);
-		Instant startedAt = this.host.time().now();
+		Instant startedAt = this.job.now();
 		for (ItemStep step : steps) {
 			if (isDone(step, done, round)) {
 				continue;
@@ -195,7 +195,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 
 	private CompletableFuture<Void> save(Lease lease, ItemRound round, ScheduledRun run, Instant startedAt,
 			List<ItemStep.Id> done, @Nullable String error) {
-		Instant now = this.host.time().now();
+		Instant now = this.job.now();
 		String instance = HistoryEntry.firstLine(this.host.store().instance(), HistoryEntry.MAX_INSTANCE_BYTES);
 		ItemRecord last = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
 				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error);
@@ -220,7 +220,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		if (due.isAfter(round.dueAt())) {
 			// The run of a later round counts for this round too, unless the record only
 			// seems later because a clock was far ahead
-			boolean isClockWrong = due.isAfter(this.host.time().now().plus(SavedRun.LARGEST_SKEW))
+			boolean isClockWrong = due.isAfter(this.job.now().plus(SavedRun.LARGEST_SKEW))
 					&& saved.get().age().toNanos() > this.host.time().nanos() - round.openedAtNanos();
 			return isClockWrong ? null : resultInLaterRound(last, round, steps);
 		}
@@ -252,7 +252,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			return new Result(last.error(), null, false, true);
 		}
 		boolean goesOn = (later != null) ? !later.hasEnded()
-				: this.host.time().now().isBefore(last.run().endedAt().plus(SavedRun.LARGEST_SKEW));
+				: this.job.now().isBefore(last.run().endedAt().plus(SavedRun.LARGEST_SKEW));
 		return goesOn ? Result.PENDING : Result.OVERTAKEN;
 	}
 

@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.item;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,6 +36,8 @@ final class OpenItems {
 
 	private final TimeSource time;
 
+	private final InstantSource clock;
+
 	/** Runs on the timer thread when the postponed items should be tried again. */
 	private final Runnable lookAgain;
 
@@ -51,8 +54,9 @@ final class OpenItems {
 
 	private Duration lookPause = FIRST_PAUSE;
 
-	OpenItems(TimeSource time, Runnable lookAgain) {
+	OpenItems(TimeSource time, InstantSource clock, Runnable lookAgain) {
 		this.time = time;
+		this.clock = clock;
 		this.lookAgain = lookAgain;
 	}
 
@@ -84,7 +88,7 @@ final class OpenItems {
 				item.rounds.remove(0);
 			}
 		}
-		if (round.follows(item.latest, this.time.now()) && item.latest != round) {
+		if (round.follows(item.latest, this.clock.instant()) && item.latest != round) {
 			item.latest = round;
 			item.steps.clear();
 		}
@@ -102,7 +106,7 @@ final class OpenItems {
 
 	/** Notes that a step of an item begins to run. */
 	void begins(Turn turn) {
-		this.running.putIfAbsent(turn.item(), this.time.now());
+		this.running.putIfAbsent(turn.item(), this.clock.instant());
 	}
 
 	/**
@@ -175,7 +179,7 @@ final class OpenItems {
 			.findFirst()
 			.map((oldest) -> new RoundProgress.Worker(this.running.size(),
 					new ItemProgress.Running(oldest.getKey().name.toString(), instance, oldest.getValue()),
-					this.time.now()))
+					this.clock.instant()))
 			.orElse(null);
 	}
 

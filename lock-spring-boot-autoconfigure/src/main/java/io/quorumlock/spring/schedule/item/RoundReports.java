@@ -100,7 +100,7 @@ final class RoundReports {
 			done.complete(null);
 			return;
 		}
-		Instant now = this.host.time().now();
+		Instant now = this.job.now();
 		Futures.attempt(() -> this.job.ledger().underControlLocks((ledger) -> write(rounds, now, ledger)))
 			.whenComplete((saved, failure) -> {
 				if (failure != null) {
@@ -147,7 +147,7 @@ final class RoundReports {
 		RoundProgress progress = saved.map((text) -> RoundProgress.read(text.text())).orElseGet(this.job::progress);
 		for (RoundReport report : made) {
 			progress = RoundProgress.with(progress, report, this.host.store().instance(), this.worker.get(),
-					this.host.time().now());
+					this.job.now());
 		}
 		this.job.sawProgress(progress);
 		return checkpoint.saveAsync(Objects.requireNonNull(progress).text(), SavedRun.RETENTION).toCompletableFuture();

@@ -34,13 +34,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobLedger {
 
-	private final JobDefinition job;
-
 	private final Supplier<JobStore> store;
 
 	private final TimeSource time;
 
 	private final JobPauses pauses;
+
+	private JobDefinition job;
+
+	private @Nullable String lockName;
 
 	private volatile JobKeys keys;
 
@@ -61,8 +63,17 @@ public final class JobLedger {
 	 * Makes the name of the job's lock its id, unless the job has an explicit name.
 	 * @param lockName the name, or {@code null} if the job has no lock name to itself
 	 */
-	public void identifyBy(@Nullable String lockName) {
+	public synchronized void identifyBy(@Nullable String lockName) {
+		this.lockName = lockName;
 		this.keys = JobKeys.of(this.job, lockName);
+	}
+
+	/**
+	 * Changes to the keys that an instance would use if it started with other schedules.
+	 */
+	public synchronized void follow(JobDefinition rescheduled) {
+		this.job = rescheduled;
+		identifyBy(this.lockName);
 	}
 
 	public JobPauses pauses() {

@@ -10,6 +10,7 @@ import io.quorumlock.LockException;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.schedule.watch.JobHost;
@@ -38,11 +39,15 @@ public final class RunDecision {
 
 	private final CallReason reason;
 
+	/** The job with the schedules that it had when the call began. */
+	private final JobDefinition calledAs;
+
 	public RunDecision(JobHost host, JobWatch watch, CallReason reason) {
 		this.host = host;
 		this.watch = watch;
 		this.job = watch.job();
 		this.reason = reason;
+		this.calledAs = this.job.definition();
 	}
 
 	/**
@@ -52,6 +57,10 @@ public final class RunDecision {
 	 * of that version, unless an operator has asked for the run.
 	 */
 	public @Nullable DueRun due(JobTiming timing) {
+		if (this.reason != CallReason.OPERATOR && !this.calledAs.equals(this.job.definition())) {
+			// Spring has replaced the schedule while the call waited for the store
+			return null;
+		}
 		OptionalInt newer = timing.view().newerFormat();
 		if (newer.isEmpty() || this.reason == CallReason.OPERATOR) {
 			return timing.due(this.reason);

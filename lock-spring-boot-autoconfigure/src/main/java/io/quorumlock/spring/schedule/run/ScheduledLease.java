@@ -72,7 +72,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		this.host = host;
 		this.ledger = ledger;
 		this.due = due;
-		Instant now = host.time().now();
+		Instant now = watch.job().now();
 		this.started = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
 		watch.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
 		if (due.skipped() != null) {
@@ -160,7 +160,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	 */
 	private RepeatedSave saveEnd() {
 		JobState job = this.watch.job();
-		Instant now = this.host.time().now();
+		Instant now = job.now();
 		if (!isHeld()) {
 			this.outcome = HistoryEntry.Outcome.CUT_SHORT;
 		}

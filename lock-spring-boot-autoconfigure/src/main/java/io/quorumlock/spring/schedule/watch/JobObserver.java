@@ -73,8 +73,7 @@ record JobObserver(JobState job, JobHost host) {
 		RunHistory history = seen.view().history();
 		Duration age = seen.historyAge();
 		if (age != null && history.isRunning()) {
-			this.job
-				.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.host.time().now().minus(age)));
+			this.job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.job.now().minus(age)));
 		}
 		return seen.view();
 	}

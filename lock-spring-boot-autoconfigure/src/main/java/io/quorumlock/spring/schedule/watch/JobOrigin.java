@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * registered in code. The origin is chosen when the job is registered. No method blocks.
  */
 public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
+
+	/** Returns the job with its present schedules, which may change at any time. */
+	JobDefinition definition();
+
+	/** Returns the time on the clock by which the job is scheduled. */
+	Instant now();
 
 	/** Returns the job's schedule in Spring, or {@code null} if it has none here. */
 	@Nullable TaskSlot slot();

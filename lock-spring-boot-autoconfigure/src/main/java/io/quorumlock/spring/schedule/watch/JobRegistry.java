@@ -59,8 +59,8 @@ public final class JobRegistry {
 		boolean isPrototype = isPrototype(method.bean());
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
 			requireUniqueName(job, method.method());
-			return put(new JobState(job, lock, this.host, (ledger) -> new ScheduledMethod(job.name(), method,
-					new ScheduleRegister(ledger, job, lock), this.host)));
+			return put(new JobState(job, lock, this.host,
+					(ledger) -> new ScheduledMethod(job, method, new ScheduleRegister(ledger, job, lock), this.host)));
 		}
 		this.ambiguous.add(job.method());
 		close(this.jobs.remove(job.method()));
@@ -87,7 +87,8 @@ public final class JobRegistry {
 		}
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
-		return put(new JobState(job, new JobLock.Plain(null, lock), this.host, (ledger) -> new TaskFromCode()));
+		return put(new JobState(job, new JobLock.Plain(null, lock), this.host,
+				(ledger) -> new TaskFromCode(job, this.host.time())));
 	}
 
 	private static void close(@Nullable JobWatch removed) {

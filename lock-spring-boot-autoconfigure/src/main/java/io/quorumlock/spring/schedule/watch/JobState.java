@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobState {
 
-	private final JobDefinition job;
+	private final String name;
 
 	private final @Nullable String lockName;
 
@@ -93,7 +93,7 @@ public final class JobState {
 	private @Nullable HeldView held;
 
 	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobLedger, JobOrigin> origin) {
-		this.job = job;
+		this.name = job.name();
 		this.lockName = lock.name();
 		this.type = JobType.of(lock, host);
 		this.time = host.time();
@@ -101,12 +101,21 @@ public final class JobState {
 		this.origin = origin.apply(this.ledger);
 	}
 
+	/** Returns the job with its present schedules, which may change at any time. */
 	public JobDefinition definition() {
-		return this.job;
+		return this.origin.definition();
+	}
+
+	/**
+	 * Returns the time on the clock by which the job is scheduled. All times of its runs
+	 * come from this clock, whereas its pauses use the system's clock.
+	 */
+	public Instant now() {
+		return this.origin.now();
 	}
 
 	public String name() {
-		return this.job.name();
+		return this.name;
 	}
 
 	/** Returns the name of the lock or role if it can become the job's id. */
@@ -280,13 +289,13 @@ public final class JobState {
 	}
 
 	public JobTiming timing(JobView seen) {
-		return timing(this.job, seen);
+		return timing(definition(), seen);
 	}
 
 	/** Returns the timing for the schedules of one call. */
 	public JobTiming timing(JobDefinition scheduled, JobView seen) {
 		Instant since = this.origin.inForceSince(seen.last());
-		return new JobTiming(scheduled, this.type.runKind(), seen, since, this.time.now());
+		return new JobTiming(scheduled, this.type.runKind(), seen, since, now());
 	}
 
 	private record HeldView(JobView view, FencingToken token, long seenAt) {

@@ -266,7 +266,7 @@ public final class JobWatch {
 	/** Whether this instance should call the method, provided that its lock is free. */
 	private boolean isWanted() {
 		TaskSlot slot = this.job.origin().slot();
-		Instant now = this.host.time().now();
+		Instant now = this.job.now();
 		if (slot == null || slot.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
 				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()) {
 			return false;

@@ -11,6 +11,7 @@ import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +19,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** The origin of a job whose method is {@code @Scheduled}. */
-record ScheduledMethod(String job, BeanMethod method, ScheduleRegister schedule, JobHost host) implements JobOrigin {
+record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegister schedule,
+		JobHost host) implements JobOrigin {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledMethod.class);
+
+	@Override
+	public Instant now() {
+		return this.host.time().now();
+	}
 
 	@Override
 	public @Nullable TaskSlot slot() {
@@ -93,14 +100,14 @@ record ScheduledMethod(String job, BeanMethod method, ScheduleRegister schedule,
 		}
 		if (type.isAnnotated() && !this.host.tap().isScheduledThroughProxy(this.method.bean())) {
 			logger.atWarn()
-				.addKeyValue("job", this.job)
+				.addKeyValue("job", this.definition.name())
 				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
 						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
 						this.method);
 		}
 		if (slot() == null) {
 			logger.atWarn()
-				.addKeyValue("job", this.job)
+				.addKeyValue("job", this.definition.name())
 				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
 						+ "may run on every instance. Let Spring schedule it, and do not start the "
 						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", this.method);
@@ -125,7 +132,10 @@ record ScheduledMethod(String job, BeanMethod method, ScheduleRegister schedule,
 					task.run();
 				}
 				catch (RuntimeException ex) {
-					logger.atError().addKeyValue("job", this.job).setCause(ex).log("{} failed", this.method);
+					logger.atError()
+						.addKeyValue("job", this.definition.name())
+						.setCause(ex)
+						.log("{} failed", this.method);
 				}
 			}));
 	}

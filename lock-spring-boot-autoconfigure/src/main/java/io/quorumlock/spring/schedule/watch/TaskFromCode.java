@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskFromCode implements JobOrigin {
 
+	private final JobDefinition job;
+
+	private final Ticker time;
+
 	private volatile @Nullable TaskSlot caller;
+
+	TaskFromCode(JobDefinition job, Ticker time) {
+		this.job = job;
+		this.time = time;
+	}
+
+	@Override
+	public JobDefinition definition() {
+		return this.job;
+	}
+
+	@Override
+	public Instant now() {
+		return this.time.now();
+	}
 
 	@Override
 	public @Nullable TaskSlot slot() {
