@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -19,6 +20,7 @@ import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Patience;
@@ -45,6 +47,9 @@ class RoundTripTests {
 	private static final SessionId EVE = new SessionId("eve");
 
 	private static final SessionId JOE = new SessionId("joe");
+
+	/** Has the characters that mean something in a line or in a regular expression. */
+	private static final String ODD = "@runs:$1 (\\E|\r\n'ü😀";
 
 	private final RecordedStatements statements = new RecordedStatements();
 
@@ -101,11 +106,13 @@ class RoundTripTests {
 			freeNames();
 			takenNames();
 			mixedLoad();
+			jobRun();
+			textsOfManyNames();
 			statement.execute("update lock_session set expires_at = 1 where id = 'bob'");
 			endedSession();
 			statement.execute("delete from lock_node");
 			this.store.run(List.of(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())), 1);
-			expect("a quarantine", acquire(ANN, "a", false), Answer.Quarantined.class, 2, 2, 1);
+			expect("a quarantine", acquire(ANN, "a", false), Answer.Quarantined.class, 1, 2, 1);
 			this.counts.assertAll();
 		}
 	}
@@ -172,9 +179,52 @@ class RoundTripTests {
 		return this.statements.executed().size();
 	}
 
+	private void jobRun() throws SQLException {
+		this.store.run(acquire(ANN, "job", false).subList(0, 50), 1);
+		List<Operation> reads = List.of(new Operation.QueryText("job0", "a"),
+				new Operation.ReadText(ANN, 1, "job0", "A"), new Operation.QueryText("pauses", "a"),
+				new Operation.ReadText(ANN, 1, "job0", "a.b"), new Operation.QueryText("job0", ODD),
+				new Operation.ReadText(ANN, 1, "job0", "a-b"));
+		expect("the reads of a run", reads, Answer.Saved.class, 1, 1, 1);
+		expect("the start of a run", saves("job0", 9, "a", "A", "a-b", ODD), Answer.Ok.class, 1, 1, 2);
+		expect("the end of a run", saves("job0", 10, "a", "a.b", ODD, "b"), Answer.Ok.class, 1, 1, 2);
+		expect("an outdated save", saves("job0", 9, "a"), Answer.Ok.class, 2, 2, 1);
+		assertThat(this.store.run(reads, 1)).map((answer) -> ((Answer.Saved) answer).text().text())
+			.containsExactly("a10", "A9", "", "a.b10", ODD + 10, "a-b9");
+		expect("a first refusal", acquire(EVE, "job", false).subList(0, 3), Answer.Taken.class, 2, 3, 1);
+		for (int names = 1; names <= 3; names++) {
+			expect("a further refusal", acquire(EVE, "job", false).subList(0, names), Answer.Taken.class, 1, 2, 1);
+		}
+		this.store.run(release(ANN, "job").subList(0, 2), 1);
+		expect("a grant after a refusal", acquire(EVE, "job", false).subList(0, 1), Answer.Granted.class, 1, 1, 2);
+		assertThat(expect("a grant beside a refusal", acquire(EVE, "job", false).subList(1, 3), null, 1, 2, 2))
+			.hasExactlyElementsOfTypes(Answer.Granted.class, Answer.Taken.class);
+		expect("a save of a former holder", saves("job0", 11, "a"), Answer.NotOwner.class, 2, 2, 1);
+	}
+
+	private void textsOfManyNames() throws SQLException {
+		expect("the saves of ten jobs",
+				IntStream.range(10, 20).boxed().flatMap((i) -> saves("job" + i, 0, "0", "1").stream()).toList(),
+				Answer.Ok.class, 1, 10, 11);
+		assertThat(expect("the queries of an idle instance",
+				IntStream.range(0, 350)
+					.<Operation>mapToObj((i) -> new Operation.QueryText("job" + i / 7, "" + i % 7))
+					.toList(),
+				Answer.Saved.class, 1, 1, 1))
+			.filteredOn((answer) -> ((Answer.Saved) answer).text().exists())
+			.hasSize(20);
+	}
+
+	private List<Operation> saves(String name, int revision, String... keys) {
+		return Stream.of(keys)
+			.<Operation>map((key) -> new Operation.SaveText(ANN, 1, name, key,
+					new SavedText(this.token, revision, key + revision), Patience.LEASE_TIME.toMillis()))
+			.toList();
+	}
+
 	private void endedSession() throws SQLException {
 		expect("acquires of an ended session", acquire(BOB, "h", false), Answer.NoSession.class, 2, 2, 1);
-		expect("names of an ended session", acquire(ANN, "a", false), Answer.Granted.class, 5, 5, 3);
+		expect("names of an ended session", acquire(ANN, "a", false), Answer.Granted.class, 4, 4, 3);
 		expect("releases of an ended session", release(BOB, "e"), Answer.Ok.class, 3, 3, 2);
 	}
 

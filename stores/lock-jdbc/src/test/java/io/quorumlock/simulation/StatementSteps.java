@@ -5,9 +5,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
+import io.quorumlock.jdbc.store.Saves;
 import io.quorumlock.jdbc.store.StatusTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Decision;
@@ -186,6 +188,11 @@ final class StatementSteps implements LeaseTables {
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		return step(() -> this.database.acquireOrRelease(requests, connection));
+	}
+
+	@Override
+	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+		return step(() -> this.database.save(saves, asker));
 	}
 
 	@Override

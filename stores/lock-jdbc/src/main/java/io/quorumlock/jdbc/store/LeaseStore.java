@@ -2,6 +2,7 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,9 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * <b>Batches.</b> The number of statements does not grow with the number of names. A
  * <em>merged statement</em> first grants the free names and releases the names that
- * nobody waits for, without reading them. The operations that it refuses are then decided
- * together, in a {@link NameRound}. A request is open until its answer is final, so after
- * a failed statement the caller runs only the open requests again.
+ * nobody waits for, without reading them. Texts are saved in the same way. The operations
+ * that these statements refuse are then decided together, in a {@link NameRound}. A
+ * request is open until its answer is final, so after a failed statement the caller runs
+ * only the open requests again.
  * <p>
  * <b>Invariants.</b>
  * <ul>
@@ -90,6 +92,8 @@ public class LeaseStore {
 
 	/** The names that other callers are known to wait for. */
 	private final Set<String> wanted = ConcurrentHashMap.newKeySet();
+
+	final OftenTaken oftenTaken = new OftenTaken();
 
 	public LeaseStore(LeaseTables tables, NodeRules rules) {
 		this.tables = tables;
@@ -195,7 +199,16 @@ public class LeaseStore {
 	private void runOnNames(List<NameRequests> names, long connection) throws SQLException {
 		List<NameRequests> candidates = names;
 		for (int pass = 0; pass < MERGED_PASSES && !candidates.isEmpty(); pass++) {
+			List<NameRequests> saving = new ArrayList<>();
+			for (NameRequests each : candidates) {
+				if (each.first() instanceof Operation.SaveText) {
+					saving.add(each);
+				}
+			}
 			candidates = runMerged(candidates, connection);
+			if (!saving.isEmpty()) {
+				candidates.addAll(runSaves(saving, connection));
+			}
 		}
 		names.removeIf(NameRequests::isDone);
 		while (!names.isEmpty()) {
@@ -224,7 +237,18 @@ public class LeaseStore {
 			merged.sort(Comparator.comparing(NameRequests::name));
 			List<Operation> operations = new ArrayList<>(merged.size());
 			merged.forEach((each) -> operations.add(each.first()));
-			Set<Operation> left = Set.copyOf(this.tables.acquireOrRelease(operations, connection));
+			Set<Operation> left = Set.of();
+			if (this.oftenTaken.expects(operations)) {
+				List<StoredState> states = this.tables.acquireOrRead(operations, connection);
+				if (!states.isEmpty()) {
+					new NameRound(this, this.tables, this.rules, operations.get(0).session(), connection).run(merged,
+							states);
+					continue;
+				}
+			}
+			else {
+				left = Set.copyOf(this.tables.acquireOrRelease(operations, connection));
+			}
 			for (NameRequests each : merged) {
 				if (left.isEmpty() || !left.contains(each.first())) {
 					boolean isAcquire = each.first() instanceof Operation.Acquire;
@@ -238,12 +262,35 @@ public class LeaseStore {
 		return further;
 	}
 
+	/**
+	 * Tries to store the saves that come next on each name without reading its row.
+	 * @return the names for which that has worked, and which have further operations
+	 */
+	private List<NameRequests> runSaves(List<NameRequests> names, long connection) throws SQLException {
+		names.sort(Comparator.comparing(NameRequests::name));
+		Map<SessionId, List<NameRequests>> bySession = new LinkedHashMap<>();
+		names.forEach((each) -> bySession.computeIfAbsent(each.session(), (session) -> new ArrayList<>()).add(each));
+		List<NameRequests> further = new ArrayList<>();
+		for (Map.Entry<SessionId, List<NameRequests>> ofSession : bySession.entrySet()) {
+			List<Saves> saves = ofSession.getValue().stream().map((each) -> Saves.of(each.nextStep())).toList();
+			Set<String> saved = this.tables.save(saves, new LeaseTables.Asker(ofSession.getKey(), connection));
+			for (NameRequests each : ofSession.getValue()) {
+				if (saved.contains(each.name())) {
+					each.answer(Collections.nCopies(each.nextStep().size(), new Answer.Ok()));
+					further.add(each);
+				}
+			}
+		}
+		further.removeIf(NameRequests::isDone);
+		return further;
+	}
+
 	/** Runs a round for the first session that has something left to do. */
 	private void runRound(List<NameRequests> names, long connection) throws SQLException {
 		SessionId session = null;
 		List<NameRequests> due = new ArrayList<>();
 		for (NameRequests each : names) {
-			SessionId asking = each.first().session();
+			SessionId asking = each.session();
 			session = (session != null) ? session : asking;
 			if ((asking == null || Objects.equals(asking, session)) && each.mayTry()) {
 				due.add(each);

@@ -3,6 +3,7 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
@@ -174,6 +175,30 @@ public interface LeaseTables {
 	 */
 	default List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		return requests;
+	}
+
+	/**
+	 * Grants the names that are free, and reads the rows if any name is not, in one round
+	 * trip if the database can do that.
+	 * @param acquires requests as for {@link #acquireOrRelease}
+	 * @return the state of each name afterwards, or an empty list if all are known to be
+	 * granted
+	 */
+	default List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
+		return acquireOrRelease(acquires, connection).isEmpty() ? List.of()
+				: readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
+	}
+
+	/**
+	 * Saves texts without reading their rows first, if the database can do that. The
+	 * texts of a name are saved only if their lease owns the name, and each is newer than
+	 * the stored text of its key.
+	 * @param saves the saves of one session, in the order of their names, each name once
+	 * @return the names whose texts were saved. The others are left for the rules to
+	 * decide
+	 */
+	default Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+		return Set.of();
 	}
 
 	/** Publishes messages in their order. They are only hints, and may be lost. */

@@ -1,5 +1,7 @@
 package io.quorumlock.jdbc.store;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,11 @@ final class ListColumns {
 			}
 		}
 		return texts;
+	}
+
+	/** Returns a key or a text as it stands in a line of the column. */
+	static String field(String text, Connection connection) throws SQLException {
+		return NameColumn.escapeForeign(escape(text), connection);
 	}
 
 	/** Escapes the separators, and the zero character, which PostgreSQL cannot store. */

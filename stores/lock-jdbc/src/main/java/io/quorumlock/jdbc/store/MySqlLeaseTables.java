@@ -8,8 +8,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -92,9 +94,12 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final NamedStatements named;
 
+	private final MySqlTexts texts;
+
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) {
 		super(connection, dialect, prefix);
 		this.prefix = prefix;
+		this.texts = new MySqlTexts(this.runner, this.sql, dialect);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
 		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);
@@ -113,25 +118,49 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this.runner);
-		List<Object> values = new ArrayList<>();
-		for (int i = 0; i < requests.size(); i++) {
-			Collections.addAll(values, i, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
-		}
-		Collections.addAll(values, rows.session, connection);
-		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
 		int size = requests.size();
-		String statement = (size <= MAX_KEPT) ? this.bySize.computeIfAbsent(size, this::acquireOrRelease)
-				: acquireOrRelease(size);
-		int count = (size <= MAX_NAMED) ? this.named.update(statement, values.toArray())
-				: prepareFor(size, statement, values.toArray()).executeUpdate();
-		// A row that was changed counts twice; one that was added or refused, once at
-		// most
+		int count = merge(rows, connection);
 		if (count == 2 * size) {
 			return List.of();
 		}
 		return (count > 0)
 				? rows.notDone(prepareFor(size, MergedRows.READ + "in " + NameBatches.placeholders(size), rows.names))
 				: requests;
+	}
+
+	@Override
+	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
+		return (merge(new MergedRows(acquires, this.runner), connection) == 2 * acquires.size()) ? List.of()
+				: readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
+	}
+
+	@Override
+	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+		Set<String> saved = new HashSet<>();
+		for (Saves each : saves) {
+			if (this.texts.save(each, asker)) {
+				saved.add(each.name());
+			}
+		}
+		return saved;
+	}
+
+	/**
+	 * Runs the merged statement, and returns its count. A row that was changed counts
+	 * twice, and a row that was added or refused counts once at most.
+	 */
+	private int merge(MergedRows rows, long connection) throws SQLException {
+		int size = rows.names.length;
+		List<Object> values = new ArrayList<>();
+		for (int i = 0; i < size; i++) {
+			Collections.addAll(values, i, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
+		}
+		Collections.addAll(values, rows.session, connection);
+		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));
+		String statement = (size <= MAX_KEPT) ? this.bySize.computeIfAbsent(size, this::acquireOrRelease)
+				: acquireOrRelease(size);
+		return (size <= MAX_NAMED) ? this.named.update(statement, values.toArray())
+				: prepareFor(size, statement, values.toArray()).executeUpdate();
 	}
 
 	private String acquireOrRelease(int size) {

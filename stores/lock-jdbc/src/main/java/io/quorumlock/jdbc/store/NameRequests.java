@@ -47,19 +47,17 @@ final class NameRequests {
 
 	/**
 	 * Returns the next operations that one change of the row can store: consecutive
-	 * acquires and releases of one session, consecutive queries, or else a single
-	 * operation. Each such step can be repeated without harm if it is not known whether
-	 * it was stored.
+	 * acquires and releases of one session, consecutive saves of one lease, consecutive
+	 * reads, or else a single operation. Each such step can be repeated without harm if
+	 * it is not known whether it was stored.
 	 */
 	List<Operation> nextStep() {
-		SessionId session = first().session();
+		SessionId session = session();
 		List<Operation> step = new ArrayList<>(2);
-		boolean reads = isQuery(first());
 		for (Request request : this.open) {
 			Operation operation = request.operation();
-			boolean joins = reads ? isQuery(operation)
-					: operation instanceof Operation.Acquire || operation instanceof Operation.Release;
-			if (!joins || !Objects.equals(session, operation.session())) {
+			SessionId asking = operation.session();
+			if (!joinsFirst(operation) || (asking != null && !Objects.equals(asking, session))) {
 				break;
 			}
 			step.add(operation);
@@ -67,8 +65,28 @@ final class NameRequests {
 		return step.isEmpty() ? List.of(first()) : step;
 	}
 
-	private static boolean isQuery(Operation operation) {
-		return operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText;
+	/** Returns the session of the next step, or {@code null} if it has only queries. */
+	@Nullable SessionId session() {
+		for (Request request : this.open) {
+			Operation operation = request.operation();
+			if (operation.session() != null) {
+				return joinsFirst(operation) ? operation.session() : first().session();
+			}
+		}
+		return null;
+	}
+
+	private boolean joinsFirst(Operation operation) {
+		if (first() instanceof Operation.SaveText first) {
+			return operation instanceof Operation.SaveText save && save.lease() == first.lease();
+		}
+		return isRead(first()) ? isRead(operation)
+				: operation instanceof Operation.Acquire || operation instanceof Operation.Release;
+	}
+
+	private static boolean isRead(Operation operation) {
+		return operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText
+				|| operation instanceof Operation.ReadText;
 	}
 
 	/** Gives the first requests their final answers. */

@@ -58,7 +58,11 @@ final class NameRound {
 	 * @param names names whose next step belongs to the session of this round, or to none
 	 */
 	void run(List<NameRequests> names) throws SQLException {
-		List<StoredState> states = read(names);
+		run(names, read(names));
+	}
+
+	/** Runs the round on rows that have just been read. */
+	void run(List<NameRequests> names, List<StoredState> states) throws SQLException {
 		if (!this.store.requireIncarnation(states.get(0))) {
 			return;
 		}
@@ -108,6 +112,7 @@ final class NameRound {
 				node.assume(next);
 				needsAsker |= needsAsker(operation);
 			}
+			this.store.oftenTaken.note(operation, decision.answer());
 			answers.add(decision.answer());
 			messages.addAll(decision.messages());
 		}

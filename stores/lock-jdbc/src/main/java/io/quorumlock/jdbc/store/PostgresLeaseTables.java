@@ -8,6 +8,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
@@ -95,6 +97,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final List<String> acquireOrRelease;
 
+	private final List<String> acquireAndRead;
+
+	private final PostgresTexts texts;
+
 	private final boolean pooled;
 
 	PostgresLeaseTables(Connection connection, String prefix, NodeRules rules, boolean pooled,
@@ -106,6 +112,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
+		String readAll = this.sql.readAll(PostgresNameBatches.NAMES) + " order by q.place";
+		this.acquireAndRead = IntStream.range(0, ROWS.size())
+			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
+			.toList();
+		this.texts = new PostgresTexts(this.runner, this.sql);
 		this.pooled = pooled;
 		if (pooled) {
 			connection.unwrap(PGConnection.class).setPrepareThreshold(0);
@@ -247,16 +258,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedRows rows = new MergedRows(requests, this.runner);
-		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
-		if (requests.size() < ROWS.size()) {
-			for (int i = 0; i < requests.size(); i++) {
-				Collections.addAll(values, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
-			}
-		}
-		else {
-			Collections.addAll(values, rows.names, rows.leases, rows.tokens, rows.highestTokens);
-		}
-		values.add(rows.session);
+		List<Object> values = values(rows, connection);
 		String statement = this.acquireOrRelease.get(Math.min(requests.size(), ROWS.size()) - 1);
 		// Returning only a count is 10% faster than returning the names, and rows are
 		// seldom refused
@@ -267,6 +269,47 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return (count > 0)
 				? rows.notDone(this.runner.prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names))
 				: requests;
+	}
+
+	/** The driver sends both statements before it waits for an answer. */
+	@Override
+	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
+		MergedRows rows = new MergedRows(acquires, this.runner);
+		List<Object> values = values(rows, connection);
+		values.add((acquires.size() == 1) ? rows.names[0] : rows.names);
+		values.add(rows.session);
+		PreparedStatement statement = this.runner
+			.prepare(this.acquireAndRead.get(Math.min(acquires.size(), ROWS.size()) - 1), values.toArray());
+		statement.execute();
+		List<StoredState> states = new ArrayList<>();
+		if (statement.getUpdateCount() < acquires.size()) {
+			statement.getMoreResults();
+			try (ResultSet read = statement.getResultSet()) {
+				while (read.next()) {
+					states.add(state(read));
+				}
+			}
+		}
+		return states;
+	}
+
+	private static List<Object> values(MergedRows rows, long connection) {
+		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
+		if (rows.names.length < ROWS.size()) {
+			for (int i = 0; i < rows.names.length; i++) {
+				Collections.addAll(values, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
+			}
+		}
+		else {
+			Collections.addAll(values, rows.names, rows.leases, rows.tokens, rows.highestTokens);
+		}
+		values.add(rows.session);
+		return values;
+	}
+
+	@Override
+	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+		return this.texts.save(saves, asker);
 	}
 
 }

@@ -35,7 +35,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private final SqlStatusTables status;
 
-	private final Statements sql;
+	final Statements sql;
 
 	private boolean used;
 
@@ -157,6 +157,9 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException {
+		if (names.size() == 1) {
+			return List.of(read(names.get(0), session));
+		}
 		showUseOnce();
 		List<StoredState> states = this.batches.read(columns(names), session);
 		this.used |= states.get(0).incarnation() != null;

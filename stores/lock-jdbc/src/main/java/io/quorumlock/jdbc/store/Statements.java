@@ -92,6 +92,12 @@ final class Statements {
 	/** The condition for a change that only a living session may make. */
 	final String isAlive;
 
+	/**
+	 * The condition that the row {@code l} is owned by a living session on its present
+	 * connection.
+	 */
+	final String isOwnedByAsker;
+
 	final String expiredSessions;
 
 	final String removeExpiredSession;
@@ -182,6 +188,9 @@ final class Statements {
 		this.changeOwner = "update lock_name set since = current_timestamp, " + changed;
 		this.isAlive = "exists (select 1 from lock_session s where s.id = ? and s.connection_number <= ? and "
 				+ "s.expires_at > " + nowMillis + " and s.incarnation = " + incarnation + dialect.shared() + ")";
+		this.isOwnedByAsker = "l.session_id = (select s.id from lock_session s where s.id = ? "
+				+ "and s.connection_number = ? and s.expires_at > " + nowMillis + " and s.incarnation = " + incarnation
+				+ ") and l.fence_kept_until > " + nowMillis;
 		this.expiredSessions = "select id from lock_session where expires_at < " + nowMillis;
 		this.removeExpiredSession = "delete from lock_session where id = ? and expires_at < " + nowMillis;
 		String unused = "(kept_until < " + nowMillis + " or session_id is null and queue is null and texts is null and "

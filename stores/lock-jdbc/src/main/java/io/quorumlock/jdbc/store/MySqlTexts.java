@@ -1,0 +1,84 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
+
+/**
+ * Saves the texts of a name in one statement of MySQL or MariaDB, which edits the lines
+ * that {@link ListColumns#texts} describes.
+ */
+final class MySqlTexts {
+
+	/**
+	 * The most texts in one statement, because each number needs a statement of its own.
+	 */
+	private static final int MAX_TEXTS = 8;
+
+	/**
+	 * Puts the new lines in front of the lines of all other keys. A long column is left
+	 * to the rules, because MySQL limits the work for a regular expression. Line breaks
+	 * are parameters, because the meaning of a backslash depends on the SQL mode.
+	 */
+	private static final String SAVE = """
+			update lock_name l set l.version = l.version + 1, l.kept_until = greatest(l.kept_until, NOW + ?),
+				l.texts = concat(LINES, if(l.texts is null, space(0), regexp_replace(concat(?, l.texts), ?, space(0))))
+			where l.name = ? and l.lease = ? and coalesce(length(l.texts), 0) < 60000 and IS_OWNED
+			""";
+
+	/**
+	 * Compares the token and the revision of the last line of a key. A line with zeros is
+	 * put in front, in case there is no other.
+	 */
+	private static final String IS_NEWER = """
+			and (cast(substring_index(REST, ' ', 1) as signed),
+				cast(substring_index(substring_index(REST, ' ', 2), ' ', -1) as signed)) < (?, ?)
+			""".replace("REST", "substring_index(concat_ws(?, ?, l.texts), ?, -1)");
+
+	private final SqlRunner runner;
+
+	private final List<String> bySize;
+
+	MySqlTexts(SqlRunner runner, Statements sql, Dialect dialect) {
+		this.runner = runner;
+		this.bySize = IntStream.rangeClosed(1, MAX_TEXTS)
+			.mapToObj((size) -> SAVE
+				.replace("LINES", String.join(", ", Collections.nCopies(size, "?, NOW + cast(? as signed), ?")))
+				.replace("NOW", dialect.clockMicros() + " div 1000")
+				.replace("IS_OWNED", sql.isOwnedByAsker) + IS_NEWER.repeat(size))
+			.toList();
+	}
+
+	/** See {@link LeaseTables#save}. */
+	boolean save(Saves saves, LeaseTables.Asker asker) throws SQLException {
+		if (saves.texts().size() > MAX_TEXTS) {
+			return false;
+		}
+		List<Object> values = new ArrayList<>();
+		List<Object> comparisons = new ArrayList<>();
+		List<String> keys = new ArrayList<>();
+		values.add(saves.texts().stream().mapToLong(Operation.SaveText::retentionMillis).max().orElseThrow());
+		for (Operation.SaveText each : saves.texts()) {
+			SavedText text = each.text();
+			String key = ListColumns.field(each.key(), this.runner.connection);
+			String start = "\n" + key + " ";
+			Collections.addAll(values,
+					(keys.isEmpty() ? key + " " : start) + text.token() + " " + text.revision() + " ",
+					each.retentionMillis(), " " + ListColumns.field(text.text(), this.runner.connection));
+			Collections.addAll(comparisons, "\n", start + "0 0 ", start, "\n", start + "0 0 ", start, text.token(),
+					text.revision());
+			keys.add(Pattern.quote(key));
+		}
+		Collections.addAll(values, "\n", "(?-i)\\n(?:" + String.join("|", keys) + ")[ ][^\\n]*",
+				this.runner.column(saves.name()), saves.lease(), asker.session().reveal(), asker.connection());
+		values.addAll(comparisons);
+		return this.runner.prepare(this.bySize.get(keys.size() - 1), values.toArray()).executeUpdate() > 0;
+	}
+
+}
