@@ -17,6 +17,7 @@ import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
+import io.quorumlock.spring.schedule.watch.JobWatch;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
 import org.jspecify.annotations.Nullable;
@@ -119,8 +120,7 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 		});
 		if (job != null) {
 			this.coordinator.add(job, JobLock.of(found.lock(), false), found.method());
-		}
-		if (job != null && job.isEnabled()) {
+
 			this.jobs.put(found.lock(), job);
 		}
 	}
@@ -135,7 +135,17 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 	 * the old instances still use.
 	 */
 	public LockProvider lockProvider(LockManager manager, LockProvider former) {
-		return new BothLocksProvider(lockProvider(manager), former, this.jobs::get);
+		return new BothLocksProvider(lockProvider(manager), former, this::presentJob);
+	}
+
+	/**
+	 * Returns the job of a lock with its present schedules, or {@code null} if there is
+	 * no such job or it is disabled.
+	 */
+	private @Nullable JobDefinition presentJob(LockName lock) {
+		JobDefinition declared = this.jobs.get(lock);
+		JobWatch watch = (declared != null) ? this.coordinator.registry().get(declared) : null;
+		return (watch != null) ? watch.job().definition() : null;
 	}
 
 	/**

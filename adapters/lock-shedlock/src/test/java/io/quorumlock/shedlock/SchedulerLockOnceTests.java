@@ -35,10 +35,12 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -136,6 +138,17 @@ class SchedulerLockOnceTests {
 	}
 
 	@Test
+	void methodBecomesAJobWhenItsCronIsSwitchedOn() throws Exception {
+		ConfigurableApplicationContext instance = start(Switched.class);
+		TestPropertyValues.of("cron=* * * * * *").applyTo(instance);
+		instance.getBean(ScheduledAnnotationBeanPostProcessor.class)
+			.postProcessAfterInitialization(instance.getBean(Switched.class), "switched");
+		Instant due = CALLS.take();
+		assertThat(due.getNano()).as("fraction of the scheduled second").isZero();
+		assertThat(instance.getBean(JobCoordinator.class).status("run").schedule()).isEqualTo("cron * * * * * *");
+	}
+
+	@Test
 	void otherCodeTakesTheLockWheneverItIsFree() throws Exception {
 		start(Hourly.class);
 		CALLS.take();
@@ -177,6 +190,16 @@ class SchedulerLockOnceTests {
 
 		@Scheduled(cron = "* * * * * *")
 		@SchedulerLock(name = "every second", lockAtLeastFor = "1m")
+		public void run() {
+			CALLS.add(ScheduledRun.current().dueAt());
+		}
+
+	}
+
+	static class Switched {
+
+		@Scheduled(cron = "${cron:-}")
+		@SchedulerLock(name = "switched")
 		public void run() {
 			CALLS.add(ScheduledRun.current().dueAt());
 		}

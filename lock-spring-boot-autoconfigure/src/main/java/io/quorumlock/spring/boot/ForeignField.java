@@ -31,6 +31,9 @@ public enum ForeignField {
 	/** The scheduler within a wrapper, such as Spring Security's. */
 	SCHEDULER_DELEGATE("delegate", "org.springframework.security.scheduling.DelegatingSecurityContextTaskScheduler"),
 
+	/** The time zone of a cron trigger, which is empty if the clock's zone applies. */
+	CRON_ZONE("zoneId", "org.springframework.scheduling.support.CronTrigger"),
+
 	/** The error handler that a Kafka listener names. */
 	KAFKA_ERROR_HANDLER("errorHandler", "org.springframework.kafka.config.MethodKafkaListenerEndpoint"),
 

@@ -153,7 +153,9 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	@Override
 	protected void found(LockDefinition definition, String bean, Class<?> type, Method method) {
-		if (definition.job() != null && this.coordinator != null && !definition.name().isEmpty()) {
+		// Permits are accepted beside a disabled cron, but switching it on makes no job
+		if (definition.job() != null && this.coordinator != null && definition.permits() == 1
+				&& !definition.name().isEmpty()) {
 			this.coordinator.add(definition.job(), definition.jobLock(), new BeanMethod(bean, method));
 		}
 		if (BaseStream.class.isAssignableFrom(method.getReturnType())

@@ -81,8 +81,9 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 		CallKeys keys = definition.keys(call, this.formerArrayKeys);
 		LeaseRequest request = definition.request(keys.lock());
 		LockSource locked = new LockSource(this.locks.get(), request, keys.formerKeys(), definition, null);
-		boolean isJob = job != null && job.isEnabled();
-		if (!isJob && !JobCoordinator.isInTaskFromCode()) {
+		boolean isFromCode = JobCoordinator.isInTaskFromCode();
+		boolean isJob = job != null && (!isFromCode || this.coordinator.get().registry().hasOwnSchedule(job));
+		if (!isJob && !isFromCode) {
 			return locked;
 		}
 		Function<ScheduledCall, LeaseSource> once = (scheduled) -> new LockSource(this.locks.get(),

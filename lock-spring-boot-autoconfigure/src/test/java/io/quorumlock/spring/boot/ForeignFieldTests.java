@@ -23,6 +23,7 @@ class ForeignFieldTests {
 
 	private static String expectedType(ForeignField field) {
 		return switch (field) {
+			case CRON_ZONE -> "ZoneId";
 			case SCHEDULER_DECORATOR -> "TaskDecorator";
 			case SCHEDULER_DELEGATE -> "TaskScheduler";
 			case KAFKA_ERROR_HANDLER -> "KafkaListenerErrorHandler";

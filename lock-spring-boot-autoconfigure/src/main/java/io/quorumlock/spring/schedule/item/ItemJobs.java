@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -96,14 +97,37 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			.toList()) {
 			Object bean = this.beans.getSingleton(name);
 			if (bean != null) {
-				Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(bean));
-				TaskOwners.scheduledMethods(type)
-					.stream()
-					.filter((method) -> !hasLock(type, method)
-							&& (AnnotatedElementUtils.hasAnnotation(method, JobName.class)
-									|| (users.contains(name) && ForEachCalls.isIn(method))))
-					.forEach((method) -> job(name, type, method));
+				find(name, ClassUtils.getUserClass(AopUtils.getTargetClass(bean)), users.contains(name));
 			}
+		}
+		Stream.of(this.beans.getBeanDefinitionNames())
+			.filter(ScopedProxyUtils::isScopedTarget)
+			.forEach(this::findInScope);
+	}
+
+	private void find(String bean, Class<?> type, boolean mayUseJobs) {
+		TaskOwners.scheduledMethods(type)
+			.stream()
+			.filter((method) -> !hasLock(type, method) && (AnnotatedElementUtils.hasAnnotation(method, JobName.class)
+					|| (mayUseJobs && ForEachCalls.isIn(method))))
+			.forEach((method) -> job(bean, type, method));
+	}
+
+	/**
+	 * Finds the jobs of a bean in a scope such as the refresh scope, which need not exist
+	 * yet.
+	 */
+	private void findInScope(String target) {
+		try {
+			Class<?> type = this.beans.getType(target, false);
+			if (type != null) {
+				find(ScopedProxyUtils.getOriginalBeanName(target), ClassUtils.getUserClass(type), true);
+			}
+		}
+		catch (RuntimeException ex) {
+			// The bean may never be created. If it is, its call of forEach() reports the
+			// mistake
+			logger.debug("The jobs of bean '{}' cannot be found before their first call", target, ex);
 		}
 	}
 
@@ -212,7 +236,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			throw new InvalidAnnotationException(List.of(mistake));
 		});
 		JobWatch watch = (job != null) ? this.coordinator.registry().add(job, new JobLock.PerItem(), call) : null;
-		if (job == null || watch == null || !job.isEnabled()) {
+		if (watch == null) {
 			return Optional.empty();
 		}
 		JobHost host = this.coordinator.host();

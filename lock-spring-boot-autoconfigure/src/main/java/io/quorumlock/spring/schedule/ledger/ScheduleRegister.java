@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.ledger;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records in the store with which schedule this instance runs a job, and learns since
  * when that schedule has been in force. Without the record, a changed cron expression
- * would look as if its past times had been missed. Thread-safe.
+ * would look as if its past times had been missed. A job gets a new register whenever its
+ * schedule changes. Thread-safe.
  */
 public final class ScheduleRegister {
 
@@ -44,15 +46,18 @@ public final class ScheduleRegister {
 
 	private final JobLock lock;
 
+	private final InstantSource clock;
+
 	private final Instant startedAt;
 
 	private final AtomicReference<@Nullable CompletableFuture<ScheduleLog.Entry>> entry = new AtomicReference<>();
 
-	public ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock) {
+	public ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock, InstantSource clock) {
 		this.ledger = ledger;
 		this.job = job;
 		this.lock = lock;
-		this.startedAt = ledger.now();
+		this.clock = clock;
+		this.startedAt = clock.instant();
 	}
 
 	/**
@@ -108,7 +113,7 @@ public final class ScheduleRegister {
 	 */
 	public CompletableFuture<?> reassert() {
 		ScheduleLog.Entry own = known();
-		Instant limit = this.ledger.now().minus(ROLLOUT);
+		Instant limit = this.clock.instant().minus(ROLLOUT);
 		return (own == null) ? register() : change((log) -> {
 			if (log == null) {
 				return ScheduleLog.restored(own);

@@ -16,6 +16,7 @@ import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
@@ -42,7 +43,7 @@ import org.springframework.context.SmartLifecycle;
  * <ul>
  * <li>At startup, it collects the jobs in the {@link JobRegistry}, which creates a
  * {@link JobState} and a {@link JobWatch} for each. It starts the watches when the
- * application is ready.</li>
+ * application is ready, or when a job is switched on later.</li>
  * <li>When a locked method is called, {@link #claim} tells a call by the scheduler from a
  * call by application code. Only the scheduler's call gets a {@link ScheduledCall}, and
  * can be skipped because another instance has run the job.</li>
@@ -50,9 +51,9 @@ import org.springframework.context.SmartLifecycle;
  * </ul>
  * <p>
  * The coordinator does not decide whether a job is due ({@link JobTiming} does), and it
- * has no thread of its own. Its only state is whether the application context is running
- * or stopped. While the context is stopped, the watches submit no calls and no item
- * begins. Thread-safe.
+ * has no thread of its own. Its only state is whether the application context is ready,
+ * running or stopped. While the context is stopped, the watches submit no calls and no
+ * item begins. Thread-safe.
  */
 public final class JobCoordinator
 		implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
@@ -65,12 +66,18 @@ public final class JobCoordinator
 
 	private final TasksInCode tasksInCode;
 
+	private final JobDefinitionReader reader;
+
+	private volatile boolean ready;
+
 	private volatile boolean running = true;
 
 	public JobCoordinator(JobHost host, JobDefinitionReader reader) {
 		this.host = host;
 		this.registry = new JobRegistry(host);
 		this.tasksInCode = new TasksInCode(host, this.registry, reader);
+		this.reader = reader;
+		host.tap().onTasksChanged(this::follow);
 	}
 
 	/** Adds a scheduled method that has a lock or a role. */
@@ -84,6 +91,7 @@ public final class JobCoordinator
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
+		this.ready = true;
 		boolean isScheduling = BootLine.isScheduling(this.host.beans());
 		for (JobWatch watch : this.registry.all()) {
 			if (watch.job().definition().isEnabled()) {
@@ -95,6 +103,22 @@ public final class JobCoordinator
 			else if (isScheduling) {
 				registerDisabled(watch.job());
 			}
+		}
+	}
+
+	private void follow(TaskOwner owner, boolean isComplete) {
+		boolean isSwitchedOff = isComplete && this.host.tap().slot(owner.bean(), owner.method()).isEmpty()
+				&& this.reader.isSwitchedOff(owner.method());
+		JobWatch watch = this.registry.follow(owner, isComplete, isSwitchedOff);
+		if (watch == null || !this.ready) {
+			return;
+		}
+		if (watch.job().definition().isEnabled()) {
+			watch.begin();
+			watch.lookSoon();
+		}
+		else {
+			registerDisabled(watch.job());
 		}
 	}
 
@@ -132,12 +156,16 @@ public final class JobCoordinator
 	 */
 	public @Nullable ScheduledCall claim(JobDefinition job) {
 		TaskCall taskCall = TaskCall.current();
-		JobWatch watch = this.registry.get(job);
-		if (taskCall == null || watch == null || taskCall.isOneTime() || !watch.job().origin().owns(taskCall.slot())) {
+		JobWatch watch = this.registry.declared(job);
+		if (taskCall == null || watch == null || taskCall.isOneTime()) {
+			return null;
+		}
+		JobDefinition scheduled = watch.job().origin().claim(taskCall.slot());
+		if (scheduled == null) {
 			return null;
 		}
 		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
-				() -> new ScheduledCall(this.host, watch, job, taskCall));
+				() -> new ScheduledCall(this.host, watch, scheduled, taskCall));
 		return call.isUsedUp() ? null : call;
 	}
 
@@ -149,7 +177,7 @@ public final class JobCoordinator
 	@Nullable ScheduledCall claimSubscription(JobDefinition job) {
 		JobWatch watch = this.registry.get(job);
 		return (TaskCall.current() != null || watch == null) ? claim(job)
-				: new ScheduledCall(this.host, watch, job, null);
+				: new ScheduledCall(this.host, watch, watch.job().definition(), null);
 	}
 
 	/**

@@ -13,10 +13,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
-import io.quorumlock.spring.schedule.tap.TaskTiming;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.Schedule;
+import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobRegistry;
 import io.quorumlock.spring.schedule.watch.JobWatch;
@@ -61,13 +61,14 @@ final class TasksInCode {
 	 */
 	@Nullable ScheduledCall claim(TaskCall taskCall, MethodCall call, @Nullable LockName lock) {
 		Method method = AopUtils.getMostSpecificMethod(call.method(), call.targetClass());
-		JobDefinition job = this.reader.inCode(call.targetClass(), method, schedule(taskCall.slot()));
+		Schedule schedule = TaskSchedules.ofCall(taskCall.slot(), taskCall.slot().timing().now(this.host.time()));
+		JobDefinition job = this.reader.inCode(call.targetClass(), method, schedule);
 		Object target = Objects.requireNonNullElse(call.invocation().getThis(), call.targetClass());
 		// A method with parameters or keys is no job, because its calls may be different
 		// work. Neither is a method with a result, which a skipped call lacks
 		if (lock == null || this.everywhere.contains(job.method()) || method.getParameterCount() > 0
 				|| method.getReturnType() != void.class
-				|| !isOnlyWork(job, new Caller(taskCall.slot(), target, job.schedules().get(0)))) {
+				|| !isOnlyWork(job, new Caller(taskCall.slot(), target, schedule))) {
 			runEverywhere(job);
 			return null;
 		}
@@ -104,15 +105,6 @@ final class TasksInCode {
 			.log("A task that was registered in code calls {}, which therefore runs on every instance, one after the "
 					+ "other. To run it once for each tick, let a single task call a void method of a singleton that "
 					+ "has @DistributedLock, and no parameters, key or permits", job.method());
-	}
-
-	private Schedule schedule(TaskSlot slot) {
-		TaskTiming timing = slot.timing();
-		return switch (timing.kind()) {
-			case FIXED_RATE -> new Schedule.Rate(timing.period());
-			case FIXED_DELAY -> new Schedule.Delay(timing.period());
-			case TRIGGER, ONCE -> new Schedule.Tick(slot.firedAt(this.host.time().now()));
-		};
 	}
 
 	/** The latest call of a method by one task. */

@@ -10,11 +10,9 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.BeanUtils;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -29,15 +27,15 @@ public final class SchedulerDecorator {
 	private SchedulerDecorator() {
 	}
 
-	/** Registers the reflection that this class needs in a native image. */
+	/** Registers the reflection that this package needs in a native image. */
 	public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 		ForeignField.SCHEDULER_DECORATOR.registerHint(hints, loader);
+		ForeignField.CRON_ZONE.registerHint(hints, loader);
 		hints.reflection().registerTypeIfPresent(loader, SECURITY, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 	}
 
-	static TaskDecorator of(TaskScheduler scheduler, Runnable task, ConfigurableListableBeanFactory beans) {
-		TaskDecorator decorator = decoratorOf(
-				(scheduler instanceof TaskSchedulerRouter) ? new Router(beans).schedulerOf(task) : scheduler, beans);
+	static TaskDecorator of(TaskScheduler scheduler, ConfigurableListableBeanFactory beans) {
+		TaskDecorator decorator = decoratorOf(scheduler, beans);
 		ClassLoader loader = beans.getBeanClassLoader();
 		Constructor<?> secured = ClassUtils.isPresent(SECURITY, loader)
 				? ClassUtils.getConstructorIfAvailable(ClassUtils.resolveClassName(SECURITY, loader), Runnable.class)
@@ -58,24 +56,6 @@ public final class SchedulerDecorator {
 		// The scheduler's type is unknown. Use the bean that Spring Boot would give to
 		// its own scheduler
 		return beans.getBeanProvider(TaskDecorator.class).getIfUnique(() -> (work) -> work);
-	}
-
-	/** Chooses the scheduler of a task exactly as Spring does. */
-	private static final class Router extends TaskSchedulerRouter {
-
-		Router(BeanFactory beans) {
-			setBeanFactory(beans);
-		}
-
-		TaskScheduler schedulerOf(Runnable task) {
-			try {
-				return determineTargetScheduler(task);
-			}
-			finally {
-				destroy();
-			}
-		}
-
 	}
 
 }

@@ -46,6 +46,8 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 
 	private final List<Consumer<TaskCall>> listeners = new CopyOnWriteArrayList<>();
 
+	private final List<TaskListener> taskListeners = new CopyOnWriteArrayList<>();
+
 	public SchedulerTap(ConfigurableListableBeanFactory beans, TaskOwners owners) {
 		this.beans = beans;
 		this.owners = owners;
@@ -60,6 +62,7 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		if (BootLine.isScheduling(this.beans)) {
 			this.beans.registerSingleton(CONFIGURER, (SchedulingConfigurer) this::wrap);
+			this.owners.onCreated((owner) -> tasksChanged(owner, true));
 		}
 	}
 
@@ -73,6 +76,14 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 	/** Calls a listener on the scheduler's thread, before each call of any task. */
 	public void onCall(Consumer<TaskCall> listener) {
 		this.listeners.add(listener);
+	}
+
+	public void onTasksChanged(TaskListener listener) {
+		this.taskListeners.add(listener);
+	}
+
+	private void tasksChanged(TaskOwner owner, boolean isComplete) {
+		this.taskListeners.forEach((listener) -> listener.tasksChanged(owner, isComplete));
 	}
 
 	/** Returns the names of the beans with scheduled methods that have been created. */
@@ -90,10 +101,17 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 	 * slot whose initial delay ends first.
 	 */
 	public Optional<TaskSlot> slot(String bean, Method method) {
+		return slots(bean, method).stream().min(Comparator.comparing((slot) -> slot.timing().notBefore()));
+	}
+
+	/**
+	 * Returns the repeating slots of a method that are not cancelled, the oldest first.
+	 */
+	public List<TaskSlot> slots(String bean, Method method) {
 		return this.slots.getOrDefault(bean, List.of())
 			.stream()
-			.filter((slot) -> slot.isRepeating() && Objects.requireNonNull(slot.owner()).is(bean, method))
-			.min(Comparator.comparing((slot) -> slot.timing().notBefore()));
+			.filter((slot) -> Objects.requireNonNull(slot.owner()).is(bean, method) && slot.isRepeating())
+			.toList();
 	}
 
 	/**
@@ -101,7 +119,8 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 	 * not schedule.
 	 */
 	public TaskSlot withoutScheduler(TaskOwner owner, Runnable task, Executor executor) {
-		return new TaskSlot(task, owner, new TaskTiming(TaskTiming.Kind.TRIGGER, Duration.ZERO, Instant.EPOCH),
+		return new TaskSlot(task, owner,
+				new TaskTiming(TaskTiming.Kind.TRIGGER, Duration.ZERO, Instant.EPOCH, null, Clock.systemUTC()),
 				executor, () -> (work) -> work, this::begin);
 	}
 
@@ -116,6 +135,7 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 		if (owner != null && !(this.beans.containsBean(owner.bean()) && this.beans.isPrototype(owner.bean()))) {
 			this.slots.merge(owner.bean(), List.of(slot), (former,
 					added) -> Stream.concat(former.stream().filter(TaskSlot::isRepeating), added.stream()).toList());
+			tasksChanged(owner, false);
 		}
 	}
 
@@ -126,8 +146,11 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 
 		private final TaskScheduler target;
 
+		private final ActualScheduler actual;
+
 		MarkingScheduler(TaskScheduler target) {
 			this.target = target;
+			this.actual = new ActualScheduler(target, SchedulerTap.this.beans);
 		}
 
 		@Override
@@ -137,7 +160,8 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 
 		@Override
 		public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-			TaskSlot slot = slot(task, TaskTiming.Kind.TRIGGER, Duration.ZERO, null);
+			TaskSlot slot = slot(task, new TaskTiming(TaskTiming.Kind.TRIGGER, Duration.ZERO, Instant.EPOCH, trigger,
+					this.actual.clockOf(task)));
 			// Only a task that was registered in code needs to learn its times from the
 			// trigger. Other triggers stay unwrapped, because some schedulers look at
 			// their type
@@ -184,10 +208,14 @@ public final class SchedulerTap implements SmartInitializingSingleton {
 		}
 
 		private TaskSlot slot(Runnable task, TaskTiming.Kind kind, Duration period, @Nullable Instant start) {
+			return slot(task, new TaskTiming(kind, period, Objects.requireNonNullElse(start, Instant.EPOCH), null,
+					this.actual.clockOf(task)));
+		}
+
+		private TaskSlot slot(Runnable task, TaskTiming timing) {
 			SchedulerTap tap = SchedulerTap.this;
-			TaskSlot slot = new TaskSlot(task, tap.owners.of(task),
-					new TaskTiming(kind, period, Objects.requireNonNullElse(start, Instant.EPOCH)), this::runOnce,
-					() -> SchedulerDecorator.of(this.target, task, tap.beans), tap::begin);
+			TaskSlot slot = new TaskSlot(task, tap.owners.of(task), timing, this::runOnce,
+					() -> SchedulerDecorator.of(this.actual.of(task), tap.beans), tap::begin);
 			keep(slot);
 			return slot;
 		}

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.BootLine;
@@ -25,6 +27,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
@@ -46,6 +49,11 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 
 	/** The beans with scheduled methods, and for each whether Spring calls its proxy. */
 	private final Map<String, Boolean> beansWithTasks = new ConcurrentHashMap<>();
+
+	/** The scheduled methods of the singletons, by the name of their bean. */
+	private final Map<String, List<TaskOwner>> singletons = new ConcurrentHashMap<>();
+
+	private final List<Consumer<TaskOwner>> listeners = new CopyOnWriteArrayList<>();
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -96,6 +104,10 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 		if (!found.isEmpty()) {
 			this.beansWithTasks.put(name, AopUtils.isAopProxy(bean));
 			tasks().forEach((task) -> assign(task, found));
+			if (this.beans.containsBeanDefinition(name) && this.beans.getMergedBeanDefinition(name).isSingleton()) {
+				this.singletons.put(name, found);
+			}
+			this.listeners.forEach(found::forEach);
 		}
 		if (creation != null) {
 			CREATING.set(creation.outer());
@@ -128,6 +140,13 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 				(ReflectionUtils.MethodFilter) (method) -> !annotations(method).isEmpty()) : Set.of();
 	}
 
+	/**
+	 * Calls a listener for each scheduled method of a bean that has just been created.
+	 */
+	void onCreated(Consumer<TaskOwner> listener) {
+		this.listeners.add(listener);
+	}
+
 	Stream<String> beansWithTasks() {
 		return this.beansWithTasks.keySet().stream();
 	}
@@ -145,7 +164,32 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 		if (creation != null) {
 			assign(task, creation.owners());
 		}
+		if (!this.owners.containsKey(task) && isReadingAnnotations()) {
+			assignByDescription(task);
+		}
 		return this.owners.get(task);
+	}
+
+	/**
+	 * Returns whether Spring is making tasks from annotations on this thread. To restart
+	 * the tasks of a bean that exists, an application passes it to Spring's
+	 * post-processor again.
+	 */
+	private static boolean isReadingAnnotations() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getMethodName().equals("processScheduled")
+					&& frame.getClassName().equals(ScheduledAnnotationBeanPostProcessor.class.getName())));
+	}
+
+	private void assignByDescription(Runnable task) {
+		List<TaskOwner> candidates = this.singletons.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((owner) -> ClassUtils.getQualifiedMethodName(owner.method()).equals(task.toString()))
+			.toList();
+		if (candidates.size() == 1) {
+			assign(task, candidates);
+		}
 	}
 
 	private void assign(Runnable task, List<TaskOwner> candidates) {

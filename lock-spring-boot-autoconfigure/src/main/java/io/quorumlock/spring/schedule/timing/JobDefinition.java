@@ -13,7 +13,7 @@ import io.quorumlock.spring.schedule.stored.SavedRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scheduled method that runs once for all instances, as its annotations describe it.
+ * A scheduled method that runs once for all instances.
  *
  * @param method the names of the class and the method, with a replacement for each
  * character that the store does not allow
@@ -48,6 +48,10 @@ public record JobDefinition(String method, @Nullable String explicitName, List<S
 			.min(Instant::compareTo)
 			.map((next) -> Duration.between(now, next))
 			.orElse(SavedRun.RETENTION);
+	}
+
+	public JobDefinition with(List<Schedule> others) {
+		return new JobDefinition(this.method, this.explicitName, others, this.onMissed);
 	}
 
 	public String describe() {

@@ -32,8 +32,9 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Reads the {@link JobDefinition} of a method from its {@code @Scheduled} annotations,
- * which it interprets in the same way as Spring.
+ * Reads the {@link JobDefinition} of a method from its annotations. The schedules that it
+ * reads only describe the job until Spring has made a task for the method. From then on,
+ * they come from {@link TaskSchedules}.
  */
 public final class JobDefinitionReader {
 
@@ -94,6 +95,14 @@ public final class JobDefinitionReader {
 		return new JobDefinition(name(type, method), explicitName(type, method, (mistake) -> {
 			throw new InvalidAnnotationException(List.of(mistake));
 		}), List.of(schedule), OnMissed.SKIP);
+	}
+
+	/**
+	 * Returns whether the present properties disable all repeating schedules of a method,
+	 * so that Spring makes no task for them.
+	 */
+	public boolean isSwitchedOff(Method method) {
+		return TaskOwners.annotations(method).stream().allMatch((annotation) -> schedule(annotation) == null);
 	}
 
 	private @Nullable String explicitName(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {

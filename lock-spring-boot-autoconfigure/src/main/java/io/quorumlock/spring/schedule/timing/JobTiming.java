@@ -102,7 +102,7 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 		if (reason == CallReason.OPERATOR) {
 			return forOperator();
 		}
-		if (reason == CallReason.CATCH_UP && !catchesUp()) {
+		if (!this.job.isEnabled() || (reason == CallReason.CATCH_UP && !catchesUp())) {
 			return null;
 		}
 		DueRun scheduled = scheduled(reason == CallReason.TICK);

@@ -34,8 +34,11 @@ public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
 	/** Notes which task from code calls the method, or that none does any longer. */
 	void calledFrom(@Nullable TaskSlot slot);
 
-	/** Returns whether Spring has made a task from the annotation of the job's method. */
-	boolean owns(TaskSlot slot);
+	/**
+	 * Returns the job with the schedules that decide about a task's call, or {@code null}
+	 * if the task does not stand for the annotation of the job's method.
+	 */
+	@Nullable JobDefinition claim(TaskSlot slot);
 
 	/** Returns whether a scheduled method of a bean has declared the job. */
 	boolean isDeclaredBy(String bean);

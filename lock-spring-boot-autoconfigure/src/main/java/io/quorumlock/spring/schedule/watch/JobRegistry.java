@@ -3,6 +3,8 @@ package io.quorumlock.spring.schedule.watch;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +21,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
+import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,12 @@ public final class JobRegistry {
 	/** The methods that cannot be jobs, because more than one object may have them. */
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
 
+	/** How the scheduled methods were declared, by class and method name. */
+	private final Map<String, Declaration> declarations = new HashMap<>();
+
+	/** The names of the jobs that have ever been enabled. */
+	private final Set<String> announced = new HashSet<>();
+
 	public JobRegistry(JobHost host) {
 		this.host = host;
 	}
@@ -59,10 +67,12 @@ public final class JobRegistry {
 		boolean isPrototype = isPrototype(method.bean());
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
 			requireUniqueName(job, method.method());
-			return put(new JobState(job, lock, this.host,
-					(ledger) -> new ScheduledMethod(job, method, new ScheduleRegister(ledger, job, lock), this.host)));
+			Declaration declaration = new Declaration(job, lock, method);
+			this.declarations.put(job.method(), declaration);
+			return put(declaration);
 		}
 		this.ambiguous.add(job.method());
+		this.declarations.remove(job.method());
 		close(this.jobs.remove(job.method()));
 		if (job.isEnabled()) {
 			logger.warn(
@@ -91,10 +101,44 @@ public final class JobRegistry {
 				(ledger) -> new TaskFromCode(job, this.host.time())));
 	}
 
+	/**
+	 * Lets the job of a method follow Spring's tasks.
+	 * @param isComplete whether Spring has made all tasks of the method
+	 * @param isSwitchedOff whether the method has no task because its cron is disabled
+	 * @return the job's watch, or {@code null} if the method is not a job
+	 */
+	public synchronized @Nullable JobWatch follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
+		Declaration declaration = this.declarations.values()
+			.stream()
+			.filter((each) -> owner.is(each.method().bean(), each.method().method()))
+			.findFirst()
+			.orElse(null);
+		if (declaration == null) {
+			return null;
+		}
+		JobWatch watch = declared(declaration.job());
+		if (watch != null && watch.job().origin() instanceof ScheduledMethod method) {
+			if (isSwitchedOff) {
+				method.schedule().switchOff();
+			}
+			method.schedule().follow(isComplete);
+			announce(watch.job());
+			return watch;
+		}
+		// A job from code has taken the place of this one while it was disabled
+		return this.host.tap().slot(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
+	}
+
 	private static void close(@Nullable JobWatch removed) {
 		if (removed != null) {
 			removed.close();
 		}
+	}
+
+	private JobWatch put(Declaration declared) {
+		return put(
+				new JobState(declared.job(), declared.lock(), this.host, (ledger) -> new ScheduledMethod(declared.job(),
+						declared.lock(), declared.method(), ledger, this.host)));
 	}
 
 	private JobWatch put(JobState job) {
@@ -103,10 +147,14 @@ public final class JobRegistry {
 		if (job.lockName() != null || job.definition().explicitName() != null) {
 			identify();
 		}
-		if (job.definition().isEnabled()) {
+		announce(job);
+		return watch;
+	}
+
+	private void announce(JobState job) {
+		if (job.definition().isEnabled() && this.announced.add(job.name())) {
 			this.host.listeners().forEach((listener) -> listener.added(job.name()));
 		}
-		return watch;
 	}
 
 	/**
@@ -151,6 +199,22 @@ public final class JobRegistry {
 		return (watch != null && watch.job().definition().isEnabled()) ? watch : null;
 	}
 
+	/**
+	 * Returns the job that a method's annotation has declared, even if it is disabled, or
+	 * {@code null} if there is none.
+	 */
+	public @Nullable JobWatch declared(JobDefinition job) {
+		JobWatch watch = this.jobs.get(job.method());
+		return (watch != null && watch.job().origin() instanceof ScheduledMethod) ? watch : null;
+	}
+
+	/** Returns whether a method's annotation gives it a repeating schedule at present. */
+	public boolean hasOwnSchedule(JobDefinition job) {
+		JobWatch watch = this.jobs.get(job.method());
+		return (watch == null) ? job.isEnabled()
+				: watch.job().origin() instanceof ScheduledMethod method && method.definition().isEnabled();
+	}
+
 	public Collection<JobWatch> all() {
 		return this.jobs.values();
 	}
@@ -180,6 +244,9 @@ public final class JobRegistry {
 		}
 		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
 				+ "Name one of the scheduled methods " + enabled.stream().map((watch) -> watch.job().name()).toList());
+	}
+
+	private record Declaration(JobDefinition job, JobLock lock, BeanMethod method) {
 	}
 
 }

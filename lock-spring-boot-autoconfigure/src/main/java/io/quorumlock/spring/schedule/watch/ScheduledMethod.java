@@ -1,17 +1,20 @@
 package io.quorumlock.spring.schedule.watch;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
+import io.quorumlock.spring.schedule.ledger.JobLedger;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
+import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,14 +22,40 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** The origin of a job whose method is {@code @Scheduled}. */
-record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegister schedule,
-		JobHost host) implements JobOrigin {
+final class ScheduledMethod implements JobOrigin {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledMethod.class);
 
+	private final BeanMethod method;
+
+	private final JobHost host;
+
+	private final CurrentSchedule schedule;
+
+	/** The task from code that calls the method since its own tasks were cancelled. */
+	private final TaskFromCode successor;
+
+	ScheduledMethod(JobDefinition declared, JobLock lock, BeanMethod method, JobLedger ledger, JobHost host) {
+		this.method = method;
+		this.host = host;
+		// A shutdown cancels the tasks one by one, which is no change of the schedule
+		this.schedule = new CurrentSchedule(declared, lock, ledger, host.time(),
+				() -> host.isEnding() ? List.of() : host.tap().slots(method.bean(), method.method()));
+		this.successor = new TaskFromCode(declared, host.time());
+	}
+
+	CurrentSchedule schedule() {
+		return this.schedule;
+	}
+
+	@Override
+	public JobDefinition definition() {
+		return this.schedule.definition();
+	}
+
 	@Override
 	public Instant now() {
-		return this.host.time().now();
+		return this.schedule.now();
 	}
 
 	@Override
@@ -45,11 +74,27 @@ record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegi
 	}
 
 	@Override
-	public boolean owns(TaskSlot slot) {
+	public @Nullable JobDefinition claim(TaskSlot slot) {
 		TaskOwner owner = slot.owner();
-		// A task without a known owner may be the method's own task, but only if no other
-		// task was recognized as the method's
-		return (owner != null) ? owner.is(this.method.bean(), this.method.method()) : slot() == null;
+		JobDefinition job = definition();
+		if (owner == null) {
+			return (job.isEnabled() && slot() == null) ? claimWithoutOwner(job, slot) : null;
+		}
+		if (!owner.is(this.method.bean(), this.method.method())) {
+			return null;
+		}
+		// A call that was under way when Spring replaced its task is not a tick of the
+		// new schedule
+		return (slot.isRepeating() || slot() == null) ? job : job.with(List.of());
+	}
+
+	private JobDefinition claimWithoutOwner(JobDefinition job, TaskSlot slot) {
+		if (!this.schedule.hasHadTasks()) {
+			// This may be the method's own task, which was not recognized
+			return job;
+		}
+		this.successor.calledFrom(slot);
+		return job.with(List.of(TaskSchedules.ofCall(slot, now())));
 	}
 
 	@Override
@@ -60,32 +105,32 @@ record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegi
 	@Override
 	public boolean isExpected() {
 		// A bean that is lazy, or whose scope was refreshed, has no slot
-		return slot() != null || BootLine.isScheduling(this.host.beans());
+		return slot() != null || (this.successor.slot() == null && BootLine.isScheduling(this.host.beans()));
 	}
 
 	@Override
 	public Optional<Instant> plannedByTrigger() {
-		return Optional.empty();
+		return (slot() == null) ? this.successor.plannedByTrigger() : Optional.empty();
 	}
 
 	@Override
 	public CompletableFuture<?> register() {
-		return this.schedule.register();
+		return this.schedule.register().register();
 	}
 
 	@Override
 	public CompletableFuture<?> reassert() {
-		return (slot() != null) ? this.schedule.reassert() : CompletableFuture.completedFuture(null);
+		return (slot() != null) ? this.schedule.register().reassert() : CompletableFuture.completedFuture(null);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isRecovering() {
-		return this.schedule.isRecovering();
+		return this.schedule.register().isRecovering();
 	}
 
 	@Override
 	public @Nullable Instant inForceSince(SavedRun.@Nullable Last last) {
-		return this.schedule.inForceSince(last);
+		return this.schedule.register().inForceSince(last);
 	}
 
 	/**
@@ -100,14 +145,14 @@ record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegi
 		}
 		if (type.isAnnotated() && !this.host.tap().isScheduledThroughProxy(this.method.bean())) {
 			logger.atWarn()
-				.addKeyValue("job", this.definition.name())
+				.addKeyValue("job", definition().name())
 				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
 						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
 						this.method);
 		}
 		if (slot() == null) {
 			logger.atWarn()
-				.addKeyValue("job", this.definition.name())
+				.addKeyValue("job", definition().name())
 				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
 						+ "may run on every instance. Let Spring schedule it, and do not start the "
 						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", this.method);
@@ -132,10 +177,7 @@ record ScheduledMethod(JobDefinition definition, BeanMethod method, ScheduleRegi
 					task.run();
 				}
 				catch (RuntimeException ex) {
-					logger.atError()
-						.addKeyValue("job", this.definition.name())
-						.setCause(ex)
-						.log("{} failed", this.method);
+					logger.atError().addKeyValue("job", definition().name()).setCause(ex).log("{} failed", this.method);
 				}
 			}));
 	}

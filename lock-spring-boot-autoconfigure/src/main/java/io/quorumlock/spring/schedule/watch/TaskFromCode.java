@@ -35,7 +35,8 @@ final class TaskFromCode implements JobOrigin {
 
 	@Override
 	public Instant now() {
-		return this.time.now();
+		TaskSlot latest = this.caller;
+		return (latest != null) ? latest.timing().now(this.time) : this.time.now();
 	}
 
 	@Override
@@ -55,8 +56,8 @@ final class TaskFromCode implements JobOrigin {
 	}
 
 	@Override
-	public boolean owns(TaskSlot slot) {
-		return false;
+	public @Nullable JobDefinition claim(TaskSlot slot) {
+		return null;
 	}
 
 	@Override

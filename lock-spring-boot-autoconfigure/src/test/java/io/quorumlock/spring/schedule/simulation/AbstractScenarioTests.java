@@ -87,7 +87,7 @@ abstract class AbstractScenarioTests {
 
 	static class ReportsOfLeader extends JobBean {
 
-		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@Scheduled(cron = "${cron:0 0/10 * * * *}", zone = "UTC")
 		@LeaderOnly
 		void report() {
 			this.work.perform("report");

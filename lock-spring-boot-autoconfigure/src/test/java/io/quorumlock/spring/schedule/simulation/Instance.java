@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.job.Jobs;
@@ -39,6 +40,10 @@ final class Instance {
 
 	private final AnnotationConfigApplicationContext context;
 
+	private final Map<String, Object> properties;
+
+	private final RefreshScope scope;
+
 	private final Instant startedAt;
 
 	private final List<Throwable> errors = new ArrayList<>();
@@ -63,7 +68,9 @@ final class Instance {
 		this.context.getBeanFactory().registerSingleton("instance", this);
 		this.context.getBeanFactory().registerSingleton("store", deployment.store());
 		this.context.getBeanFactory().registerSingleton("work", new Work(deployment, this));
-		this.context.register(beans.toArray(Class<?>[]::new));
+		this.properties = properties;
+		this.scope = new RefreshScope(this.context);
+		beans.forEach(properties.containsKey("refreshable") ? this.scope::register : this.context::register);
 		this.context.addApplicationListener(ApplicationListener.forPayload((event) -> {
 			if (event instanceof LeadershipRevoked) {
 				this.revocations.add(deployment.now());
@@ -74,10 +81,31 @@ final class Instance {
 	/** Starts the application as Spring Boot does. Runs on a thread of the instance. */
 	Instance boot() {
 		this.context.refresh();
+		this.scope.createBeans();
 		this.context.publishEvent(new ApplicationReadyEvent(APPLICATION, new String[0], this.context, Duration.ZERO));
 		AvailabilityChangeEvent.publish(this.context, ReadinessState.ACCEPTING_TRAFFIC);
 		this.ready = true;
 		return this;
+	}
+
+	/** Changes properties, which has no effect on the beans that exist. */
+	void set(String... changed) {
+		Stream.of(changed).map((each) -> each.split("=", 2)).forEach((pair) -> this.properties.put(pair[0], pair[1]));
+	}
+
+	/**
+	 * Changes properties, and replaces the beans in the {@link RefreshScope}. Runs on a
+	 * thread of the instance.
+	 */
+	void refresh(String... changed) {
+		this.deployment.note(name() + " is refreshed with " + List.of(changed));
+		set(changed);
+		this.scope.destroyBeans();
+		this.scope.createBeans();
+	}
+
+	RefreshScope scope() {
+		return this.scope;
 	}
 
 	/** Runs code on a new thread of the instance, without waiting for it. */

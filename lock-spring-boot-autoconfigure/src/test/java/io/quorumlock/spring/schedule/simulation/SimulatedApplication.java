@@ -1,6 +1,8 @@
 package io.quorumlock.spring.schedule.simulation;
 
 import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -128,6 +130,8 @@ class SimulatedApplication {
 	SimulatedScheduler taskScheduler(Instance instance, TaskDecorator decorator, Environment environment) {
 		SimulatedScheduler scheduler = new SimulatedScheduler(instance.process(), SCHEDULER);
 		scheduler.setPoolSize(environment.getProperty("pool-size", Integer.class, 1));
+		Clock clock = scheduler.getClock().withZone(ZoneId.of(environment.getProperty("clock-zone", "Z")));
+		scheduler.setClock(Clock.offset(clock, Duration.parse(environment.getProperty("clock-offset", "PT0S"))));
 		scheduler.setTaskDecorator(decorator);
 		scheduler.setErrorHandler(instance.errors()::add);
 		int seconds = environment.getProperty("await-termination-seconds", Integer.class, 0);

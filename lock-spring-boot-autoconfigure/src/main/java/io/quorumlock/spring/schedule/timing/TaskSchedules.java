@@ -1,0 +1,51 @@
+package io.quorumlock.spring.schedule.timing;
+
+import java.time.Instant;
+import java.time.ZoneId;
+
+import io.quorumlock.spring.boot.ForeignField;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskTiming;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.scheduling.support.CronTrigger;
+
+/** Takes the {@link Schedule} from a task that Spring has scheduled. */
+public final class TaskSchedules {
+
+	private TaskSchedules() {
+	}
+
+	/**
+	 * Returns the schedule of a task, or {@code null} if its times cannot be computed in
+	 * advance.
+	 */
+	public static @Nullable Schedule of(TaskSlot slot) {
+		TaskTiming timing = slot.timing();
+		return switch (timing.kind()) {
+			case FIXED_RATE -> new Schedule.Rate(timing.period());
+			case FIXED_DELAY -> new Schedule.Delay(timing.period());
+			case TRIGGER, ONCE ->
+				(timing.trigger() instanceof CronTrigger trigger) ? cron(trigger, timing.clock().getZone()) : null;
+		};
+	}
+
+	/**
+	 * Returns the schedule for one call of a task that was registered in code, whose
+	 * trigger may be of any kind.
+	 */
+	public static Schedule ofCall(TaskSlot slot, Instant now) {
+		Schedule periodic = (slot.timing().trigger() == null) ? of(slot) : null;
+		return (periodic != null) ? periodic : new Schedule.Tick(slot.firedAt(now));
+	}
+
+	private static @Nullable Schedule cron(CronTrigger trigger, ZoneId zoneOfClock) {
+		if (ForeignField.CRON_ZONE.typeIn(CronTrigger.class) != ZoneId.class) {
+			return null;
+		}
+		return new Schedule.Cron(CronExpression.parse(trigger.getExpression()),
+				(ForeignField.CRON_ZONE.read(trigger) instanceof ZoneId zone) ? zone : zoneOfClock);
+	}
+
+}
