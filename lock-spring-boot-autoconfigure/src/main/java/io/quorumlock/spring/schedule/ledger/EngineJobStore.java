@@ -55,6 +55,11 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 	}
 
 	@Override
+	public void inOneBatch(Runnable requests) {
+		this.engine.inOneBatch(requests);
+	}
+
+	@Override
 	public CompletableFuture<Lease> controlLock(String key) {
 		LockName lock = LockName.ofJob(key);
 		Duration wait = Collections.max(List.of(SHORTEST_WAIT, this.engine.settings().storeTimeout()));

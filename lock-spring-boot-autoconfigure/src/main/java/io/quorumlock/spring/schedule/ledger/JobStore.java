@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -84,6 +85,23 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 			.thenCompose((released) -> result);
 	}
 
+	/**
+	 * Runs code whose requests go to the store together. The code may run later and on
+	 * the engine thread, so it must not block.
+	 */
+	void inOneBatch(Runnable requests);
+
+	/**
+	 * Starts some requests {@linkplain #inOneBatch in one batch}, and returns their
+	 * result.
+	 */
+	default <T> CompletableFuture<T> together(Supplier<CompletableFuture<T>> requests) {
+		CompletableFuture<Boolean> turn = new CompletableFuture<>();
+		CompletableFuture<T> result = turn.thenCompose((begun) -> requests.get());
+		inOneBatch(() -> turn.complete(true));
+		return result;
+	}
+
 	/** Takes the control lock of one key, or fails with a {@link LockException}. */
 	CompletableFuture<Lease> controlLock(String key);
 
@@ -98,9 +116,5 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 
 	/** Asks who holds a lock. The answer is empty if the holder cannot be determined. */
 	CompletableFuture<Optional<OwnerReport>> owner(LockName lock);
-
-	default CompletableFuture<Boolean> isFree(LockName lock) {
-		return owner(lock).thenApply((owner) -> owner.filter((report) -> report.holder() == null).isPresent());
-	}
 
 }

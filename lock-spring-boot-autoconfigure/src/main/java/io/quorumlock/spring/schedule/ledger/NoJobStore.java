@@ -50,6 +50,11 @@ final class NoJobStore implements JobStore {
 	}
 
 	@Override
+	public void inOneBatch(Runnable requests) {
+		requests.run();
+	}
+
+	@Override
 	public CompletableFuture<Lease> controlLock(String key) {
 		return CompletableFuture.completedFuture(LeaseScope.unlocked());
 	}

@@ -251,7 +251,8 @@ public final class JobCoordinator
 	 * job, its last known status is returned.
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
-		return Futures.all(this.registry.enabled(), JobWatch::readStatus);
+		List<JobWatch> jobs = this.registry.enabled();
+		return this.host.store().together(() -> Futures.all(jobs, JobWatch::readStatus));
 	}
 
 	public CompletableFuture<JobStatus> readStatus(String name) {

@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.run;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,6 +42,9 @@ public final class RunDecision {
 
 	/** The job with the schedules that it had when the call began. */
 	private final JobDefinition calledAs;
+
+	/** The answers to {@link #askAhead}, if that was called. */
+	private volatile @Nullable CompletableFuture<Obstacles> obstacles;
 
 	public RunDecision(JobHost host, JobWatch watch, CallReason reason) {
 		this.host = host;
@@ -85,16 +89,29 @@ public final class RunDecision {
 		if (this.reason == CallReason.OPERATOR) {
 			return false;
 		}
-		CompletableFuture<Boolean> isRecovering = this.job.origin().isRecovering();
-		if (Futures.await(this.job.pauses().refresh())) {
+		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
+		if (found.isPaused()) {
 			this.watch.decided();
 			return true;
 		}
-		if (Futures.await(isRecovering) || this.host.store().grantsShortLeases()) {
+		if (found.isRecovering() || this.host.store().grantsShortLeases()) {
 			this.watch.refused();
 			return true;
 		}
 		return false;
+	}
+
+	/**
+	 * Sends the queries of {@link #isHeldBack} now, so that they share a batch with other
+	 * requests.
+	 */
+	void askAhead() {
+		this.obstacles = ask();
+	}
+
+	private CompletableFuture<Obstacles> ask() {
+		return this.host.store()
+			.together(() -> this.job.origin().isRecovering().thenCombine(this.job.pauses().refresh(), Obstacles::new));
 	}
 
 	/** Notes that the call has found out whether a run is due. */
@@ -134,7 +151,26 @@ public final class RunDecision {
 				.log("Scheduled method {} waits until an instance can run it: {}", this.job.name(),
 						refusal.getMessage());
 		}
-		this.watch.refused();
+		if (refusal instanceof LockNotAcquiredException taken
+				&& taken.getHolder().filter(this::isOtherRunner).isPresent()) {
+			this.watch.yielded();
+		}
+		else {
+			this.watch.refused();
+		}
+	}
+
+	/**
+	 * Returns whether another instance is known to run this job. If such an instance
+	 * holds the lock for something else, its own call is refused too, and it tries again
+	 * soon.
+	 */
+	private boolean isOtherRunner(String holder) {
+		return !holder.equals(this.host.store().instance())
+				&& this.job.view().history().runs().stream().anyMatch((run) -> run.isOf(holder));
+	}
+
+	private record Obstacles(boolean isRecovering, boolean isPaused) {
 	}
 
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * skipped as soon as one of them fails:
  * <ol>
  * <li>Mark the {@link JobState} as busy.</li>
+ * <li>Pass the {@code CallFilter}, which skips a call that is known to be needless.</li>
  * <li>Acquire the job's lock, or a work lease of its role.</li>
  * <li>Read the last run and the history as the holder.</li>
  * <li>Ask the {@link RunDecision} whether a run is due.</li>
@@ -131,6 +132,9 @@ public final class ScheduledCall {
 		Lease acquired = null;
 		ScheduledLease started = null;
 		try {
+			if (failed == null && this.watch.filter().skips(this.scheduled, this.reason)) {
+				return null;
+			}
 			acquired = source.get();
 			started = (acquired != null) ? start(acquired, failed != null) : null;
 			return started;
@@ -187,7 +191,11 @@ public final class ScheduledCall {
 		JobView view = this.job.viewUnder(acquired.fencingToken());
 		if (view == null) {
 			Futures.await(this.job.origin().register());
-			view = this.job.sawAsHolder(Futures.await(ledger.read()).settled(), acquired.fencingToken());
+			JobView read = Futures.await(this.host.store().together(() -> {
+				this.decision.askAhead();
+				return ledger.read();
+			}));
+			view = this.job.sawAsHolder(read.settled(), acquired.fencingToken());
 		}
 		JobTiming timing = this.job.timing(this.scheduled, view.settled());
 		DueRun due = isRetry ? timing.afterFailure() : this.decision.due(timing);
@@ -208,6 +216,7 @@ public final class ScheduledCall {
 	private void end(@Nullable Lease acquired) {
 		try {
 			if (acquired != null) {
+				this.watch.filter().lockWasNeedless();
 				acquired.close();
 			}
 			else {

@@ -193,8 +193,10 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 				return CompletableFuture.completedFuture(null);
 			}
 			SavedRun.Last last = view.last();
-			return (run == null || last == null) ? this.ledger.save(view.history())
-					: CompletableFuture.allOf(this.ledger.save(last.run()), this.ledger.save(view.history()));
+			return this.host.store()
+				.together(() -> (run == null || last == null)
+						? CompletableFuture.allOf(this.ledger.save(view.history()))
+						: CompletableFuture.allOf(this.ledger.save(last.run()), this.ledger.save(view.history())));
 		});
 		save.saved().whenComplete((done, failure) -> job.endSaving());
 		return save;

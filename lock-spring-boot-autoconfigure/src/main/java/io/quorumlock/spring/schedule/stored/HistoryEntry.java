@@ -126,6 +126,14 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 		return this.duration != null || hasMethodFailed();
 	}
 
+	/**
+	 * Returns whether an instance has done this run. An entry has only the beginning of a
+	 * long id.
+	 */
+	public boolean isOf(String instanceId) {
+		return firstLine(instanceId, MAX_INSTANCE_BYTES).equals(this.instance);
+	}
+
 	/** Returns a copy that catches up the missed times since the given one. */
 	public HistoryEntry standingFor(Instant since) {
 		return new HistoryEntry(this.dueAt, this.startedAt, this.instance, this.duration, this.outcome, this.error,

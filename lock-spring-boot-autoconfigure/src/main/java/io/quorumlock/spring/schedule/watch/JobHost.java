@@ -36,6 +36,8 @@ public final class JobHost {
 
 	private final SchedulerTap tap;
 
+	private final SharedPolls polls;
+
 	private final BooleanSupplier ending;
 
 	private final Function<String, Leadership> roles;
@@ -57,6 +59,7 @@ public final class JobHost {
 		this.store = SingletonSupplier.of(store);
 		this.time = time;
 		this.tap = tap;
+		this.polls = new SharedPolls(time, this.store);
 		this.ending = ending;
 		this.roles = roles;
 	}
@@ -75,6 +78,10 @@ public final class JobHost {
 
 	public SchedulerTap tap() {
 		return this.tap;
+	}
+
+	SharedPolls polls() {
+		return this.polls;
 	}
 
 	public List<JobListener> listeners() {

@@ -10,17 +10,29 @@ import io.quorumlock.spring.schedule.ledger.JobLedger;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
-import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stored state of a job without taking its lock, and updates the
  * {@link JobState}. No method blocks.
  */
-record JobObserver(JobState job, JobHost host) {
+final class JobObserver {
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	/** What the last refresh has found out about the holder of the job's lock. */
+	private volatile @Nullable OwnerReport owner;
+
+	JobObserver(JobState job, JobHost host) {
+		this.job = job;
+		this.host = host;
+	}
 
 	/** Brings the job's pause, runs and progress up to date. */
 	CompletableFuture<?> refresh() {
-		return Futures.attempt(() -> {
+		return this.host.store().together(() -> {
 			long version = this.job.version();
 			return CompletableFuture.allOf(this.job.pauses().refresh(), this.job.type().observe(this, version));
 		});
@@ -38,20 +50,43 @@ record JobObserver(JobState job, JobHost host) {
 		return this.job.ledger().queryRounds().thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version));
 	}
 
+	/** Returns whether the last refresh has found the job's lock free. */
+	boolean isLockFree() {
+		OwnerReport report = this.owner;
+		return report != null && report.holder() == null;
+	}
+
+	/**
+	 * Returns whether the last refresh has found a run on another instance, under a lease
+	 * that cannot expire before the next poll.
+	 */
+	boolean isRunningElsewhere() {
+		OwnerReport report = this.owner;
+		RunHistory history = this.job.view().history();
+		return report != null && history.isRunning() && !hasLeft(history.runs().get(0), report)
+				&& !history.runs().get(0).isOf(this.host.store().instance())
+				&& report.remaining().compareTo(LookPlan.ATTENTIVE) > 0;
+	}
+
 	private CompletableFuture<JobView> view(LockName lock) {
-		return this.job.ledger().queryRuns(lock).thenCompose((seen) -> {
+		CompletableFuture<JobLedger.Sighting> runs = this.job.ledger().queryRuns(lock);
+		return this.host.store().owner(lock).thenCompose((report) -> runs.thenCompose((seen) -> {
+			this.owner = report.orElse(null);
 			JobView view = conclude(seen);
-			return view.history().isRunning() ? confirmRunning(lock, view) : CompletableFuture.completedFuture(view);
-		});
+			boolean isDoubtful = view.history().isRunning() && report.isPresent()
+					&& hasLeft(view.history().runs().get(0), report.get());
+			return isDoubtful ? confirmRunning(lock, view) : CompletableFuture.completedFuture(view);
+		}));
 	}
 
 	/**
 	 * Checks that the instance of the latest run still holds the lock, because an
-	 * instance that died has left its run marked as running.
+	 * instance that died has left its run marked as running. Only an answer that is
+	 * younger than the view can show that.
 	 */
 	private CompletableFuture<JobView> confirmRunning(LockName lock, JobView view) {
-		return this.host.store().owner(lock).thenCompose((owner) -> {
-			if (owner.isEmpty() || !hasLeft(view.history().runs().get(0), owner.get())) {
+		return this.host.store().owner(lock).thenCompose((report) -> {
+			if (report.isEmpty() || !hasLeft(view.history().runs().get(0), report.get())) {
 				return CompletableFuture.completedFuture(view);
 			}
 			// The run may have ended normally in between, so read again
@@ -80,9 +115,7 @@ record JobObserver(JobState job, JobHost host) {
 
 	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {
 		Claim holder = report.holder();
-		// The history has only the beginning of a long id
-		return holder == null
-				|| !HistoryEntry.firstLine(holder.instanceId(), HistoryEntry.MAX_INSTANCE_BYTES).equals(run.instance());
+		return holder == null || !run.isOf(holder.instanceId());
 	}
 
 	CompletableFuture<?> readProgress() {

@@ -67,6 +67,22 @@ public sealed interface JobType permits SingleRunJob, RoundJob {
 	/** Returns the polling interval while nothing is expected to happen. */
 	Duration idleInterval();
 
+	/**
+	 * Returns for how long the watch leaves a due job to the instance that ran it last.
+	 * Without that, all instances would race for each run of a rate or a delay.
+	 */
+	default Duration headStart() {
+		return Duration.ZERO;
+	}
+
+	/**
+	 * Returns whether each call asks the store for the same lock, so that a
+	 * {@link CallFilter} can save round trips.
+	 */
+	default boolean isLockWorthSparing() {
+		return false;
+	}
+
 	/** Has the observer query the runs from the place where this type saves them. */
 	CompletableFuture<?> observe(JobObserver observer, long version);
 
@@ -78,9 +94,10 @@ public sealed interface JobType permits SingleRunJob, RoundJob {
 
 	/**
 	 * Completes with whether a call would find its lock free. The lock must be known.
+	 * @param observer the observer, which has just refreshed the job
 	 * @param afterWaiting runs if another holder has had the lock in the meantime
 	 */
-	default CompletableFuture<Boolean> awaitLock(Supplier<CompletableFuture<?>> afterWaiting) {
+	default CompletableFuture<Boolean> awaitLock(JobObserver observer, Supplier<CompletableFuture<?>> afterWaiting) {
 		return CompletableFuture.completedFuture(true);
 	}
 

@@ -2,6 +2,8 @@ package io.quorumlock.spring.schedule.watch;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -42,28 +44,14 @@ import org.slf4j.event.Level;
  * history changes or another call reports.</li>
  * </ul>
  * <p>
- * The {@link LookTimer} runs one look at a time. A look begins and acts on the shared
- * timer thread, and never blocks, so it occupies no thread of the scheduler. Calls report
- * back from the scheduler's threads. The monitor guards the flags.
+ * The {@link LookTimer} runs one look at a time. A look begins in a batch of the
+ * {@link SharedPolls}, acts on the shared timer thread, and never blocks, so it occupies
+ * no thread of the scheduler. Calls report back from the scheduler's threads. The monitor
+ * guards the flags.
  */
 public final class JobWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobWatch.class);
-
-	/** The polling interval while nothing is expected to happen. */
-	static final Duration IDLE = Duration.ofSeconds(15);
-
-	/**
-	 * The polling interval for a job that is due but cannot be called here, and for a job
-	 * with items, whose rounds other instances may open.
-	 */
-	static final Duration ATTENTIVE = Duration.ofSeconds(3);
-
-	/**
-	 * The polling interval while this instance waits for a call, for items, for a resume
-	 * or for the store.
-	 */
-	private static final Duration WAITING = Duration.ofSeconds(1);
 
 	private static final Duration FIRST_RETRY = Duration.ofMillis(50);
 
@@ -76,6 +64,10 @@ public final class JobWatch {
 	private final JobCopier copier;
 
 	private final OperatorRuns operator;
+
+	private final CallFilter filter;
+
+	private final LookPlan plan;
 
 	private final LookTimer timer;
 
@@ -108,11 +100,17 @@ public final class JobWatch {
 		this.observer = new JobObserver(job, host);
 		this.copier = new JobCopier(job, host);
 		this.operator = new OperatorRuns(job, host, this::plan);
-		this.timer = new LookTimer(host.time(), this::look);
+		this.filter = new CallFilter(this, job, this.observer);
+		this.plan = new LookPlan(job, host, () -> this.rounds.hasItems());
+		this.timer = new LookTimer(host, this.plan, this::look);
 	}
 
 	public JobState job() {
 		return this.job;
+	}
+
+	public CallFilter filter() {
+		return this.filter;
 	}
 
 	public void watch(Rounds joined) {
@@ -166,9 +164,21 @@ public final class JobWatch {
 			this.refused = true;
 			this.unanswered = false;
 			pause = this.retry;
-			this.retry = shorter(pause.multipliedBy(2), WAITING);
+			this.retry = Collections.min(List.of(pause.multipliedBy(2), LookPlan.WAITING));
 		}
 		this.timer.lookIn(pause);
+	}
+
+	/**
+	 * Records that a call has left the job to another instance, which seems to be running
+	 * it. The next poll checks that.
+	 */
+	public void yielded() {
+		synchronized (this) {
+			this.unanswered = false;
+		}
+		this.plan.yielded();
+		plan();
 	}
 
 	/** Notes that a call has decided whether the job is due. */
@@ -183,7 +193,7 @@ public final class JobWatch {
 
 	/** Plans the next look from what is known, without asking the store. */
 	public void plan() {
-		this.timer.lookIn(untilNextLook(this.job.timing(this.job.view()), false));
+		this.timer.plan();
 	}
 
 	/** Submits an operator's run to the scheduler. */
@@ -201,10 +211,9 @@ public final class JobWatch {
 		this.timer.close();
 	}
 
-	/** Looks at the store, and returns the time until the next look. */
-	private CompletableFuture<Duration> look() {
+	private CompletableFuture<?> look() {
 		if (this.host.isEnding()) {
-			return CompletableFuture.completedFuture(IDLE);
+			return CompletableFuture.completedFuture(null);
 		}
 		// Submitting a call applies the scheduler's TaskDecorator, which is application
 		// code and must not run on a thread of the store
@@ -213,14 +222,15 @@ public final class JobWatch {
 			.thenCompose((begun) -> refresh())
 			.thenCompose((done) -> this.copier.copyIfNeeded())
 			.thenCompose((done) -> isWanted() ? awaitLock() : CompletableFuture.completedFuture(false))
-			.thenApplyAsync(this::act, ownThread)
-			.handle((delay, failure) -> {
+			.thenAcceptAsync(this::act, ownThread)
+			.whenComplete((done, failure) -> {
 				if (failure != null) {
 					logFailure(Futures.cause(failure));
-					return WAITING;
+					this.timer.lookIn(LookPlan.WAITING);
 				}
-				this.hasLoggedError = false;
-				return delay;
+				else {
+					this.hasLoggedError = false;
+				}
 			});
 	}
 
@@ -241,17 +251,20 @@ public final class JobWatch {
 	}
 
 	private CompletableFuture<Boolean> awaitLock() {
-		return isBlind() ? CompletableFuture.completedFuture(true) : this.job.type().awaitLock(this::refresh);
+		return isBlind() ? CompletableFuture.completedFuture(true)
+				: this.job.type().awaitLock(this.observer, this::refresh);
 	}
 
-	/** Submits a call if one is needed, and returns the time until the next look. */
-	private Duration act(boolean isLockFree) {
+	/**
+	 * Submits a call if one is needed, and requests another look if the plan is too slow.
+	 */
+	private void act(boolean isLockFree) {
 		this.rounds.proceed();
 		if (isWanted()) {
-			if (isLockFree) {
-				call();
+			if (!isLockFree || !call()) {
+				this.timer.lookIn(isLockFree ? LookPlan.WAITING : FIRST_RETRY);
 			}
-			return isLockFree ? WAITING : FIRST_RETRY;
+			return;
 		}
 		JobTiming timing = this.job.timing(this.job.view());
 		Instant next = timing.next();
@@ -260,7 +273,10 @@ public final class JobWatch {
 			isEarly = this.refused && next != null && next.isBefore(timing.now().plus(Schedule.TOLERANCE));
 			this.refused = isEarly || (this.refused && isBlind());
 		}
-		return untilNextLook(timing, isEarly);
+		Instant at = isEarly ? timing.callAt(true) : null;
+		if (at != null && at.isAfter(timing.now())) {
+			this.timer.lookIn(Duration.between(timing.now(), at));
+		}
 	}
 
 	/** Whether this instance should call the method, provided that its lock is free. */
@@ -268,7 +284,8 @@ public final class JobWatch {
 		TaskSlot slot = this.job.origin().slot();
 		Instant now = this.job.now();
 		if (slot == null || slot.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()) {
+				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()
+				|| this.observer.isRunningElsewhere()) {
 			return false;
 		}
 		JobView view = this.job.view();
@@ -289,7 +306,7 @@ public final class JobWatch {
 		return (at != null && !at.isAfter(now) && !ready.isAfter(now)) || this.rounds.isToBeJoined(view);
 	}
 
-	private void call() {
+	private boolean call() {
 		TaskSlot slot = this.job.origin().slot();
 		RunHistory history = this.job.view().history();
 		synchronized (this) {
@@ -300,6 +317,7 @@ public final class JobWatch {
 		boolean isSubmitted = false;
 		try {
 			isSubmitted = slot != null && slot.call(CallReason.CATCH_UP, this::called);
+			return isSubmitted;
 		}
 		finally {
 			if (!isSubmitted) {
@@ -313,35 +331,6 @@ public final class JobWatch {
 
 	private synchronized void called() {
 		this.calling = false;
-	}
-
-	private Duration untilNextLook(JobTiming timing, boolean isEarly) {
-		boolean isPaused = this.job.pauses().current() != null;
-		if (isPaused || this.rounds.hasItems()) {
-			return untilDue(timing, isEarly, WAITING);
-		}
-		return untilDue(timing, isEarly, this.job.type().idleInterval());
-	}
-
-	private Duration untilDue(JobTiming timing, boolean isEarly, Duration longest) {
-		Instant next = timing.next();
-		Instant at = timing.callAt(isEarly);
-		if (at == null && next != null) {
-			at = next.plus(ATTENTIVE);
-		}
-		if (at == null) {
-			return longest;
-		}
-		Duration left = Duration.between(timing.now(), at);
-		if (left.compareTo(Duration.ZERO) <= 0) {
-			// The job is due, but this instance cannot call it now
-			left = this.job.isBusy() ? longest : ATTENTIVE;
-		}
-		return shorter(left, longest);
-	}
-
-	private static Duration shorter(Duration one, Duration other) {
-		return (one.compareTo(other) <= 0) ? one : other;
 	}
 
 }

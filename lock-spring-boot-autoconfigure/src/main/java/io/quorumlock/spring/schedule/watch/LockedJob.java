@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.spring.schedule.ledger.JobStore;
 import io.quorumlock.spring.schedule.timing.JobLock;
 
 /** A job that runs on whichever instance gets its lock. */
@@ -19,9 +18,17 @@ final class LockedJob extends SingleRunJob {
 
 	private final JobHost host;
 
+	private final boolean hasKeyExpression;
+
 	LockedJob(JobLock.Plain declared, JobHost host) {
 		super(declared);
 		this.host = host;
+		this.hasKeyExpression = declared.hasKeyExpression();
+	}
+
+	@Override
+	public boolean isLockWorthSparing() {
+		return !this.hasKeyExpression && this.host.store().canBeQueried();
 	}
 
 	@Override
@@ -35,14 +42,15 @@ final class LockedJob extends SingleRunJob {
 	 * that is in constant use, or that an instance retains.
 	 */
 	@Override
-	public CompletableFuture<Boolean> awaitLock(Supplier<CompletableFuture<?>> afterWaiting) {
-		JobStore store = this.host.store();
-		LockName lock = Objects.requireNonNull(lock());
-		return store.isFree(lock)
-			.thenCompose((isFree) -> isFree ? CompletableFuture.completedFuture(true) : store.tryLock(lock, LOCK_WAIT)
-				.thenCompose((found) -> found
-					.map((lease) -> lease.release().thenCompose((done) -> afterWaiting.get()).thenApply((done) -> true))
-					.orElseGet(() -> CompletableFuture.completedFuture(false))));
+	public CompletableFuture<Boolean> awaitLock(JobObserver observer, Supplier<CompletableFuture<?>> afterWaiting) {
+		if (observer.isLockFree()) {
+			return CompletableFuture.completedFuture(true);
+		}
+		return this.host.store()
+			.tryLock(Objects.requireNonNull(lock()), LOCK_WAIT)
+			.thenCompose((found) -> found
+				.map((lease) -> lease.release().thenCompose((done) -> afterWaiting.get()).thenApply((done) -> true))
+				.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
 }

@@ -1,24 +1,26 @@
 package io.quorumlock.spring.schedule.watch;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.spring.time.Futures;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The timer of a {@link JobWatch}. It repeats a look at the store, and never runs two
- * looks at the same time. Any thread can request the next look, and the earliest
- * requested time wins. Thread-safe.
+ * looks at the same time. Any thread can plan or request the next look, and the earliest
+ * time wins. A <em>requested</em> look always takes place, and a <em>planned</em> look
+ * only if the {@link LookPlan} still has a reason for it. Thread-safe.
  */
 final class LookTimer {
 
-	private final TimeSource time;
+	private final JobHost host;
 
-	private final Supplier<CompletableFuture<Duration>> look;
+	private final LookPlan plan;
+
+	private final Supplier<CompletableFuture<?>> look;
 
 	private Timers.@Nullable Timer timer;
 
@@ -30,15 +32,16 @@ final class LookTimer {
 
 	private boolean looking;
 
-	/** The shortest delay that was requested during the look that is in progress. */
-	private @Nullable Duration wanted;
+	/** The earliest time that was requested since the last look began. */
+	private @Nullable Long requestedAt;
 
 	/**
 	 * Creates a timer that is not started yet.
-	 * @param look begins a look, which completes with the time until the next one
+	 * @param look begins a look, and completes when it has ended
 	 */
-	LookTimer(TimeSource time, Supplier<CompletableFuture<Duration>> look) {
-		this.time = time;
+	LookTimer(JobHost host, LookPlan plan, Supplier<CompletableFuture<?>> look) {
+		this.host = host;
+		this.plan = plan;
 		this.look = look;
 	}
 
@@ -49,15 +52,25 @@ final class LookTimer {
 		return first;
 	}
 
+	/** Requests a look. */
 	synchronized void lookIn(Duration delay) {
-		if (!this.started || this.closed) {
+		long at = this.host.time().nanos() + delay.toNanos();
+		if (this.requestedAt == null || at - this.requestedAt < 0) {
+			this.requestedAt = at;
+		}
+		fireBy(at);
+	}
+
+	/** Plans the next look. */
+	void plan() {
+		fireBy(this.plan.next());
+	}
+
+	private synchronized void fireBy(long latest) {
+		long at = (this.requestedAt != null && this.requestedAt - latest < 0) ? this.requestedAt : latest;
+		if (!this.started || this.closed || this.looking) {
 			return;
 		}
-		if (this.looking) {
-			this.wanted = (this.wanted != null && this.wanted.compareTo(delay) < 0) ? this.wanted : delay;
-			return;
-		}
-		long at = this.time.nanos() + delay.toNanos();
 		if (this.timer != null) {
 			if (this.firesAt - at <= 0) {
 				return;
@@ -65,27 +78,43 @@ final class LookTimer {
 			this.timer.cancel();
 		}
 		this.firesAt = at;
-		this.timer = this.time.schedule(delay, this::fire);
+		this.timer = this.host.polls().schedule(at, this::fire);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void fire() {
+		boolean isRequested;
 		synchronized (this) {
 			if (this.looking || this.closed) {
 				return;
 			}
 			this.looking = true;
 			this.timer = null;
+			isRequested = this.requestedAt != null && this.requestedAt - this.firesAt <= 0;
 		}
-		this.look.get().thenAccept(this::end);
+		Futures.attempt(() -> (isRequested || this.plan.isNeeded()) ? begin() : CompletableFuture.completedFuture(null))
+			.whenComplete((done, failure) -> end());
 	}
 
-	private synchronized void end(Duration delay) {
-		lookIn(delay);
-		Duration next = Objects.requireNonNullElse(this.wanted, delay);
-		this.wanted = null;
-		this.looking = false;
-		lookIn(next);
+	private CompletableFuture<?> begin() {
+		synchronized (this) {
+			this.requestedAt = null;
+		}
+		this.plan.lookBegins();
+		return this.look.get();
+	}
+
+	private void end() {
+		synchronized (this) {
+			this.looking = false;
+		}
+		try {
+			plan();
+		}
+		catch (RuntimeException ex) {
+			// A look meets the same error, and logs it
+			lookIn(LookPlan.WAITING);
+		}
 	}
 
 	synchronized void close() {

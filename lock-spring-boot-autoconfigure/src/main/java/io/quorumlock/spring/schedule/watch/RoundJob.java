@@ -28,7 +28,7 @@ final class RoundJob implements JobType {
 
 	@Override
 	public Duration idleInterval() {
-		return JobWatch.ATTENTIVE;
+		return LookPlan.ATTENTIVE;
 	}
 
 	@Override

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class SingleRunJob implements JobType permits LockedJob, LeaderJob {
 
+	private static final Duration HEAD_START = Duration.ofMillis(500);
+
 	private volatile @Nullable LockName lock;
 
 	SingleRunJob(JobLock declared) {
@@ -54,7 +56,12 @@ abstract sealed class SingleRunJob implements JobType permits LockedJob, LeaderJ
 
 	@Override
 	public Duration idleInterval() {
-		return JobWatch.IDLE;
+		return LookPlan.IDLE;
+	}
+
+	@Override
+	public Duration headStart() {
+		return HEAD_START;
 	}
 
 	@Override

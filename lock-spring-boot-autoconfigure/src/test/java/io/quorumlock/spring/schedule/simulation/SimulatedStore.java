@@ -2,7 +2,9 @@ package io.quorumlock.spring.schedule.simulation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,6 +31,8 @@ final class SimulatedStore {
 
 	private final List<Outage> outages = new ArrayList<>();
 
+	private final Map<String, Integer> roundTrips = new HashMap<>();
+
 	private long silentUntil;
 
 	private BiConsumer<String, Operation> observer = (instance, operation) -> {
@@ -52,6 +56,19 @@ final class SimulatedStore {
 	/** Tells an observer about each operation, at the moment when it is sent. */
 	void observe(BiConsumer<String, Operation> observer) {
 		this.observer = this.observer.andThen(observer);
+	}
+
+	/**
+	 * Returns how many batches an instance has sent, apart from those that only keep up
+	 * its sessions.
+	 */
+	int roundTripsOf(Instance instance) {
+		return this.roundTrips.getOrDefault(instance.name(), 0);
+	}
+
+	private static boolean isUpkeep(Operation operation) {
+		return operation instanceof Operation.Renew || operation instanceof Operation.Beat
+				|| operation instanceof Operation.QueryStatus || operation instanceof Operation.Close;
 	}
 
 	/** Ends all connections, and refuses new ones for a while. */
@@ -154,6 +171,9 @@ final class SimulatedStore {
 		@Override
 		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 			operations.forEach((operation) -> SimulatedStore.this.observer.accept(this.process.name(), operation));
+			if (!operations.stream().allMatch(SimulatedStore::isUpkeep)) {
+				SimulatedStore.this.roundTrips.merge(this.process.name(), 1, Integer::sum);
+			}
 			if (!connected()) {
 				this.engine.execute(() -> result.accept(new Answer.NotSent("not connected")));
 				return;

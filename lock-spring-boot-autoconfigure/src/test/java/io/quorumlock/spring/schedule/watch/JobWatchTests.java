@@ -41,6 +41,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
@@ -152,6 +153,9 @@ class JobWatchTests {
 	private void useStore(Function<String, CompletableFuture<Optional<Checkpoint.Saved>>> texts) {
 		this.engine = mock(LockEngine.class, RETURNS_DEEP_STUBS);
 		this.registry = registry(JobStore.of(this.engine));
+		willAnswer(answerVoid(Runnable::run)).given(this.engine).inOneBatch(any());
+		willAnswer(answerVoid((LockName lock, Consumer<OwnerReport> answer) -> answer
+			.accept(new OwnerReport(null, Duration.ZERO, 0, false)))).given(this.engine).queryOwner(any(), any());
 		LockMonitor monitor = this.engine.monitor();
 		willAnswer((call) -> texts.apply(call.getArgument(1))).given(monitor).queryText(any(), any());
 	}
