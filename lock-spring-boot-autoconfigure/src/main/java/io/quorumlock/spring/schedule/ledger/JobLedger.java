@@ -16,10 +16,12 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.stored.ItemRecord;
 import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.PauseScope;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +48,14 @@ public final class JobLedger {
 
 	private volatile JobKeys keys;
 
-	public JobLedger(JobDefinition job, Supplier<JobStore> store, TimeSource time) {
+	public JobLedger(JobDefinition job, JobLock lock, Supplier<JobStore> store, TimeSource time) {
 		this.job = job;
 		this.store = store;
 		this.time = time;
 		this.keys = JobKeys.of(job, null);
-		this.pauses = new JobPauses(this, job.name());
+		LockName known = lock.lock();
+		String name = (lock.name() == null && known != null) ? known.name() : lock.name();
+		this.pauses = new JobPauses(this, job.name(), PauseScope.of((name != null) ? name : job.explicitName()));
 	}
 
 	/** Returns the name under which the store knows the job. */
@@ -151,10 +155,8 @@ public final class JobLedger {
 	 */
 	public CompletableFuture<?> spreadControlTexts() {
 		List<String> control = this.keys.control();
-		return store().locked(control,
-				(leases) -> Futures.all(control,
-						(key) -> Futures.all(List.of(JobPauses.COMMAND, JobPauses.PAUSE, ScheduleRegister.KEY),
-								(text) -> leases.apply(key).checkpoint(text).readAsync())));
+		return store().locked(control, (leases) -> CompletableFuture.allOf(this.pauses.readAsHolder(leases),
+				Futures.all(control, (key) -> leases.apply(key).checkpoint(ScheduleRegister.KEY).readAsync())));
 	}
 
 	/**

@@ -97,7 +97,7 @@ public final class JobState {
 		this.lockName = lock.name();
 		this.type = JobType.of(lock, host);
 		this.time = host.time();
-		this.ledger = new JobLedger(job, host::store, this.time);
+		this.ledger = new JobLedger(job, lock, host::store, this.time);
 		this.origin = origin.apply(this.ledger);
 	}
 

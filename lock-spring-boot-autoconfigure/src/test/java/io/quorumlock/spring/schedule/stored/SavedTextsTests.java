@@ -54,6 +54,20 @@ class SavedTextsTests {
 	}
 
 	@Test
+	void labeledPauseIsReadByItsOwnJobAndByEarlierVersions() {
+		for (int i = 0; i < 300; i++) {
+			PauseScope scope = PauseScope.of(anyText());
+			String pause = (i % 3 == 0) ? JobPause.NONE : new JobPause(NOW, null, anyText()).text();
+			String labeled = scope.label(pause);
+			assertThat(scope.unlabel(labeled)).isEqualTo(pause);
+			assertThat(scope.unlabel(pause)).isEqualTo(pause);
+			assertThat(PauseScope.of(null).unlabel(labeled)).isEqualTo(pause);
+			assertThat(PauseScope.of("other").unlabel(labeled)).isNull();
+			assertThat(JobPause.read(saved(labeled), NOW) == null).isEqualTo(i % 3 == 0);
+		}
+	}
+
+	@Test
 	void damagedTextsBreakNothing() {
 		for (int i = 0; i < 300; i++) {
 			assertThat(RunHistory.of(Optional.of(saved(anyText()))).runs()).isEmpty();

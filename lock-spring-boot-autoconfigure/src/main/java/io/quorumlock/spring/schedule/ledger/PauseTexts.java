@@ -1,0 +1,147 @@
+package io.quorumlock.spring.schedule.ledger;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.schedule.stored.JobPause;
+import io.quorumlock.spring.schedule.stored.PauseCommand;
+import io.quorumlock.spring.schedule.stored.PauseScope;
+import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The texts about the pause of a job, as one read has found them. A {@link PauseCommand}
+ * is saved in up to three places, in this order:
+ * <ol>
+ * <li>With the job's id, under a key that has the digest of its {@link PauseScope}. No
+ * other job writes there.</li>
+ * <li>With the job's id, under the key that version 0.4 uses.</li>
+ * <li>With the class and method name, and without the command's number, for version
+ * 0.3.</li>
+ * </ol>
+ * The order matters, because a younger text for version 0.3 that differs from the command
+ * counts as a command of that version. A text that is meant for another job is neither
+ * obeyed nor repaired.
+ */
+record PauseTexts(List<Text> all) {
+
+	private static final String COMMAND = "command";
+
+	private static final String PAUSE = "pause";
+
+	/**
+	 * Reads all texts at once.
+	 * @param reader reads a text, given the key of the control lock and that of the text
+	 */
+	static CompletableFuture<PauseTexts> read(JobKeys keys, PauseScope scope,
+			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
+		List<Place> places = new ArrayList<>();
+		if (scope.digest() != null) {
+			places.add(new Place(keys.controlOfId(), COMMAND + ":" + scope.digest()));
+		}
+		places.add(new Place(keys.controlOfId(), COMMAND));
+		keys.former().forEach((key) -> places.add(new Place(key, PAUSE)));
+		return Futures
+			.all(places,
+					(place) -> reader.apply(place.lock(), place.key())
+						.thenApply((saved) -> saved
+							.map((found) -> new Text(place, true, scope.unlabel(found.text()), found.age()))
+							.orElseGet(() -> new Text(place, false, null, Duration.ZERO))))
+			.thenApply(PauseTexts::new);
+	}
+
+	/** Returns the latest command that is saved with its number. */
+	@Nullable PauseCommand command() {
+		return this.all.stream()
+			.flatMap((text) -> Stream.ofNullable(text.command()))
+			.max(Comparator.comparingLong(PauseCommand::order))
+			.orElse(null);
+	}
+
+	/** Returns a later command that version 0.3 has saved, if there is one. */
+	@Nullable PauseCommand ofFormerVersion(Instant now) {
+		PauseCommand command = command();
+		Optional<Duration> age = this.all.stream()
+			.filter((text) -> command != null && command.equals(text.command()))
+			.map(Text::age)
+			.max(Duration::compareTo);
+		return this.all.stream()
+			.filter((text) -> !text.place().isNumbered() && text.content() != null)
+			.filter((text) -> command == null || (!text.has(command) && text.age().compareTo(age.orElseThrow()) < 0))
+			.min(Comparator.comparing(Text::age))
+			.map((text) -> PauseCommand.after(command, Objects.requireNonNull(text.content()), now.minus(text.age())))
+			.orElse(null);
+	}
+
+	List<Place> places() {
+		return this.all.stream().map(Text::place).toList();
+	}
+
+	/** Returns the places in which a command has to be restored. */
+	List<Place> lacking(PauseCommand latest) {
+		return this.all.stream().anyMatch(Text::isOfNewerVersion) ? List.of()
+				: this.all.stream()
+					.filter((text) -> !text.isOfOtherJob() && !text.has(latest))
+					.map(Text::place)
+					.toList();
+	}
+
+	/** Returns whether any place has the pause of a command. */
+	boolean mentions(PauseCommand latest) {
+		return this.all.stream()
+			.flatMap((text) -> Stream.ofNullable(text.content()))
+			.anyMatch((content) -> content.endsWith(latest.pause()));
+	}
+
+	/** The key of a control lock, and the key of a text that is kept with it. */
+	record Place(String lock, String key) {
+
+		private boolean isNumbered() {
+			return !this.key.equals(PAUSE);
+		}
+
+		String textOf(PauseCommand command) {
+			return isNumbered() ? command.text() : command.pause();
+		}
+
+	}
+
+	/**
+	 * What one place has.
+	 *
+	 * @param content the text without its label, or {@code null} if there is none for
+	 * this job
+	 */
+	record Text(Place place, boolean exists, @Nullable String content, Duration age) {
+
+		private @Nullable PauseCommand command() {
+			return (this.content != null && this.place.isNumbered()) ? PauseCommand.read(this.content) : null;
+		}
+
+		private boolean has(PauseCommand command) {
+			return this.place.textOf(command).equals(Objects.requireNonNullElse(this.content, JobPause.NONE));
+		}
+
+		private boolean isOfOtherJob() {
+			return this.exists && this.content == null;
+		}
+
+		private boolean isOfNewerVersion() {
+			return this.content != null && this.place.isNumbered()
+					&& StoredFormat.newerThan(1, this.content).isPresent();
+		}
+
+	}
+
+}
