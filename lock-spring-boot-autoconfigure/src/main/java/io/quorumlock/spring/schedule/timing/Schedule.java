@@ -17,8 +17,8 @@ import org.springframework.scheduling.support.CronExpression;
 
 /**
  * One schedule of a job. It computes the scheduled times from the job's last run on any
- * instance. Scheduled times that pass while a run is in progress are <em>covered</em> by
- * that run and are skipped, as they would be on a single instance.
+ * instance. The times of a cron expression that pass while a run is in progress are
+ * <em>covered</em> by that run and are skipped, as they would be on a single instance.
  */
 public sealed interface Schedule {
 
@@ -241,9 +241,10 @@ public sealed interface Schedule {
 		@Override
 		public Instant next(SavedRun.Last last, Instant now) {
 			SavedRun run = last.run();
-			// A late start does not delay the next run
-			long covered = periods(run.dueAt(), run.startedAt()) + periods(run.startedAt(), run.endedAt());
-			return now.minus(last.sinceDue()).plus(this.period.multipliedBy(covered + 1));
+			// A late start does not delay the next run. After a run that has outlasted
+			// its period, the latest time that has passed is due
+			long periods = periods(run.dueAt(), run.startedAt()) + Math.max(1, periods(run.startedAt(), run.endedAt()));
+			return now.minus(last.sinceDue()).plus(this.period.multipliedBy(periods));
 		}
 
 		@Override

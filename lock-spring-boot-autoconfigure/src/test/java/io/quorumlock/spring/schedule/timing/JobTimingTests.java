@@ -95,7 +95,7 @@ class JobTimingTests {
 	@CsvSource({ "09:00:00, 09:00:05, 09:10:00, false, a restart ten minutes later",
 			"09:00:00, 09:00:05, 09:59:59.500, true, a timer that is early",
 			"09:00:00, 09:00:05, 10:20:00, true, another instance with a timer of its own",
-			"09:00:00, 10:30:00, 10:31:00, false, a rate that the last run covered",
+			"09:00:00, 10:30:00, 10:31:00, true, a time that passed during the last run",
 			"09:00:00, 10:30:00, 11:00:00, true, the next time after such a run" })
 	void rateIsCountedFromTheLastRunAnywhere(String due, String end, String now, boolean expected, String what) {
 		assertThat(isDue(HOURLY, last(due, due, end, now), CallReason.TICK, at(now))).isEqualTo(expected);
