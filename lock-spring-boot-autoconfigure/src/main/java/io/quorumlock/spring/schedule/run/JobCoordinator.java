@@ -78,6 +78,7 @@ public final class JobCoordinator
 		this.tasksInCode = new TasksInCode(host, this.registry, reader);
 		this.reader = reader;
 		host.tap().onTasksChanged(this::follow);
+		host.tap().onCall(this::noteTick);
 	}
 
 	/** Adds a scheduled method that has a lock or a role. */
@@ -103,6 +104,15 @@ public final class JobCoordinator
 			else if (isScheduling) {
 				registerDisabled(watch.job());
 			}
+		}
+	}
+
+	private void noteTick(TaskCall call) {
+		TaskOwner owner = call.slot().owner();
+		JobWatch watch = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
+				? this.registry.declared(owner) : null;
+		if (watch != null && watch.job().type().isAnnotated()) {
+			watch.tickBegins();
 		}
 	}
 
@@ -163,6 +173,9 @@ public final class JobCoordinator
 		JobDefinition scheduled = watch.job().origin().claim(taskCall.slot());
 		if (scheduled == null) {
 			return null;
+		}
+		if (taskCall.reason() == CallReason.TICK) {
+			watch.tickReachedLock();
 		}
 		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
 				() -> new ScheduledCall(this.host, watch, scheduled, taskCall));

@@ -3,7 +3,6 @@ package io.quorumlock.spring.schedule.watch;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ public final class JobRegistry {
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
 
 	/** How the scheduled methods were declared, by class and method name. */
-	private final Map<String, Declaration> declarations = new HashMap<>();
+	private final Map<String, Declaration> declarations = new ConcurrentHashMap<>();
 
 	/** The names of the jobs that have ever been enabled. */
 	private final Set<String> announced = new HashSet<>();
@@ -108,11 +107,7 @@ public final class JobRegistry {
 	 * @return the job's watch, or {@code null} if the method is not a job
 	 */
 	public synchronized @Nullable JobWatch follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
-		Declaration declaration = this.declarations.values()
-			.stream()
-			.filter((each) -> owner.is(each.method().bean(), each.method().method()))
-			.findFirst()
-			.orElse(null);
+		Declaration declaration = declarationOf(owner);
 		if (declaration == null) {
 			return null;
 		}
@@ -127,6 +122,14 @@ public final class JobRegistry {
 		}
 		// A job from code has taken the place of this one while it was disabled
 		return this.host.tap().slot(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
+	}
+
+	private @Nullable Declaration declarationOf(TaskOwner owner) {
+		return this.declarations.values()
+			.stream()
+			.filter((each) -> owner.is(each.method().bean(), each.method().method()))
+			.findFirst()
+			.orElse(null);
 	}
 
 	private static void close(@Nullable JobWatch removed) {
@@ -206,6 +209,12 @@ public final class JobRegistry {
 	public @Nullable JobWatch declared(JobDefinition job) {
 		JobWatch watch = this.jobs.get(job.method());
 		return (watch != null && watch.job().origin() instanceof ScheduledMethod) ? watch : null;
+	}
+
+	/** Returns the job of a task's method, or {@code null} if the method is not a job. */
+	public @Nullable JobWatch declared(TaskOwner owner) {
+		Declaration declaration = declarationOf(owner);
+		return (declaration != null) ? declared(declaration.job()) : null;
 	}
 
 	/** Returns whether a method's annotation gives it a repeating schedule at present. */

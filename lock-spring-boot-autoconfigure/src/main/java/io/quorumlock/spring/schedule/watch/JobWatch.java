@@ -39,9 +39,9 @@ import org.slf4j.event.Level;
  * was taken. The watch no longer waits for Spring's own call.</li>
  * <li>{@code calling}: a submitted call has not ended. There is at most one such
  * call.</li>
- * <li>{@code unanswered}: the submitted call has not reported back. If it ends like that,
- * other advice has skipped the method, and the watch submits no further call until the
- * history changes or another call reports.</li>
+ * <li>{@code unanswered}: the submitted call, or Spring's own, has not reported back. If
+ * it ends like that, other advice has skipped the method, and the watch submits no
+ * further call until the history changes or another call reports.</li>
  * </ul>
  * <p>
  * The {@link LookTimer} runs one look at a time. A look begins in a batch of the
@@ -82,7 +82,7 @@ public final class JobWatch {
 	/** Whether a call has been submitted to the scheduler and has not ended. */
 	private boolean calling;
 
-	/** Whether the last submitted call has not reached the lock. */
+	/** Whether the last call has not reached the lock. */
 	private boolean unanswered;
 
 	/** The history as it was known when the last call was submitted. */
@@ -179,6 +179,22 @@ public final class JobWatch {
 		}
 		this.plan.yielded();
 		plan();
+	}
+
+	/**
+	 * Notes that Spring's own call has begun. If other advice keeps that call from the
+	 * lock, or moves it to another thread, the same would happen to an extra call.
+	 */
+	public void tickBegins() {
+		RunHistory history = this.job.view().history();
+		synchronized (this) {
+			this.unanswered = true;
+			this.historyAtCall = history;
+		}
+	}
+
+	public synchronized void tickReachedLock() {
+		this.unanswered = false;
 	}
 
 	/** Notes that a call has decided whether the job is due. */
