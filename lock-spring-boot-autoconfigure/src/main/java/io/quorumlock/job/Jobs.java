@@ -1,5 +1,6 @@
 package io.quorumlock.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -72,6 +73,17 @@ public interface Jobs {
 	<T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action);
 
 	/**
+	 * Pauses a job on all instances until it is {@linkplain #resume resumed}.
+	 * @param job the name of the job
+	 * @return warnings for the operator about what could make the job run in spite of the
+	 * pause
+	 * @see #pause(String, Instant)
+	 */
+	default List<String> pause(String job) {
+		return pause(job, null);
+	}
+
+	/**
 	 * Pauses a job on all instances, including those that start later. Runs and items
 	 * that have already begun continue.
 	 * @param job the name of the job
@@ -104,5 +116,24 @@ public interface Jobs {
 	 * @throws IllegalArgumentException if there is no such job
 	 */
 	void run(String job);
+
+	/**
+	 * Runs a job as {@link #run} does, and waits until the run has ended. This method is
+	 * meant for tests, so it also runs a job whose cron expression is disabled. It waits
+	 * for all items of the job, and for a future or a publisher that the job returns.
+	 * <p>
+	 * If the job fails, this method throws the job's exception. A checked exception is
+	 * wrapped in an {@link java.lang.reflect.UndeclaredThrowableException}.
+	 * @param job the name of the job
+	 * @param timeout how long to wait at most. The run is not cancelled after that time
+	 * @return the run, which has succeeded
+	 * @throws IllegalArgumentException if there is no such job
+	 * @throws io.quorumlock.LockException if the job has not got its lock, or has lost it
+	 * @throws IllegalStateException if the job has not run for another reason, for
+	 * example because this instance is not its leader, or if it has not ended in time
+	 */
+	default ScheduledRun runAndWait(String job, Duration timeout) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement runAndWait()");
+	}
 
 }

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.schedule.item;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.lock.key.KeyText;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -162,6 +164,14 @@ public final class CoordinatedJobs implements Jobs {
 		JobWatch job = this.coordinator.registry().find(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
 		job.requestRun();
+	}
+
+	@Override
+	public ScheduledRun runAndWait(String name, Duration timeout) {
+		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0, "'timeout' must be positive");
+		JobWatch job = this.coordinator.registry().findAny(name);
+		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
+		return job.operator().request().await(timeout);
 	}
 
 	private void publish(JobCommand.Type type, JobWatch job, @Nullable Instant until, String phrase) {

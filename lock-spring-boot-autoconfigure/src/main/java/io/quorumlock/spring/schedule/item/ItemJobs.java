@@ -23,6 +23,7 @@ import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
@@ -31,6 +32,7 @@ import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.RunResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,7 +153,8 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 */
 	private void begin(ItemJob job, TaskCall taskCall) {
 		JobWatch watch = job.watch();
-		if (!watch.job().begin(taskCall.reason())) {
+		RunResult result = watch.operator().begin(taskCall.reason());
+		if (result == null) {
 			taskCall.skip();
 			watch.refused();
 			return;
@@ -163,6 +166,9 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			watch.lookSoon();
 		});
 		RoundCall call = call(job, taskCall);
+		if (taskCall.reason() == CallReason.OPERATOR) {
+			call.reportTo(result);
+		}
 		taskCall.onEnd((failure) -> {
 			if (failure == null && call.hasNoForEach()) {
 				warnIfWithoutForEach(job);

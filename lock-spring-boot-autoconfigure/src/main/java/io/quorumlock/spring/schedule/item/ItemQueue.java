@@ -23,6 +23,7 @@ import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.Rounds;
+import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +76,7 @@ final class ItemQueue implements Rounds {
 		this.host = host;
 		this.runner = SingletonSupplier.of(runner);
 		this.open = new OpenItems(host.time(), job::now, this::lookAgain);
-		this.reports = new RoundReports(job, host, this::reportOf, this::worker);
+		this.reports = new RoundReports(job, host, this::reportOf, this::worker, this::reported);
 	}
 
 	/**
@@ -109,6 +110,7 @@ final class ItemQueue implements Rounds {
 		synchronized (this) {
 			boolean isCutShort = failure != null && this.host.isEnding();
 			round.endCall(failure == null, (failure != null && !isCutShort) ? HistoryEntry.describe(failure) : null);
+			round.noteException(failure);
 			isDue = failure != null || !round.isActive();
 		}
 		if (isDue) {
@@ -286,6 +288,14 @@ final class ItemQueue implements Rounds {
 		if (goesOn) {
 			this.host.time().schedule(REPORT_INTERVAL, this::reportProgress);
 		}
+	}
+
+	synchronized void reportTo(ItemRound round, RunResult result) {
+		round.reportTo(result);
+	}
+
+	private synchronized void reported(ItemRound round) {
+		round.tellIfOver();
 	}
 
 	private synchronized RoundReport reportOf(ItemRound round) {

@@ -6,16 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.LockName;
+import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
 import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.watch.RunResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,11 @@ final class ItemRound {
 	private boolean listed;
 
 	private @Nullable String methodError;
+
+	/** The first exception of the method or of an item on this instance. */
+	private @Nullable Throwable thrown;
+
+	private final List<RunResult> awaited = new ArrayList<>();
 
 	/** The number of items that cannot run, for example because of an illegal key. */
 	private int refused;
@@ -83,6 +91,10 @@ final class ItemRound {
 
 	Instant dueAt() {
 		return this.entry.dueAt();
+	}
+
+	ScheduledRun run() {
+		return new ScheduledRun(dueAt(), Optional.ofNullable(this.entry.missedSince()));
 	}
 
 	boolean isRepeat() {
@@ -149,6 +161,7 @@ final class ItemRound {
 		share.isOpen = false;
 		this.open--;
 		this.worked |= result.hasRunHere();
+		noteException(result.failure());
 		String error = result.error();
 		if (error != null) {
 			share.hasFailed = true;
@@ -208,6 +221,25 @@ final class ItemRound {
 		this.newlyDone = 0;
 		this.newlyFailed = 0;
 		return report;
+	}
+
+	void noteException(@Nullable Throwable failure) {
+		this.thrown = (this.thrown != null) ? this.thrown : failure;
+	}
+
+	void reportTo(RunResult result) {
+		this.awaited.add(result);
+	}
+
+	/** Tells those who wait for the round its outcome, unless it is still active. */
+	void tellIfOver() {
+		if (isActive() || this.awaited.isEmpty()) {
+			return;
+		}
+		Throwable failure = (this.thrown != null || this.failures.isEmpty()) ? this.thrown : new IllegalStateException(
+				"Item " + this.failures.get(0).item() + " has failed: " + this.failures.get(0).error());
+		this.awaited.forEach((result) -> result.ended(run(), failure));
+		this.awaited.clear();
 	}
 
 	/** What the round knows about one item. */

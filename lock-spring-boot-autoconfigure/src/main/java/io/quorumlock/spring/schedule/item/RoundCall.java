@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.job.RunScope;
-import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.run.RunDecision;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemRecord;
@@ -27,6 +25,7 @@ import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +62,8 @@ final class RoundCall {
 	 */
 	private final @Nullable ItemRound round;
 
+	private @Nullable LockException refusal;
+
 	private int refusals;
 
 	private boolean offered;
@@ -79,8 +80,7 @@ final class RoundCall {
 		ItemRound joined = join();
 		this.round = joined;
 		if (joined != null) {
-			RunScope scope = new RunScope(
-					new ScheduledRun(joined.dueAt(), Optional.ofNullable(joined.entry().missedSince())));
+			RunScope scope = new RunScope(joined.run());
 			taskCall.onEnd((failure) -> {
 				scope.close();
 				queue.endCall(joined, failure);
@@ -116,6 +116,7 @@ final class RoundCall {
 		}
 		catch (LockException ex) {
 			decision.refused(ex);
+			this.refusal = ex;
 			return null;
 		}
 	}
@@ -155,6 +156,19 @@ final class RoundCall {
 		});
 		this.queue.offer(joined, steps, threads);
 		this.watch.plan();
+	}
+
+	/** Has the outcome of the round reported once all items have a result. */
+	void reportTo(RunResult result) {
+		if (this.round != null) {
+			this.queue.reportTo(this.round, result);
+		}
+		else if (this.refusal != null) {
+			result.failed(this.refusal);
+		}
+		else {
+			result.didNotRun("no round could be opened. Try again later");
+		}
 	}
 
 	boolean hasNoForEach() {

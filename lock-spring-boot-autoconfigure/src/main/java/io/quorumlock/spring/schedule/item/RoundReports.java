@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -50,6 +51,9 @@ final class RoundReports {
 
 	private final Supplier<RoundProgress.@Nullable Worker> worker;
 
+	/** Is told about each round whose report has been saved. */
+	private final Consumer<ItemRound> reported;
+
 	private final Set<ItemRound> changed = new LinkedHashSet<>();
 
 	/** Completes when nothing is left to write, or a write has failed. */
@@ -58,11 +62,12 @@ final class RoundReports {
 	private boolean writing;
 
 	RoundReports(JobState job, JobHost host, Function<ItemRound, RoundReport> reports,
-			Supplier<RoundProgress.@Nullable Worker> worker) {
+			Supplier<RoundProgress.@Nullable Worker> worker, Consumer<ItemRound> reported) {
 		this.job = job;
 		this.host = host;
 		this.reports = reports;
 		this.worker = worker;
+		this.reported = reported;
 	}
 
 	void report(Collection<ItemRound> rounds) {
@@ -109,6 +114,9 @@ final class RoundReports {
 						this.changed.addAll(rounds);
 					}
 					done.complete(null);
+				}
+				else {
+					rounds.forEach(this.reported);
 				}
 				if (failure == null || !this.host.isEnding()) {
 					this.host.time().schedule((failure == null) ? Duration.ZERO : RETRY, this::write);

@@ -1,11 +1,13 @@
 package io.quorumlock.spring.schedule.item;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
 import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,11 @@ public final class UnlockedJobs implements Jobs {
 
 	@Override
 	public void run(String job) {
+		throw off();
+	}
+
+	@Override
+	public ScheduledRun runAndWait(String job, Duration timeout) {
 		throw off();
 	}
 

@@ -18,6 +18,7 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,9 @@ public final class ScheduledCall {
 
 	private volatile @Nullable ScheduledLease lease;
 
+	/** Where the outcome goes, once the call has found the job idle. */
+	private volatile @Nullable RunResult result;
+
 	/**
 	 * Creates a call.
 	 * @param scheduled the job with the schedules that apply to this call
@@ -79,6 +83,9 @@ public final class ScheduledCall {
 		this.taskCall = taskCall;
 		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
 		this.decision = new RunDecision(host, watch, this.reason);
+		if (taskCall != null && this.reason == CallReason.OPERATOR) {
+			taskCall.onEnd(this::report);
+		}
 	}
 
 	/** Returns how long the call waits for the lock, or {@code null} for the default. */
@@ -126,8 +133,16 @@ public final class ScheduledCall {
 		}
 		this.job.type().runsUnder(lock);
 		this.watch.begin();
-		if (!this.job.begin(this.reason)) {
+		RunResult begun = this.watch.operator().begin(this.reason);
+		if (begun == null) {
 			return null;
+		}
+		RunResult first = this.result;
+		if (first == null) {
+			this.result = begun;
+		}
+		else {
+			begun.follow(first);
 		}
 		Lease acquired = null;
 		ScheduledLease started = null;
@@ -141,6 +156,7 @@ public final class ScheduledCall {
 		}
 		catch (LockException ex) {
 			this.decision.refused(ex);
+			begun.failed(ex);
 			return null;
 		}
 		catch (IllegalStateException ex) {
@@ -211,6 +227,29 @@ public final class ScheduledCall {
 		}
 		this.lease = new ScheduledLease(acquired, this.watch, this.host, ledger, view.settled(), due);
 		return this.lease;
+	}
+
+	/**
+	 * Reports the outcome of the last attempt, when the scheduler's call has ended. The
+	 * work of an asynchronous method may end later.
+	 */
+	private void report(@Nullable Throwable thrown) {
+		RunResult outcome = this.result;
+		ScheduledLease last = this.lease;
+		String role = this.job.type().role();
+		if (outcome == null) {
+			return;
+		}
+		if (last != null) {
+			last.whenEnded((failure) -> outcome.ended(last.run(), (thrown != null) ? thrown : failure));
+		}
+		else if (thrown != null) {
+			outcome.failed(thrown);
+		}
+		else {
+			outcome.didNotRun((role != null) ? "this instance does not lead '" + role + "'. Run the job on the leader"
+					: "it has not got its lock. Try again later");
+		}
 	}
 
 	private void end(@Nullable Lease acquired) {

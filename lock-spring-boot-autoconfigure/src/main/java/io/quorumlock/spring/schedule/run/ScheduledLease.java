@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
 import io.quorumlock.job.RunScope;
@@ -60,7 +61,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 
 	private volatile HistoryEntry.Outcome outcome = HistoryEntry.Outcome.SUCCEEDED;
 
-	private volatile @Nullable String error;
+	private volatile @Nullable Throwable failure;
 
 	private @Nullable RunScope scope;
 
@@ -100,12 +101,20 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 
 	@Override
 	public void failed(Throwable failure) {
-		this.error = HistoryEntry.describe(failure);
+		this.failure = failure;
 		this.outcome = this.host.isEnding() ? HistoryEntry.Outcome.CUT_SHORT : HistoryEntry.Outcome.FAILED;
 	}
 
 	boolean hasFailed() {
 		return this.ending.get() && this.outcome == HistoryEntry.Outcome.FAILED;
+	}
+
+	/** Runs an action after the run, with its exception unless it has succeeded. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void whenEnded(Consumer<@Nullable Throwable> action) {
+		this.ended.thenRun(() -> action
+			.accept((this.failure != null || this.outcome != HistoryEntry.Outcome.CUT_SHORT) ? this.failure
+					: new IllegalStateException("The run of job " + this.watch.job().name() + " was cut short")));
 	}
 
 	void awaitEnd() {
@@ -166,7 +175,8 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		}
 		HistoryEntry.Outcome how = this.outcome;
 		JobView view = Objects.requireNonNullElseGet(job.viewUnder(fencingToken()), job::view);
-		view = view.with(view.history().end(now, how, this.error));
+		Throwable thrown = this.failure;
+		view = view.with(view.history().end(now, how, (thrown != null) ? HistoryEntry.describe(thrown) : null));
 		SavedRun run = null;
 		if (how != HistoryEntry.Outcome.CUT_SHORT && !this.due.isRepeat()) {
 			run = new SavedRun(this.started.dueAt(), this.started.startedAt(), now,

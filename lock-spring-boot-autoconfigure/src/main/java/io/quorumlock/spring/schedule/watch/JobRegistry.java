@@ -241,18 +241,26 @@ public final class JobRegistry {
 	 * or by its id.
 	 */
 	public JobWatch find(String name) {
-		List<JobWatch> enabled = enabled();
+		return find(name, enabled());
+	}
+
+	/** Finds a job as {@link #find} does, even if its cron is disabled. */
+	public JobWatch findAny(String name) {
+		return find(name, all());
+	}
+
+	private static JobWatch find(String name, Collection<JobWatch> among) {
 		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
 				(job) -> job.definition().method().equals(name),
 				(job) -> job.definition().method().endsWith("." + name), (job) -> job.ledger().id().equals(name));
 		for (Predicate<JobState> way : ways) {
-			List<JobWatch> found = enabled.stream().filter((watch) -> way.test(watch.job())).toList();
+			List<JobWatch> found = among.stream().filter((watch) -> way.test(watch.job())).toList();
 			if (found.size() == 1) {
 				return found.get(0);
 			}
 		}
 		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
-				+ "Name one of the scheduled methods " + enabled.stream().map((watch) -> watch.job().name()).toList());
+				+ "Name one of the scheduled methods " + among.stream().map((watch) -> watch.job().name()).toList());
 	}
 
 	private record Declaration(JobDefinition job, JobLock lock, BeanMethod method) {

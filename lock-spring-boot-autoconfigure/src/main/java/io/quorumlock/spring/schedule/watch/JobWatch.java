@@ -109,6 +109,10 @@ public final class JobWatch {
 		return this.job;
 	}
 
+	public OperatorRuns operator() {
+		return this.operator;
+	}
+
 	public CallFilter filter() {
 		return this.filter;
 	}
