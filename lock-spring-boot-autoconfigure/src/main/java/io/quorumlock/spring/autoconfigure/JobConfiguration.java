@@ -19,7 +19,9 @@ import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobWaits;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.spring.waits.LongWaits;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -76,6 +78,11 @@ class JobConfiguration {
 			// from being repeated.
 			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);
 		});
+	}
+
+	@Bean(LongWaits.OF_JOBS)
+	LongWaits lockJobWaits(JobCoordinator coordinator, TimeSource time) {
+		return new LongWaits(time, new JobWaits(coordinator.host(), coordinator.registry())::find);
 	}
 
 	@Bean

@@ -174,6 +174,11 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		return this.quiesced ? Set.of() : this.campaigns;
 	}
 
+	/** Returns the roles whose campaigns will begin when the application is ready. */
+	synchronized Set<String> awaitingReadiness() {
+		return (this.ready || this.quiesced) ? Set.of() : this.roles.get();
+	}
+
 	/** Refuses all further work of a leader, if the application is being closed. */
 	synchronized void quiesce() {
 		if (!mayStartAgain()) {

@@ -7,6 +7,7 @@ import io.quorumlock.spring.actuate.health.HealthIndicatorFactoryBean;
 import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.waits.LongWaits;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -31,8 +32,10 @@ public final class LockHealthContributorAutoConfiguration {
 			ConfigurableListableBeanFactory beans) {
 		return new HealthIndicatorFactoryBean(() -> {
 			LockManager manager = lockManager.getObject();
-			return new LockHealthIndicator(manager, nodes(beans).map(ConnectedNodes::failover).orElse(null),
+			LockHealthIndicator indicator = new LockHealthIndicator(manager,
+					nodes(beans).map(ConnectedNodes::failover).orElse(null),
 					() -> nodes(beans).map(ConnectedNodes::conflict).orElse(null));
+			return () -> indicator.call().withWaits(LongWaits.describe(beans, LongWaits.OF_JOBS));
 		});
 	}
 

@@ -3,9 +3,11 @@ package io.quorumlock.spring.schedule.tap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -81,6 +83,14 @@ public final class TaskSlot {
 
 	private String code() {
 		return this.task.toString().split("[@\\[]", 2)[0];
+	}
+
+	/**
+	 * Returns whether the time for Spring's next call has passed, and that call has not
+	 * ended.
+	 */
+	public boolean isLate() {
+		return this.future instanceof Delayed scheduled && scheduled.getDelay(TimeUnit.SECONDS) < 0;
 	}
 
 	/** Returns the decorator that the task's scheduler applies to its tasks. */

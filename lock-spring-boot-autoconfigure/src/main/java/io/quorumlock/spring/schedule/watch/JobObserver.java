@@ -50,6 +50,16 @@ final class JobObserver {
 		return this.job.ledger().queryRounds().thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version));
 	}
 
+	/**
+	 * Returns the instance that held the job's lock at the last refresh, if that is
+	 * known.
+	 */
+	@Nullable String holder() {
+		OwnerReport report = this.owner;
+		Claim holder = (report != null) ? report.holder() : null;
+		return (holder != null) ? holder.instanceId() : null;
+	}
+
 	/** Returns whether the last refresh has found the job's lock free. */
 	boolean isLockFree() {
 		OwnerReport report = this.owner;
@@ -70,13 +80,14 @@ final class JobObserver {
 
 	private CompletableFuture<JobView> view(LockName lock) {
 		CompletableFuture<JobLedger.Sighting> runs = this.job.ledger().queryRuns(lock);
-		return this.host.store().owner(lock).thenCompose((report) -> runs.thenCompose((seen) -> {
+		return this.host.store().owner(lock).thenCompose((report) -> {
 			this.owner = report.orElse(null);
-			JobView view = conclude(seen);
-			boolean isDoubtful = view.history().isRunning() && report.isPresent()
-					&& hasLeft(view.history().runs().get(0), report.get());
-			return isDoubtful ? confirmRunning(lock, view) : CompletableFuture.completedFuture(view);
-		}));
+			return runs.thenApply(this::conclude).thenCompose((view) -> {
+				boolean isDoubtful = view.history().isRunning() && report.isPresent()
+						&& hasLeft(view.history().runs().get(0), report.get());
+				return isDoubtful ? confirmRunning(lock, view) : CompletableFuture.completedFuture(view);
+			});
+		});
 	}
 
 	/**

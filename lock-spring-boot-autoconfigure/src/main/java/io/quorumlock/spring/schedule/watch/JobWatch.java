@@ -17,6 +17,7 @@ import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -101,7 +102,7 @@ public final class JobWatch {
 		this.copier = new JobCopier(job, host);
 		this.operator = new OperatorRuns(job, host, this::plan);
 		this.filter = new CallFilter(this, job, this.observer);
-		this.plan = new LookPlan(job, host, () -> this.rounds.hasItems());
+		this.plan = new LookPlan(job, host, this::hasItems);
 		this.timer = new LookTimer(host, this.plan, this::look);
 	}
 
@@ -119,6 +120,22 @@ public final class JobWatch {
 
 	public void watch(Rounds joined) {
 		this.rounds = joined;
+	}
+
+	boolean hasBegun() {
+		return this.timer.isStarted();
+	}
+
+	boolean hasItems() {
+		return this.rounds.hasItems();
+	}
+
+	synchronized boolean isCalling() {
+		return this.calling;
+	}
+
+	@Nullable String lastSeenHolder() {
+		return this.observer.holder();
 	}
 
 	public JobStatus status() {

@@ -52,6 +52,10 @@ final class LookTimer {
 		return first;
 	}
 
+	synchronized boolean isStarted() {
+		return this.started;
+	}
+
 	/** Requests a look. */
 	synchronized void lookIn(Duration delay) {
 		long at = this.host.time().nanos() + delay.toNanos();

@@ -1,0 +1,84 @@
+package io.quorumlock.spring.schedule.watch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskOwner;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.waits.Startup;
+import io.quorumlock.spring.waits.Wait;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out for what in the application the jobs of this instance are waiting.
+ * Thread-safe.
+ */
+public final class JobWaits {
+
+	private final JobRegistry registry;
+
+	/** The calls that occupy a thread of a scheduler. */
+	private final Set<TaskCall> running = ConcurrentHashMap.newKeySet();
+
+	public JobWaits(JobHost host, JobRegistry registry) {
+		this.registry = registry;
+		host.tap().onCall((call) -> {
+			this.running.add(call);
+			call.onEnd((failure) -> this.running.remove(call));
+		});
+	}
+
+	public List<Wait> find(Startup startup) {
+		List<JobWatch> scheduled = this.registry.enabled()
+			.stream()
+			.filter((watch) -> watch.job().origin().slot() != null)
+			.toList();
+		List<Wait> waits = new ArrayList<>();
+		if (scheduled.stream()
+			.anyMatch((watch) -> !watch.hasBegun() && watch.job().definition().onMissed() == OnMissed.RUN)) {
+			waits.add(startup.waitOf("The catch-up of missed runs"));
+		}
+		scheduled.stream()
+			.filter((watch) -> watch.hasBegun() && watch.job().type().mayRunHere() && watch.status().overdue() != null)
+			.flatMap((watch) -> Stream.ofNullable(ofOverdue(watch)))
+			.forEach(waits::add);
+		return waits;
+	}
+
+	/**
+	 * Returns the wait of an overdue job, unless the cause lies in the store or in a run
+	 * elsewhere.
+	 */
+	private @Nullable Wait ofOverdue(JobWatch watch) {
+		JobState job = watch.job();
+		String subject = "Job " + job.name();
+		if (job.view().history().isRunning()) {
+			return (job.isBusy() || watch.hasItems())
+					? new Wait(subject, "its previous run to end", "Take a thread dump to see where that run is")
+					: null;
+		}
+		TaskSlot slot = job.origin().slot();
+		if (!job.isBusy() && (watch.isCalling() || (slot != null && slot.isLate()))) {
+			return new Wait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
+					+ ". Raise spring.task.scheduling.pool.size, or make those tasks shorter");
+		}
+		String holder = (job.type().role() == null && job.definition().onMissed() == OnMissed.RUN)
+				? watch.lastSeenHolder() : null;
+		return (holder == null) ? null : new Wait(subject, "its lock", "Other code holds that lock on instance "
+				+ holder + ". Release it sooner, or give the job a lock of its own");
+	}
+
+	private List<String> runningTasks() {
+		return this.running.stream().map((call) -> {
+			TaskOwner owner = call.slot().owner();
+			return (owner != null) ? owner.method().getDeclaringClass().getName() + "." + owner.method().getName()
+					: "a task from code";
+		}).distinct().sorted().toList();
+	}
+
+}

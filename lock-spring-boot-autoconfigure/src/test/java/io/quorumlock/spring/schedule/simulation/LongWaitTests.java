@@ -1,0 +1,137 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.util.List;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.election.LeadershipGranted;
+import io.quorumlock.spring.waits.LongWaits;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a role or a job says for what in the application it has been waiting for
+ * long.
+ */
+class LongWaitTests extends AbstractScenarioTests {
+
+	@Test
+	void roleAndCatchUpWaitForReadiness() {
+		Instance instance = this.deployment.create(List.of(ReportsOfLeader.class));
+		instance.run(instance.context()::refresh);
+		this.deployment.runFor(seconds(20));
+		assertThat(warnings(instance)).isEmpty();
+		this.deployment.runFor(minutes(2));
+		assertReported(instance, LongWaits.OF_ROLES, "' waits for the application to become ready");
+		assertReported(instance, LongWaits.OF_JOBS, "The catch-up of missed runs waits for the application");
+		instance.run(() -> AvailabilityChangeEvent.publish(instance.context(), ReadinessState.ACCEPTING_TRAFFIC));
+		assertThat(shown(instance, LongWaits.OF_ROLES)).isEmpty();
+	}
+
+	@Test
+	void roleWaitsForAListener() {
+		this.deployment.takes("warm-up", minutes(5));
+		Instance instance = this.deployment.start(SlowListener.class);
+		this.deployment.runFor(minutes(1));
+		assertReported(instance, LongWaits.OF_ROLES, "waits for a listener of its events");
+	}
+
+	@Test
+	void roleWaitsForItsWork() {
+		this.deployment.takes("report", minutes(5));
+		Instance instance = this.deployment.start(ReportsOfLeader.class, "lock.leader.drain-timeout=10m");
+		this.deployment.runUntilNext("report");
+		LeaderElection election = instance.bean(LeaderElection.class);
+		instance.run(() -> election.roles()
+			.forEach((role) -> election.leadership(role).command(LeadershipCommand.StepDown.now())));
+		this.deployment.runFor(minutes(1));
+		assertReported(instance, LongWaits.OF_ROLES, "waits for the work of its last term");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Reports.class, SkippingReports.class, Tenants.class })
+	void jobWaitsForTheScheduler(Class<?> jobs) {
+		this.deployment.takes("other", minutes(5));
+		Instance instance = this.deployment.create(List.of(jobs, OtherTask.class));
+		instance.call(instance::boot);
+		this.deployment.runTo("08:12");
+		assertReported(instance, LongWaits.OF_JOBS, "The running tasks are [" + OtherTask.class.getName() + ".other]");
+		this.deployment.runTo("08:15");
+		assertThat(shown(instance, LongWaits.OF_JOBS)).isEmpty();
+	}
+
+	@Test
+	void jobWaitsForItsLock() {
+		Instance instance = this.deployment.start(Reports.class);
+		instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
+		this.deployment.runTo("08:12");
+		assertReported(instance, LongWaits.OF_JOBS, "Other code holds that lock on instance pod-0");
+	}
+
+	@Test
+	void jobWaitsForItsPreviousRunOnlyOnceItIsOverdue() {
+		this.deployment.takes("report", minutes(15));
+		Instance instance = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:19");
+		assertThat(warnings(instance)).isEmpty();
+		this.deployment.runTo("08:22");
+		assertReported(instance, LongWaits.OF_JOBS, "waits for its previous run to end");
+	}
+
+	@Test
+	void outageOfTheStoreIsNotBlamedOnTheApplication() {
+		Instance instance = this.deployment.start(Reports.class);
+		Lease lease = instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
+		this.deployment.runTo("08:09");
+		instance.run(lease::close);
+		this.deployment.store().goDown(minutes(5));
+		this.deployment.runTo("08:12");
+		assertThat(warnings(instance)).isEmpty();
+	}
+
+	private static void assertReported(Instance instance, String bean, String text) {
+		assertThat(shown(instance, bean)).singleElement().asString().contains(text);
+		assertThat(warnings(instance)).filteredOn((line) -> line.contains(text)).hasSize(1);
+	}
+
+	private static List<String> shown(Instance instance, String bean) {
+		return instance.call(() -> LongWaits.describe(instance.context(), bean));
+	}
+
+	private static List<String> warnings(Instance instance) {
+		return instance.log()
+			.stream()
+			.filter((line) -> line.startsWith("WARN") && line.contains(" waits for "))
+			.toList();
+	}
+
+	static class SlowListener extends ReportsOfLeader {
+
+		@EventListener
+		void warmUp(LeadershipGranted event) {
+			this.work.perform("warm-up");
+		}
+
+	}
+
+	static class OtherTask extends JobBean {
+
+		@Scheduled(cron = "0 9 8 * * *", zone = "UTC")
+		void other() {
+			this.work.perform("other");
+		}
+
+	}
+
+}
