@@ -22,8 +22,9 @@ public record RoleWaits(LeaderElection election, RoleCampaigns campaigns) {
 		for (String role : new TreeSet<>(this.election.roles())) {
 			RoleStatus status = this.election.leadership(role).status();
 			if (status.listenersBusy().compareTo(SLOW_LISTENER) > 0) {
-				waits.add(new Wait(subject(role), "a listener of its events", "Its state is " + status.state()
-						+ ". Let the listener return, and move long work to a method with @LeaderOnly(runOnGrant = true)"));
+				waits.add(new Wait(subject(role), "a listener of its events",
+						"Its state is " + status.state() + ". Let the listener return, and move long work to a method "
+								+ "with @LeaderOnly(runOnGrant = true)"));
 			}
 			else if (status.inFlight() > 0 && !status.state().isLeading()) {
 				waits.add(new Wait(subject(role), "the work of its last term to end",

@@ -38,7 +38,8 @@ public final class Startup {
 				outermost = frame;
 			}
 		}
-		return "Start it with SpringApplication, or publish ApplicationReadyEvent and ReadinessState.ACCEPTING_TRAFFIC yourself";
+		return "Start it with SpringApplication, or publish ApplicationReadyEvent and "
+				+ "ReadinessState.ACCEPTING_TRAFFIC yourself";
 	}
 
 }

@@ -62,8 +62,8 @@ public final class RunResult {
 		}
 		catch (TimeoutException ex) {
 			throw new IllegalStateException("Job " + this.job + " has not ended within " + timeout.toMillis()
-					+ " ms, and may still run. Pass a longer timeout, or check whether another task occupies the scheduler",
-					ex);
+					+ " ms, and may still run. Pass a longer timeout, or check whether "
+					+ "another task occupies the scheduler", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
