@@ -50,13 +50,19 @@ public final class ScheduleRegister {
 
 	private final Instant startedAt;
 
+	/**
+	 * Whether this instance has had another schedule, even if the store has lost that.
+	 */
+	private final boolean isChange;
+
 	private final AtomicReference<@Nullable CompletableFuture<ScheduleLog.Entry>> entry = new AtomicReference<>();
 
-	public ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock, InstantSource clock) {
+	public ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock, InstantSource clock, boolean isChange) {
 		this.ledger = ledger;
 		this.job = job;
 		this.lock = lock;
 		this.clock = clock;
+		this.isChange = isChange;
 		this.startedAt = clock.instant();
 	}
 
@@ -169,7 +175,7 @@ public final class ScheduleRegister {
 		if (own == null || (last == null && this.lock.hasKeyExpression())) {
 			return this.startedAt;
 		}
-		if (own.isFirst() && last != null
+		if (own.isFirst() && !this.isChange && last != null
 				&& this.job.schedules().stream().anyMatch((schedule) -> schedule.mayHaveHad(last.run().dueAt()))) {
 			return null;
 		}

@@ -62,7 +62,7 @@ final class CurrentSchedule {
 		this.time = time;
 		this.tasks = tasks;
 		this.definition = declared;
-		this.register = new ScheduleRegister(ledger, declared, lock, this::now);
+		this.register = new ScheduleRegister(ledger, declared, lock, this::now, false);
 	}
 
 	synchronized JobDefinition definition() {
@@ -123,7 +123,7 @@ final class CurrentSchedule {
 		this.addedAt = this.time.nanos();
 		if (isFirst && slot.timing().hasOwnClock()) {
 			// The former register has taken its start from the system's clock
-			renewRegister();
+			renewRegister(false);
 		}
 	}
 
@@ -132,12 +132,12 @@ final class CurrentSchedule {
 		if (!changed.signature().equals(this.definition.signature())) {
 			this.definition = changed;
 			this.ledger.follow(changed);
-			renewRegister();
+			renewRegister(true);
 		}
 	}
 
-	private void renewRegister() {
-		this.register = new ScheduleRegister(this.ledger, this.definition, this.lock, this::now);
+	private void renewRegister(boolean isChange) {
+		this.register = new ScheduleRegister(this.ledger, this.definition, this.lock, this::now, isChange);
 	}
 
 }

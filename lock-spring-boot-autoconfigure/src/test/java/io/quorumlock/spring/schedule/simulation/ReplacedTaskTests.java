@@ -44,6 +44,17 @@ class ReplacedTaskTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void timesWhileAJobWasSwitchedOffAreNotCaughtUpAfterALossOfData() {
+		List<Instance> instances = this.deployment.start(1, Reports.class, RefreshScope.PROPERTY, "cron=0 * * * * *");
+		refreshAt("08:01:30", instances, "cron=-");
+		this.deployment.runTo("08:02");
+		this.deployment.store().crash(seconds(1));
+		refreshAt("08:03:30", instances, "cron=0 * * * * *");
+		this.deployment.runTo("08:04:30");
+		assertThat(this.deployment.executions()).extracting(Execution::since).containsExactly(at("08:01"), at("08:04"));
+	}
+
+	@Test
 	void shorterPeriodAppliesAtOnce() {
 		List<Instance> instances = this.deployment.start(2, ReportsAtARate.class, RefreshScope.PROPERTY);
 		refreshAt("08:01", instances, "rate=10s");
