@@ -7,7 +7,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -25,16 +28,71 @@ final class Chronicle {
 	/** An instance that is left in peace for this long has looked at each of its jobs. */
 	static final Duration TIME_TO_LOOK = Duration.ofSeconds(18);
 
-	final Map<Instance, Version> versions = new LinkedHashMap<>();
+	/** The versions of each instance, by the time of its start or of a refresh. */
+	private final Map<Instance, NavigableMap<Instant, Version>> versions = new LinkedHashMap<>();
 
 	final List<Trouble> troubles = new ArrayList<>();
 
 	/** The times at which the store lost its data. */
 	final List<Instant> crashes = new ArrayList<>();
 
+	/** The times at which the store lost its locks, but kept its texts. */
+	final List<Instant> lossesOfLocks = new ArrayList<>();
+
 	final List<Command> commands = new ArrayList<>();
 
 	final List<Sighting> sightings = new ArrayList<>();
+
+	void runs(Instance instance, Version version, Instant since) {
+		this.versions.computeIfAbsent(instance, (first) -> new TreeMap<>()).put(since, version);
+	}
+
+	Version version(Instance instance, Instant time) {
+		return this.versions.get(instance).floorEntry(time).getValue();
+	}
+
+	Version latestVersion(Instance instance) {
+		return version(instance, Instant.MAX);
+	}
+
+	Stream<Phase> phases() {
+		return this.versions.keySet().stream().flatMap(this::phases);
+	}
+
+	private Stream<Phase> phases(Instance instance) {
+		NavigableMap<Instant, Version> own = this.versions.get(instance);
+		return own.keySet()
+			.stream()
+			.map((from) -> new Phase(instance, own.get(from), from,
+					Objects.requireNonNullElse(own.higherKey(from), instance.endedAt())));
+	}
+
+	Stream<Phase> phasesBetween(Instant from, Instant to) {
+		return instancesBetween(from, to).flatMap(this::phases)
+			.filter((phase) -> !phase.from.isAfter(to) && !phase.to.isBefore(from));
+	}
+
+	/**
+	 * Returns whether an instance had a span without trouble between two times, and
+	 * within a phase.
+	 */
+	boolean hadPeace(Phase phase, Instant from, Instant to, Duration span) {
+		return hadPeace(phase.instance, Collections.max(List.of(from, phase.from)),
+				Collections.min(List.of(to, phase.to)), span);
+	}
+
+	/**
+	 * A job without an explicit name is a new one if its class and its schedule change.
+	 */
+	boolean sharesRuns(Execution run, Sighting sighting) {
+		return sharesRuns(sighting.job, run, version(sighting.instance, sighting.askedAt));
+	}
+
+	boolean sharesRuns(JobKind job, Execution run, Version second) {
+		Version first = version(run.instance(), run.startedAt());
+		return first.renamed() == second.renamed() || (job.timing() == JobKind.Timing.CRON
+				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
+	}
 
 	/** Returns whether an instance was stalled or without its store at some time. */
 	boolean isTroubled(Instance instance, Instant from, Instant to) {
@@ -96,12 +154,16 @@ final class Chronicle {
 
 	/** Returns whether all instances between two times had the same cron expression. */
 	boolean hasOneSchedule(Instant from, Instant to) {
-		return instancesBetween(from, to).map((instance) -> this.versions.get(instance).cron()).distinct().count() == 1;
+		return phasesBetween(from, to).map((phase) -> phase.version.cron()).distinct().count() == 1;
 	}
 
 	/** Returns whether a time is one of any cron expression that was ever deployed. */
 	boolean isScheduled(Instant time) {
-		return this.versions.values().stream().distinct().anyMatch((version) -> version.isDueAt(time));
+		return this.versions.values()
+			.stream()
+			.flatMap((own) -> own.values().stream())
+			.distinct()
+			.anyMatch((version) -> version.isDueAt(time));
 	}
 
 	/** Returns how often an operator asked for a run between two times. */
@@ -148,6 +210,10 @@ final class Chronicle {
 	 */
 	record Trouble(Instance instance, Instant from, Instant to) {
 
+	}
+
+	/** A span in which an instance had one version. A refresh begins the next phase. */
+	record Phase(Instance instance, Version version, Instant from, Instant to) {
 	}
 
 	/** The status of a job, as an instance has reported it. */

@@ -62,9 +62,8 @@ final class ExecutionRules {
 	 * A run stands only for times that an operator or the schedule of that time chose.
 	 */
 	private void requireScheduleInForce(Execution execution, Instant time) {
-		boolean wasDue = this.chronicle.versions.entrySet()
-			.stream()
-			.anyMatch((each) -> each.getValue().isDueAt(time) && isInForce(each.getKey(), time));
+		boolean wasDue = this.chronicle.phases()
+			.anyMatch((phase) -> phase.version().isDueAt(time) && isInForce(phase, time));
 		boolean wasAskedFor = !this.chronicle.isScheduled(time)
 				&& this.chronicle.runsAskedFor(this.job, time.minusSeconds(150), time.plus(TOLERANCE)) > 0;
 		Violation.unless(wasDue || wasAskedFor, execution.startedAt(), "Past: %s, although nothing was due at %s",
@@ -72,17 +71,16 @@ final class ExecutionRules {
 	}
 
 	/**
-	 * The schedule of an instance is in force from its start until it has ended, and an
+	 * The schedule of a phase is in force from its start until it has ended, and an
 	 * instance with another schedule has had time to tell the store.
 	 */
-	private boolean isInForce(Instance instance, Instant time) {
-		if (time.isBefore(instance.startedAt().minus(TOLERANCE))) {
+	private boolean isInForce(Chronicle.Phase phase, Instant time) {
+		if (time.isBefore(phase.from().minus(TOLERANCE))) {
 			return false;
 		}
-		String cron = this.chronicle.versions.get(instance).cron();
-		return !time.isAfter(instance.endedAt()) || this.chronicle.instancesBetween(instance.endedAt(), time)
-			.filter((other) -> !this.chronicle.versions.get(other).cron().equals(cron))
-			.noneMatch((other) -> this.chronicle.hadPeace(other, instance.endedAt(), time, Chronicle.TIME_TO_LOOK));
+		return !time.isAfter(phase.to()) || this.chronicle.phasesBetween(phase.to(), time)
+			.filter((other) -> !other.version().cron().equals(phase.version().cron()))
+			.noneMatch((other) -> this.chronicle.hadPeace(other, phase.to(), time, Chronicle.TIME_TO_LOOK));
 	}
 
 	private void requireNoRepetition(Execution earlier, Execution later) {
@@ -105,8 +103,13 @@ final class ExecutionRules {
 		if (this.chronicle.mayBeOperators(this.job, earlier) || this.chronicle.mayBeOperators(this.job, later)) {
 			return false;
 		}
-		Duration period = this.chronicle.instancesBetween(earlier.dueAt(), later.startedAt())
-			.map((instance) -> this.chronicle.versions.get(instance).period())
+		if (!this.job.hasItems() && !this.chronicle.sharesRuns(this.job, earlier,
+				this.chronicle.version(later.instance(), later.startedAt()))) {
+			// As the reference says, this is the first run of a new job
+			return false;
+		}
+		Duration period = this.chronicle.phasesBetween(earlier.dueAt(), later.startedAt())
+			.map((phase) -> phase.version().period())
 			.min(Comparator.naturalOrder())
 			.orElse(Duration.ZERO)
 			.minus(TOLERANCE);

@@ -39,7 +39,19 @@ enum Fault {
 	RESCHEDULE(0.3),
 
 	/** Rolls out the same jobs in classes with other names. */
-	RENAME(0.25);
+	RENAME(0.25),
+
+	/**
+	 * Gives other schedules to the running instances, one after the other, as a refresh
+	 * of their configuration does.
+	 */
+	REFRESH(0.35),
+
+	/** Restarts the store without its locks, but with its texts. */
+	FAILOVER(0.25),
+
+	/** Kills all instances while the store loses its locks, but keeps its texts. */
+	BLACKOUT(0.2);
 
 	/** The share of the histories in which the fault occurs. */
 	final double share;

@@ -184,28 +184,18 @@ final class HistoryRules {
 				.hadPeace(execution.instance(), execution.endedAt(), sighting.askedAt(), Chronicle.TIME_TO_SAVE))
 			.findFirst()
 			.filter((sighting) -> !this.chronicle.hasCrashed(from, sighting.at()))
-			.filter((sighting) -> sharesRuns(execution.instance(), sighting.instance()))
+			.filter((sighting) -> this.chronicle.sharesRuns(execution, sighting))
 			.isPresent();
-	}
-
-	/**
-	 * A job without an explicit name is a new one if its class and its schedule change.
-	 */
-	private boolean sharesRuns(Instance one, Instance other) {
-		Version first = this.chronicle.versions.get(one);
-		Version second = this.chronicle.versions.get(other);
-		return first.renamed() == second.renamed() || (this.job.timing() == JobKind.Timing.CRON
-				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
 	}
 
 	/** Between two runs of one schedule, each time has run or is shown as skipped. */
 	private void requireNoGaps() {
-		Instant from = this.chronicle.versions.keySet().iterator().next().startedAt().plusSeconds(1);
+		Instant from = this.chronicle.phases().findFirst().orElseThrow().from().plusSeconds(1);
 		Instant since = from;
 		for (Execution run : this.runs) {
 			if (this.chronicle.isScheduled(run.dueAt()) && run.dueAt().isAfter(from)
 					&& !this.chronicle.isCutShort(run)) {
-				Version version = this.chronicle.versions.get(run.instance());
+				Version version = this.chronicle.version(run.instance(), run.startedAt());
 				if (this.chronicle.hasOneSchedule(since, run.endedAt())
 						&& !this.chronicle.hasCrashed(since, run.endedAt())) {
 					for (Instant time = version.next(from); time.isBefore(run.dueAt()); time = version.next(time)) {
@@ -259,7 +249,7 @@ final class HistoryRules {
 		}
 		Execution last = Collections.max(begun,
 				Comparator.comparing(Execution::dueAt).thenComparing(Execution::startedAt));
-		Instant due = this.chronicle.versions.get(sighting.instance())
+		Instant due = this.chronicle.version(sighting.instance(), at)
 			.next(Collections.max(List.of(last.dueAt(), this.job.hasItems() ? last.startedAt() : coveredUntil(last))));
 		JobStatus.State state = sighting.status().state();
 		if (due.isBefore(at.minus(OVERDUE)) && this.chronicle.hasOneSchedule(last.since(), sighting.at())

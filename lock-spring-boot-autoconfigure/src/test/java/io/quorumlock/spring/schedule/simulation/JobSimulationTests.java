@@ -57,7 +57,9 @@ class JobSimulationTests {
 			1798508571295, one item ends two rounds and the later round is reported first
 			""")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
-		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
+		// Further faults would give these seeds other histories
+		Story known = Story.of(seed).without(Fault.REFRESH, Fault.FAILOVER, Fault.BLACKOUT);
+		assertThat(run(known).map(Failure::error)).as(story).isEmpty();
 	}
 
 	@Test

@@ -14,7 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A rule of jobs that is left out on purpose, and the rule of the simulation that has to
- * notice. A mutant replaces the body of one method of the library while it is applied.
+ * notice. A mutant replaces the body of one method of the library, or of the store, while
+ * it is applied.
  */
 enum Mutant {
 
@@ -44,6 +45,24 @@ enum Mutant {
 			Fault.RENAME),
 
 	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
+
+	REPLACED_TASK_IS_NOT_FOLLOWED("watch.CurrentSchedule#changeTo", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
+			Fault.REFRESH),
+
+	SWITCHING_OFF_IS_NOT_RECORDED("run.JobCoordinator#registerDisabled", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
+			Fault.REFRESH),
+
+	REFRESH_APPLIES_TO_THE_PAST("watch.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
+			Fault.REFRESH),
+
+	REFRESH_KEEPS_THE_FORMER_KEYS("ledger.JobLedger#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+			Fault.REFRESH, Fault.RENAME),
+
+	RUNS_ARE_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsRuns", FixedValue.value(false), "Forgotten",
+			JobKind.INVOICES, Fault.BLACKOUT),
+
+	PAUSE_IS_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsPauses", FixedValue.value(false), "Pause",
+			JobKind.INVOICES, Fault.PAUSE, Fault.BLACKOUT),
 
 	LOST_PAUSE_IS_NOT_RESTORED("ledger.JobPauses#repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES, Fault.PAUSE,
 			Fault.CRASH, Fault.RESTART);

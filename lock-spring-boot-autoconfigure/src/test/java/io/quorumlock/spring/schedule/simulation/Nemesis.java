@@ -127,7 +127,19 @@ final class Nemesis {
 			case RUN -> command(Chronicle.Command.Type.RUN, any(this.jobs), instance);
 			case RESCHEDULE -> rollOutUnlessBusy(this.version.withOtherSchedule(this.random));
 			case RENAME -> rollOutUnlessBusy(this.version.withOtherClasses());
+			case REFRESH -> refreshUnlessBusy(this.version.withOtherSchedule(this.random));
+			case FAILOVER -> loseLocks(time);
+			case BLACKOUT -> {
+				cause(Fault.ALL_DOWN, instance);
+				loseLocks(time);
+			}
 		}
+	}
+
+	private void loseLocks(Duration time) {
+		this.chronicle.lossesOfLocks.add(this.deployment.now());
+		trouble(null, "the store loses its locks, and does not vote",
+				time.plus(RandomHistory.LEASE_TIME).plusSeconds(1), (span) -> this.deployment.store().loseLocks(time));
 	}
 
 	private void trouble(Instance instance, String what, Duration time, Consumer<Duration> cause) {
@@ -145,17 +157,43 @@ final class Nemesis {
 	}
 
 	private void start() {
-		List<String> all = new ArrayList<>(List.of("cron=" + this.version.cron(), "period=" + this.version.period()));
+		List<String> all = new ArrayList<>(List.of(this.version.properties()));
 		all.addAll(this.properties);
+		if (this.faults.contains(Fault.REFRESH)) {
+			all.add(RefreshScope.PROPERTY);
+		}
 		Instance instance = this.deployment.create(
 				this.jobs.stream().<Class<?>>map((job) -> job.type(this.version.renamed())).toList(),
 				all.toArray(String[]::new));
-		this.chronicle.versions.put(instance, this.version);
+		this.chronicle.runs(instance, this.version, instance.startedAt());
 		instance.process().start("main", instance::boot);
 	}
 
+	private boolean haveAllOneVersion() {
+		return alive().allMatch((instance) -> this.chronicle.latestVersion(instance).equals(this.version));
+	}
+
+	private void refreshUnlessBusy(Version next) {
+		if (haveAllOneVersion()) {
+			this.version = next;
+			alive().forEach((instance) -> refreshSoon(instance, next));
+		}
+	}
+
+	private void refreshSoon(Instance instance, Version next) {
+		this.deployment.after(between(0, 10), () -> instance.process().start("refresh", () -> {
+			if (instance.isServing()) {
+				this.chronicle.runs(instance, next, this.deployment.now());
+				instance.refresh(next.properties());
+			}
+			else {
+				refreshSoon(instance, next);
+			}
+		}));
+	}
+
 	private void rollOutUnlessBusy(Version next) {
-		if (alive().allMatch((instance) -> this.chronicle.versions.get(instance).equals(this.version))) {
+		if (haveAllOneVersion()) {
 			rollOut(next);
 		}
 	}
@@ -178,7 +216,7 @@ final class Nemesis {
 	}
 
 	private void command(Chronicle.Command.Type type, JobKind job, Instance instance) {
-		if (!this.chronicle.versions.get(instance).has(job)) {
+		if (!this.chronicle.latestVersion(instance).has(job)) {
 			return;
 		}
 		Chronicle.Command command = new Chronicle.Command(type, job, instance, this.deployment.now());
@@ -195,6 +233,12 @@ final class Nemesis {
 			}
 			catch (LockException | IllegalStateException ex) {
 				this.deployment.note(command + " was refused: " + ex.getMessage());
+			}
+			catch (IllegalArgumentException ex) {
+				// A refresh may have switched the job off since the operator asked
+				if (this.chronicle.latestVersion(instance).has(job)) {
+					throw ex;
+				}
 			}
 			command.answered = true;
 		});

@@ -68,13 +68,19 @@ final class PauseRules {
 		}
 		Instant lastCrash = crashes.get(crashes.size() - 1);
 		return this.chronicle.instancesBetween(lastCrash, to)
-			// An instance on which the job is disabled never reads its commands
-			.filter((other) -> this.chronicle.versions.get(other).has(this.job))
-			.filter((other) -> other == command.instance
-					|| this.chronicle.hadPeace(other, command.confirmedAt, crashes.get(0), Chronicle.TIME_TO_LOOK))
+
+			.filter((other) -> other == command.instance || hasRead(other, command, crashes.get(0)))
+
 			.anyMatch((other) -> other == instance
 					|| this.chronicle.hadPeace(other, lastCrash, Collections.min(List.of(from, other.stoppingSince())),
 							Chronicle.TIME_TO_LOOK.plus(Chronicle.TIME_TO_SAVE)));
+	}
+
+	/** An instance on which the job is disabled need not read its commands. */
+	private boolean hasRead(Instance instance, Chronicle.Command command, Instant until) {
+		return this.chronicle.phases()
+			.filter((phase) -> phase.instance() == instance && phase.version().has(this.job))
+			.anyMatch((phase) -> this.chronicle.hadPeace(phase, command.confirmedAt, until, Chronicle.TIME_TO_LOOK));
 	}
 
 }

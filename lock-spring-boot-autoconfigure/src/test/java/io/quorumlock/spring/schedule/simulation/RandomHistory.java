@@ -97,7 +97,7 @@ final class RandomHistory implements AutoCloseable {
 		Instant askedAt = this.deployment.now();
 		this.nemesis.anyServing().ifPresent((instance) -> instance.process().start("console", () -> {
 			for (JobKind job : this.jobs) {
-				if (!this.chronicle.versions.get(instance).has(job)) {
+				if (!this.chronicle.latestVersion(instance).has(job)) {
 					continue;
 				}
 				JobStatus status = instance.bean(JobCoordinator.class).readStatus(job.job()).join();
@@ -126,6 +126,7 @@ final class RandomHistory implements AutoCloseable {
 			.stream()
 			.filter((each) -> job.owns(each) && (each.isPartOfRun() || !job.isCallWithItems(each)))
 			.toList();
+		new MemoryRules(job, work, this.chronicle).check();
 		new ExecutionRules(job, work, this.chronicle).check();
 		new HistoryRules(job, work, this.chronicle, this.deployment.now()).check();
 		new PauseRules(job, work, this.chronicle).check();

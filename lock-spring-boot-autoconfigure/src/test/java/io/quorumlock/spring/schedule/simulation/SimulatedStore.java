@@ -95,6 +95,26 @@ final class SimulatedStore {
 		});
 	}
 
+	/** Goes down, and comes back with nothing but the saved texts, as PostgreSQL does. */
+	void loseLocks(Duration time) {
+		goDown(time);
+		this.nodes.forEach((node) -> {
+			node.wipeExceptTexts(
+					(key) -> (key.startsWith("command") || key.startsWith("pause")) ? keepsPauses() : keepsRuns());
+			node.restart();
+		});
+	}
+
+	/** Exists to be replaced by a {@link Mutant}. */
+	private boolean keepsPauses() {
+		return true;
+	}
+
+	/** Exists to be replaced by a {@link Mutant}. */
+	private boolean keepsRuns() {
+		return true;
+	}
+
 	/** Keeps the connections, but runs what it receives only after a while. */
 	void hang(Duration time) {
 		this.silentUntil = Math.max(this.silentUntil, this.world.now() + time.toNanos());

@@ -24,4 +24,9 @@ record Story(long seed, List<JobKind> jobs, List<Fault> faults, int nodes) {
 		return new Story(seed, jobs, faults, (seed % 5 == 0) ? 3 : 1);
 	}
 
+	Story without(Fault... omitted) {
+		return new Story(this.seed, this.jobs,
+				this.faults.stream().filter((fault) -> !List.of(omitted).contains(fault)).toList(), this.nodes);
+	}
+
 }

@@ -31,6 +31,10 @@ record Version(String cron, Duration period, boolean renamed) {
 		return isDisabled() ? new Version(FIRST.cron, this.period, this.renamed) : this;
 	}
 
+	String[] properties() {
+		return new String[] { "cron=" + this.cron, "period=" + this.period };
+	}
+
 	boolean isDisabled() {
 		return this.cron.equals(DISABLED);
 	}
