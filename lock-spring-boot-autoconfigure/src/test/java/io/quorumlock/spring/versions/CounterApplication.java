@@ -241,6 +241,12 @@ class CounterApplication {
 
 	/** Leaves behind something of each kind that a store can hold. */
 	private void keep() throws InterruptedException {
+		save();
+		this.locks.acquire(LeaseRequest.of(HELD));
+	}
+
+	/** Saves a run of the job and a checkpoint. */
+	void save() throws InterruptedException {
 		callJob();
 		// The job may run in the background, and has its lock until the run is saved
 		Await.until("the job has run", this.job::hasRun);
@@ -248,7 +254,6 @@ class CounterApplication {
 		try (Lease released = this.locks.acquire(LeaseRequest.of(RELEASED))) {
 			released.checkpoint("page").save("17", Duration.ofDays(365));
 		}
-		this.locks.acquire(LeaseRequest.of(HELD));
 	}
 
 	@RealTime

@@ -8,7 +8,9 @@ import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.jdbc.store.UnconfirmedCommitException;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.time.Ticker;
@@ -82,6 +84,11 @@ final class BatchRunner {
 				}
 				this.store.answer(requests, this.connection.number());
 				return;
+			}
+			catch (UnconfirmedCommitException ex) {
+				// Each further save would hold up the other operations again
+				refuse(requests.stream().filter((each) -> each.operation() instanceof Operation.SaveText).toList(),
+						new Answer.Failed(String.valueOf(ex.getMessage())), ex);
 			}
 			catch (SQLException ex) {
 				if (LockedRows.isTimeout(ex)) {

@@ -12,7 +12,9 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LoggedTexts;
 import io.quorumlock.jdbc.store.Participant;
+import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
@@ -26,7 +28,6 @@ import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.node.worker.WorkerConnection;
-import io.quorumlock.node.worker.WorkerConnection.Purged;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -52,6 +53,12 @@ final class JdbcConnection implements WorkerConnection {
 	/** How long the test of an idle connection waits. */
 	private static final int TEST_SECONDS = 1;
 
+	/**
+	 * How many pages of texts a new connection reconciles. It leaves the rest to the
+	 * cleanup.
+	 */
+	private static final int FIRST_PAGES = 4;
+
 	private final Connection connection;
 
 	private final long number;
@@ -72,6 +79,8 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final FailureLog failures;
 
+	private final @Nullable LoggedTexts loggedTexts;
+
 	private long usedAt;
 
 	private boolean hasInstances;
@@ -91,6 +100,13 @@ final class JdbcConnection implements WorkerConnection {
 		this.ticker = ticker;
 		this.silence = settings.silence();
 		this.failures = failures;
+		if (this.tables instanceof PostgresLeaseTables postgres) {
+			postgres.limitCommits(this.silence.dividedBy(5));
+			this.loggedTexts = postgres.loggedTexts();
+		}
+		else {
+			this.loggedTexts = null;
+		}
 	}
 
 	/**
@@ -127,9 +143,51 @@ final class JdbcConnection implements WorkerConnection {
 		if (this.hasInstances) {
 			this.tables.useInstances();
 		}
+		if (this.loggedTexts != null) {
+			setup.findTexts(this.loggedTexts.table(), this.number == 1, this.failures);
+		}
 		this.location = setup.finish();
 		this.tables.limitWaits(true);
+		reconcileFirstTexts();
 		this.usedAt = this.ticker.nanos();
+	}
+
+	/**
+	 * After an upgrade, this makes the saved texts durable. After a crash, it restores
+	 * them for version 0.4.
+	 */
+	private void reconcileFirstTexts() throws SQLException {
+		Purged page = reconcileTexts("");
+		for (int i = 1; i < FIRST_PAGES && page != null && !page.next().isEmpty(); i++) {
+			page = reconcileTexts(page.next());
+		}
+	}
+
+	/**
+	 * Returns {@code null} if there is no logged copy, or if it has to wait for the next
+	 * cleanup.
+	 */
+	private @Nullable Purged reconcileTexts(String after) throws SQLException {
+		if (this.loggedTexts == null || !hasLoggedTexts()) {
+			return null;
+		}
+		try {
+			return this.loggedTexts.reconcile(after);
+		}
+		catch (SQLException ex) {
+			// The table may be gone, and this fails too if the connection is lost
+			this.loggedTexts.table().look();
+			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex);
+			this.failures.failed(passes ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
+			return null;
+		}
+	}
+
+	/**
+	 * Returns whether saves also go to a logged table. Any thread may call this method.
+	 */
+	boolean hasLoggedTexts() {
+		return this.loggedTexts != null && this.loggedTexts.table().isUsable();
 	}
 
 	@Nullable TableLocation location() {
@@ -259,15 +317,20 @@ final class JdbcConnection implements WorkerConnection {
 
 	/**
 	 * Removes the unused rows from one page of names. The first page also removes expired
-	 * sessions.
+	 * sessions, and notices if the table of logged texts has been added.
 	 * @param after where the page begins, empty for the first one
 	 */
 	@Override
 	public Purged purge(String after) throws SQLException {
 		if (after.isEmpty()) {
 			this.tables.unusedRows().purgeSessions();
+			if (this.loggedTexts != null && !hasLoggedTexts()) {
+				this.loggedTexts.table().look();
+			}
 		}
-		return this.tables.unusedRows().purgeNames(after);
+		Purged texts = reconcileTexts(after);
+		Purged names = this.tables.unusedRows().purgeNames(after);
+		return (texts != null) ? new Purged(texts.next(), texts.hadMany() || names.hadMany()) : names;
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.Participant;
+import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeMessage;
@@ -64,8 +65,9 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	@Override
 	public Optional<String> losesTextsIn() {
-		return Optional.ofNullable(connection()).map(JdbcConnection::dialect).map((dialect) -> switch (dialect) {
-			case POSTGRESQL -> "a crash or a failover, as the tables are not logged";
+		return Optional.ofNullable(connection()).map((current) -> switch (current.dialect()) {
+			case POSTGRESQL ->
+				current.hasLoggedTexts() ? null : "a crash or a failover, until you run " + Schema.TEXTS_FILE;
 			case H2 -> "a restart, if it is in memory";
 			default -> null;
 		});

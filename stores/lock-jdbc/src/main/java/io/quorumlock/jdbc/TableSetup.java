@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
@@ -12,6 +13,7 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.TableLocation;
+import io.quorumlock.jdbc.store.TextTable;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.node.connection.FailureLog;
 import org.slf4j.Logger;
@@ -78,7 +80,23 @@ final class TableSetup {
 	}
 
 	private String grants() throws SQLException {
-		return Schema.grants(this.dialect, this.settings.tablePrefix(), this.connection.getMetaData().getUserName());
+		String prefix = this.settings.tablePrefix();
+		// The tables of an earlier version are fewer
+		List<String> absent = missingTablesIfKnown();
+		return Schema.grants(this.dialect, prefix, this.connection.getMetaData().getUserName())
+			.lines()
+			.filter((grant) -> !absent.contains(prefix + "text") || !grant.contains(" " + prefix + "text to "))
+			.collect(Collectors.joining("\n", "", "\n"));
+	}
+
+	private List<String> missingTablesIfKnown() {
+		try {
+			return Schema.missingTables(this.connection, this.dialect, this.settings.tablePrefix());
+		}
+		catch (SQLException ex) {
+			// The user may not even look into the schema
+			return List.of();
+		}
 	}
 
 	private StoredState lookAtTables() throws SQLException {
@@ -155,6 +173,37 @@ final class TableSetup {
 						+ "this user read and write {}instance", Schema.upgradeFile(this.dialect), prefix);
 			}
 			return false;
+		}
+	}
+
+	/**
+	 * Looks for the table of logged texts, which version 0.5 has added, and creates it if
+	 * that does no harm.
+	 * @param isFirst whether this is the first connection, which reports a missing table
+	 */
+	void findTexts(TextTable table, boolean isFirst, FailureLog failures) throws SQLException {
+		String name = this.settings.tablePrefix() + "text";
+		if (table.look() == TextTable.State.MISSING && this.settings.createTables()) {
+			try {
+				table.create();
+				this.created.add(name);
+			}
+			catch (SQLException ex) {
+				failures.failed(Level.DEBUG, "creating the table for saved texts", ex);
+			}
+			table.look();
+		}
+		String script = "run " + Schema.TEXTS_FILE + " from the jar of lock-jdbc";
+		String remedy = switch (table.state()) {
+			case USABLE -> null;
+			case MISSING -> script + ", and let this user read and write " + name;
+			case MISSING_AND_PUBLISHED -> script + ", first on the subscribers of this database's logical replication";
+			case FORBIDDEN -> "grant this user select, insert, update and delete on " + name;
+			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script;
+		};
+		if (remedy != null && isFirst) {
+			logger.info("A crash or a failover of PostgreSQL loses checkpoints, and the pauses and last runs of jobs. "
+					+ "To keep them, {}. No restart is needed", remedy);
 		}
 	}
 

@@ -17,6 +17,7 @@ import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
+import io.quorumlock.jdbc.store.TextTable;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
@@ -75,6 +76,14 @@ class RoundTripTests {
 	}
 
 	@Test
+	@Installed("mariadbd")
+	void mariaDbWithUnusualSettings() throws SQLException {
+		countOn(new MariaDbDataSource(
+				SharedDatabases.mariaDb() + "&sessionVariables=default_regex_flags='UNGREEDY,EXTENDED',"
+						+ "sql_mode='ANSI,TRADITIONAL,NO_BACKSLASH_ESCAPES,SIMULTANEOUS_ASSIGNMENT'"));
+	}
+
+	@Test
 	@Installed("mysqld")
 	void mySql() throws SQLException {
 		countOn(MySqlContractTests.dataSource(SharedDatabases.mySql() + "&useServerPrepStmts=true"));
@@ -93,7 +102,11 @@ class RoundTripTests {
 			this.dialect = Dialect.of(connection);
 			Schema.create(connection, this.dialect, "lock_");
 			NodeRules rules = new NodeRules();
-			this.store = new LeaseStore(SqlLeaseTables.on(connection, this.dialect, "lock_", rules), rules);
+			SqlLeaseTables tables = SqlLeaseTables.on(connection, this.dialect, "lock_", rules);
+			if (tables instanceof PostgresLeaseTables postgres) {
+				assertThat(postgres.loggedTexts().table().look()).isEqualTo(TextTable.State.USABLE);
+			}
+			this.store = new LeaseStore(tables, rules);
 			this.store.run(List.of(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())), 1);
 			for (SessionId session : List.of(ANN, BOB, EVE, JOE)) {
 				this.store.run(List.of(new Operation.Open(session, Patience.LEASE_TIME.toMillis(), session.reveal(),
@@ -187,10 +200,18 @@ class RoundTripTests {
 				new Operation.ReadText(ANN, 1, "job0", "a-b"));
 		expect("the reads of a run", reads, Answer.Saved.class, 1, 1, 1);
 		expect("the start of a run", saves("job0", 9, "a", "A", "a-b", ODD), Answer.Ok.class, 1, 1, 2);
+		SavedText history = new SavedText(this.token, 0, "a run\n".repeat(SavedText.MAX_RUNS_BYTES / 6));
+		expect("long texts", Stream.of("b", "c", "d")
+			.<Operation>map(
+					(key) -> new Operation.SaveText(ANN, 1, "job0", key, history, Patience.LEASE_TIME.toMillis()))
+			.toList(), Answer.Ok.class, 1, 1, 2);
 		expect("the end of a run", saves("job0", 10, "a", "a.b", ODD, "b"), Answer.Ok.class, 1, 1, 2);
 		expect("an outdated save", saves("job0", 9, "a"), Answer.Ok.class, 2, 2, 1);
 		assertThat(this.store.run(reads, 1)).map((answer) -> ((Answer.Saved) answer).text().text())
 			.containsExactly("a10", "A9", "", "a.b10", ODD + 10, "a-b9");
+		assertThat(this.store.run(List.of(new Operation.QueryText("job0", "d")), 1))
+			.map((answer) -> ((Answer.Saved) answer).text())
+			.containsExactly(history);
 		expect("a first refusal", acquire(EVE, "job", false).subList(0, 3), Answer.Taken.class, 2, 3, 1);
 		for (int names = 1; names <= 3; names++) {
 			expect("a further refusal", acquire(EVE, "job", false).subList(0, names), Answer.Taken.class, 1, 2, 1);

@@ -100,7 +100,11 @@ public final class TimedDatabase implements AutoCloseable {
 	}
 
 	SqlLeaseTables tables(NodeRules rules, Participant participant) throws SQLException {
-		return SqlLeaseTables.on(this.connection, this.dialect, "lock_", rules, participant);
+		SqlLeaseTables tables = SqlLeaseTables.on(this.connection, this.dialect, "lock_", rules, participant);
+		if (tables instanceof PostgresLeaseTables postgres) {
+			postgres.loggedTexts().table().look();
+		}
+		return tables;
 	}
 
 	static Participant participant(String member, boolean callsRoll) {
@@ -127,6 +131,9 @@ public final class TimedDatabase implements AutoCloseable {
 	}
 
 	void empty() {
+		if (this.dialect == Dialect.POSTGRESQL) {
+			execute("delete from lock_text where name <> ''");
+		}
 		execute("delete from lock_name", "delete from lock_session", "delete from lock_node", "delete from lock_usage",
 				"insert into lock_usage (id, longest_lease) values (1, 0)");
 	}

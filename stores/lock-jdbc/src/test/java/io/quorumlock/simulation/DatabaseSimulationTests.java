@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * The production classes on nodes that are databases, with the statements of several
@@ -66,6 +69,33 @@ class DatabaseSimulationTests {
 	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) {
 		SimulationTests.requireCaught(mutant.name(), new OnDatabases(mutant), mutant.likelySeed);
+	}
+
+	@Test
+	@Tag("slow")
+	void historiesWithLoggedTextsBreakNothing() {
+		Simulation simulation = Simulation.run(new OnDatabases(null) {
+			@Override
+			public SimulatedNode node(int index, SimulatedClock clock) {
+				return new LoggedDatabase(clock, null);
+			}
+		}, FIRST_SEED, Math.max(SAMPLE, HISTORIES / 4));
+		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+	}
+
+	@Test
+	void confirmedTextsSurviveCrashes() {
+		for (long seed = FIRST_SEED; seed < FIRST_SEED + Cases.count(100, 5000); seed++) {
+			assertThatNoException().as("seed " + seed).isThrownBy(new TextHistory(seed, null)::run);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	@Tag("mutant")
+	void mutantOfTheTextsIsCaught(LoggedDatabase.Mutant mutant) {
+		assertThatExceptionOfType(Violation.class)
+			.isThrownBy(() -> IntStream.range(0, 2000).forEach((seed) -> new TextHistory(seed, mutant).run()));
 	}
 
 	/**

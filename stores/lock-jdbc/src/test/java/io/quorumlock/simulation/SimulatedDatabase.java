@@ -315,7 +315,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	/** As in the tables, a version rises by one, and a new row begins far above all. */
-	private void raiseVersion(String name) {
+	final void raiseVersion(String name) {
 		Long former = this.versions.get(name);
 		this.versions.put(name, (former != null) ? former + 1 : ++this.addedRows << 32);
 	}

@@ -91,6 +91,11 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
+	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
+		return step(() -> this.database.readWithTexts(names, session));
+	}
+
+	@Override
 	public @Nullable SessionRecord session(SessionId id) throws SQLException {
 		return step(() -> this.database.session(id));
 	}

@@ -42,6 +42,14 @@ public interface LeaseTables {
 	 */
 	List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException;
 
+	/**
+	 * Reads like {@link #readAll}, and adds the texts that only a durable copy has.
+	 * Operations that concern no text do not pay for that.
+	 */
+	default List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
+		return readAll(names, session);
+	}
+
 	/** Reads the names that have an owner, page by page. */
 	NodeState.Page names(String cursor) throws SQLException;
 

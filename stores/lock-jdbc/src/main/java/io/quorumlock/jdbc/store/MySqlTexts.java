@@ -41,6 +41,12 @@ final class MySqlTexts {
 				cast(substring_index(substring_index(REST, ' ', 2), ' ', -1) as signed)) < (?, ?)
 			""".replace("REST", "substring_index(concat_ws(?, ?, l.texts), ?, -1)");
 
+	/**
+	 * Before version 8.0.17, MySQL returns the result of a replacement in another
+	 * character set.
+	 */
+	private static final Pattern EARLY_MYSQL = Pattern.compile("8\\.0\\.(\\d|1[0-6])\\b");
+
 	private final SqlRunner runner;
 
 	private final List<String> bySize;
@@ -57,7 +63,8 @@ final class MySqlTexts {
 
 	/** See {@link LeaseTables#save}. */
 	boolean save(Saves saves, LeaseTables.Asker asker) throws SQLException {
-		if (saves.texts().size() > MAX_TEXTS) {
+		if (saves.texts().size() > MAX_TEXTS
+				|| EARLY_MYSQL.matcher(this.runner.connection.getMetaData().getDatabaseProductVersion()).lookingAt()) {
 			return false;
 		}
 		List<Object> values = new ArrayList<>();
@@ -75,7 +82,7 @@ final class MySqlTexts {
 					text.revision());
 			keys.add(Pattern.quote(key));
 		}
-		Collections.addAll(values, "\n", "(?-i)\\n(?:" + String.join("|", keys) + ")[ ][^\\n]*",
+		Collections.addAll(values, "\n", "(?-i)\\n(?:" + String.join("|", keys) + ")[ ][^\\n]*+",
 				this.runner.column(saves.name()), saves.lease(), asker.session().reveal(), asker.connection());
 		values.addAll(comparisons);
 		return this.runner.prepare(this.bySize.get(keys.size() - 1), values.toArray()).executeUpdate() > 0;

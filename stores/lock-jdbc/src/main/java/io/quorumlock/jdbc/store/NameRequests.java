@@ -76,6 +76,18 @@ final class NameRequests {
 		return null;
 	}
 
+	/** Returns whether an open request reads or saves a text. */
+	boolean concernsTexts() {
+		for (Request request : this.open) {
+			Operation operation = request.operation();
+			if (operation instanceof Operation.SaveText || operation instanceof Operation.ReadText
+					|| operation instanceof Operation.QueryText) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 	private boolean joinsFirst(Operation operation) {
 		if (first() instanceof Operation.SaveText first) {
 			return operation instanceof Operation.SaveText save && save.lease() == first.lease();

@@ -80,6 +80,9 @@ final class NameRound {
 	}
 
 	private List<StoredState> read(List<NameRequests> names) throws SQLException {
+		if (names.stream().anyMatch(NameRequests::concernsTexts)) {
+			return this.tables.readWithTexts(names.stream().map(NameRequests::name).toList(), this.session);
+		}
 		if (names.size() > 1) {
 			return this.tables.readAll(names.stream().map(NameRequests::name).toList(), this.session);
 		}
@@ -119,7 +122,7 @@ final class NameRound {
 		if (next == null || isMerelyAskedAgain(node.row().record(), next, node.nowMillis())) {
 			this.outcomes.put(requests, new Outcome(answers, null, messages));
 		}
-		else if (node.row().equals(StoredName.UNKNOWN)) {
+		else if (node.row().version() == StoredName.UNKNOWN.version()) {
 			this.withoutRow.add(requests.name());
 		}
 		else if (this.store.removeExpiredSessions(node)) {

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +16,8 @@ import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -101,6 +104,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final PostgresTexts texts;
 
+	private final LoggedTexts logged;
+
+	private final String readWithCopies;
+
 	private final boolean pooled;
 
 	PostgresLeaseTables(Connection connection, String prefix, NodeRules rules, boolean pooled,
@@ -112,11 +119,19 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
-		String readAll = this.sql.readAll(PostgresNameBatches.NAMES) + " order by q.place";
+		// The subquery keeps a plan that was made for a small table from scanning it
+		String readAll = this.sql.readAll("unnest((select ?::text[])) with ordinality q(name, place)")
+			.replace("lock_name l on l.name = q.name",
+					"lateral (select * from lock_name k where k.name = q.name limit 1) l on true")
+				+ " order by q.place";
 		this.acquireAndRead = IntStream.range(0, ROWS.size())
 			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
 			.toList();
-		this.texts = new PostgresTexts(this.runner, this.sql);
+		TextTable table = new TextTable(this.runner, prefix);
+		this.texts = new PostgresTexts(this.runner, this.sql, table);
+		this.logged = new LoggedTexts(this.runner, this.batches, table, rules);
+		this.readWithCopies = readAll.replace("l.texts,",
+				"l.texts, (select d.texts from lock_text d where d.name = q.name) as logged_texts,");
 		this.pooled = pooled;
 		if (pooled) {
 			connection.unwrap(PGConnection.class).setPrepareThreshold(0);
@@ -310,6 +325,52 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
 		return this.texts.save(saves, asker);
+	}
+
+	public LoggedTexts loggedTexts() {
+		return this.logged;
+	}
+
+	/**
+	 * Limits how long a save waits for a synchronous standby server, because renewals
+	 * wait behind it.
+	 */
+	public void limitCommits(Duration limit) {
+		this.texts.limitCommits(limit);
+	}
+
+	@Override
+	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
+		if (!this.logged.table().isUsable()) {
+			return readAll(names, session);
+		}
+		showUseOnce();
+		List<StoredState> states = new ArrayList<>();
+		try (ResultSet rows = this.runner
+			.prepare(this.readWithCopies, columns(names).toArray(String[]::new),
+					(session != null) ? session.reveal() : null)
+			.executeQuery()) {
+			while (rows.next()) {
+				states.add(state(rows).withCopy(ListColumns.readTexts(rows.getString("logged_texts"))));
+			}
+		}
+		return states;
+	}
+
+	/** A save has no messages. */
+	@Override
+	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+			throws SQLException {
+		return (this.logged.table().isUsable() && change.changesTexts()) ? this.texts
+			.changeBoth(this.sql.change(change, asker != null), this.batches.values(change, asker).toArray())
+				: super.change(change, asker, messages);
+	}
+
+	/** Every grant needs a session of its incarnation, so the tokens are raised here. */
+	@Override
+	public boolean add(SessionId id, SessionRecord session) throws SQLException {
+		this.logged.raiseTokens(session.incarnation());
+		return super.add(id, session);
 	}
 
 }

@@ -16,7 +16,7 @@ final class PostgresNameBatches extends NameBatches {
 	private static final Set<String> TEXT_COLUMNS = Set.of("holder", "session_id", "successor", "queue",
 			"next_session_id", "name");
 
-	static final String NAMES = "unnest(?::text[]) with ordinality q(name, place)";
+	private static final String NAMES = "unnest(?::text[]) with ordinality q(name, place)";
 
 	/**
 	 * An update locks its rows in whatever order its plan finds them, so a lateral

@@ -1,7 +1,9 @@
 package io.quorumlock.jdbc.store;
 
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,7 +12,9 @@ import io.quorumlock.node.Operation;
 
 /**
  * Saves the texts of many names in one statement of PostgreSQL, which edits the lines
- * that {@link ListColumns#texts} describes.
+ * that {@link ListColumns#texts} describes. If there is a table of {@link LoggedTexts},
+ * the same statement writes that copy, and its commit waits for whatever the connection's
+ * {@code synchronous_commit} asks for.
  */
 final class PostgresTexts {
 
@@ -24,6 +28,20 @@ final class PostgresTexts {
 					split_part(line, ' ', 2)::int8 as token, line
 				from unnest(string_to_array(k.texts, chr(10))) with ordinality x(line, place)
 				order by 1, 2 desc, split_part(line, ' ', 3)::int8 desc, x.place) newest
+			""";
+
+	/** The unlogged and the logged lines of the row {@code l}. */
+	static final String BOTH = "l.texts, (select d.texts from lock_text d where d.name = l.name)";
+
+	/**
+	 * Writes the logged copy of the rows {@code changed}, and makes sure that a warning
+	 * about the commit reaches the driver.
+	 */
+	static final String COPY = """
+			insert into lock_text (name, texts, token, kept_until) select name, texts, token, kept_until from changed
+			where (select set_config('client_min_messages', 'warning', true)) <> ''
+			on conflict (name) do update
+			set texts = excluded.texts, token = excluded.token, kept_until = excluded.kept_until
 			""";
 
 	/**
@@ -41,35 +59,74 @@ final class PostgresTexts {
 				group by place, name, lease order by place),
 			merged as materialized (
 				select q.place, q.name, m.* from q,
-					lateral (select concat_ws(chr(10), l.texts, array_to_string(q.lines, chr(10))) as texts
+					lateral (select concat_ws(chr(10), STORED, array_to_string(q.lines, chr(10))) as texts
 						from lock_name l where l.name = q.name and l.lease = q.lease and IS_OWNED for update of l) k,
 					lateral (NEWEST) m
-				where q.lines <@ m.lines)
-			update lock_name l set texts = array_to_string(m.lines, chr(10)), version = l.version + 1,
-				kept_until = greatest(l.fence_kept_until, l.queue_kept_until, m.kept_until)
-			from merged m where l.name = m.name returning m.place
+				where q.lines <@ m.lines),
+			changed as (
+				update lock_name l set texts = array_to_string(m.lines, chr(10)), version = l.version + 1,
+					kept_until = greatest(l.fence_kept_until, l.queue_kept_until, m.kept_until)
+				from merged m where l.name = m.name returning m.place, l.name, l.texts, m.token, m.kept_until)
 			""";
 
 	private final SqlRunner runner;
 
 	private final String save;
 
-	PostgresTexts(SqlRunner runner, Statements sql) {
+	private final String saveBoth;
+
+	private final TextTable table;
+
+	private int commitSeconds;
+
+	PostgresTexts(SqlRunner runner, Statements sql, TextTable table) {
 		this.runner = runner;
-		this.save = SAVE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
+		this.table = table;
+		String statement = SAVE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
 			.replace("IS_OWNED", sql.isOwnedByAsker)
 			.replace("NEWEST", NEWEST);
+		this.save = statement.replace("STORED", "l.texts") + " select place from changed";
+		this.saveBoth = statement.replace("STORED", BOTH) + ", copied as (" + COPY + ") select place from changed";
+	}
+
+	void limitCommits(Duration limit) {
+		this.commitSeconds = (int) Math.max(1, limit.toSeconds());
 	}
 
 	/** See {@link LeaseTables#save}. */
 	Set<String> save(List<Saves> saves, LeaseTables.Asker asker) throws SQLException {
 		Set<String> saved = new HashSet<>();
-		try (ResultSet rows = this.runner.prepare(this.save, values(saves, asker)).executeQuery()) {
+		try (ResultSet rows = commit(this.table.isUsable() ? this.saveBoth : this.save, values(saves, asker))) {
 			while (rows.next()) {
 				saved.add(saves.get(rows.getInt(1)).name());
 			}
 		}
 		return saved;
+	}
+
+	/**
+	 * Runs an update of one name together with its logged copy, and returns whether it
+	 * has changed the row.
+	 */
+	boolean changeBoth(String update, Object[] values) throws SQLException {
+		try (ResultSet row = commit("with k as (" + update + " returning name, texts), "
+				+ "changed as (select * from k, lateral (" + NEWEST + ") m) " + COPY + " returning 1", values)) {
+			return row.next();
+		}
+	}
+
+	/**
+	 * The limit is a timeout of the driver, because no timeout of the server ends the
+	 * wait for a standby.
+	 */
+	private ResultSet commit(String sql, Object[] values) throws SQLException {
+		PreparedStatement statement = this.runner.prepare(sql, values);
+		if (this.table.isUsable() && statement.getQueryTimeout() == 0) {
+			statement.setQueryTimeout(this.commitSeconds);
+		}
+		ResultSet rows = statement.executeQuery();
+		UnconfirmedCommitException.throwIfWarned(statement);
+		return rows;
 	}
 
 	private Object[] values(List<Saves> saves, LeaseTables.Asker asker) throws SQLException {

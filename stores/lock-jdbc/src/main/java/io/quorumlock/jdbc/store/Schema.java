@@ -20,8 +20,13 @@ import java.util.stream.Collectors;
  */
 public final class Schema {
 
-	/** The names of all tables, without their prefix. */
-	public static final List<String> TABLES = List.of("name", "session", "node", "usage", "fence", "instance");
+	/**
+	 * The names of all tables, without their prefix. Only PostgreSQL has the last one.
+	 */
+	public static final List<String> TABLES = List.of("name", "session", "node", "usage", "fence", "instance", "text");
+
+	/** The name of the file in the jar that creates the table of {@link LoggedTexts}. */
+	public static final String TEXTS_FILE = "schema-0.5-postgresql.sql";
 
 	/** The SQL states for a table that does not exist. */
 	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
@@ -44,7 +49,16 @@ public final class Schema {
 
 	public static String script(Dialect dialect, String prefix) {
 		return read("schema", dialect, prefix) + "\n" + fenceScript(dialect, prefix) + "\n"
-				+ upgradeScript(dialect, prefix);
+				+ upgradeScript(dialect, prefix) + ((dialect == Dialect.POSTGRESQL) ? "\n" + textsScript(prefix) : "");
+	}
+
+	/** Returns the part of the script that is in {@link #TEXTS_FILE}. */
+	public static String textsScript(String prefix) {
+		return read("schema-0.5", Dialect.POSTGRESQL, prefix);
+	}
+
+	private static List<String> tables(Dialect dialect) {
+		return (dialect == Dialect.POSTGRESQL) ? TABLES : TABLES.subList(0, TABLES.size() - 1);
 	}
 
 	/**
@@ -73,7 +87,7 @@ public final class Schema {
 		String grantee = (dialect == Dialect.MYSQL || dialect == Dialect.MARIADB)
 				? "`" + user.replaceFirst("@[^@]*$", "").replace("`", "``") + "`"
 				: '"' + user.replace("\"", "\"\"") + '"';
-		return TABLES.stream()
+		return tables(dialect).stream()
 			.map((table) -> "grant select, insert, update, delete on " + prefix + table + " to " + grantee + ";\n")
 			.collect(Collectors.joining());
 	}
@@ -98,7 +112,7 @@ public final class Schema {
 	/** Returns the names of the tables that do not exist, with their prefix. */
 	public static List<String> missingTables(Connection connection, Dialect dialect, String prefix)
 			throws SQLException {
-		return missingTables(connection, dialect, prefix, TABLES);
+		return missingTables(connection, dialect, prefix, tables(dialect));
 	}
 
 	/**

@@ -369,7 +369,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return new UnusedRows(this.runner, this.sql);
 	}
 
-	private List<String> columns(List<String> names) throws SQLException {
+	final List<String> columns(List<String> names) throws SQLException {
 		List<String> columns = new ArrayList<>(names.size());
 		for (String name : names) {
 			columns.add(this.runner.column(name));

@@ -1,9 +1,11 @@
 package io.quorumlock.jdbc.store;
 
+import java.util.HashMap;
 import java.util.Map;
 
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.Mark;
+import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
@@ -21,5 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredState(long nowMicros, String process, @Nullable Incarnation incarnation, @Nullable Mark mark,
 		Mark genuineMark, StoredName name, Map<SessionId, SessionRecord> sessions, boolean waiterListens) {
+
+	/**
+	 * Returns this state with the newer text of each key, from the row or from a copy. A
+	 * newer text wins even if it has expired, so that the text that it has replaced does
+	 * not come back.
+	 */
+	public StoredState withCopy(Map<String, NameRecord.Text> copy) {
+		NameRecord row = this.name.record();
+		Map<String, NameRecord.Text> texts = new HashMap<>(row.texts());
+		copy.forEach((key, text) -> texts.merge(key, text,
+				(own, copied) -> (copied.saved().compareTo(own.saved()) > 0) ? copied : own));
+		NameRecord merged = new NameRecord(row.highestToken(), row.grant(), row.keptUntil(), row.queue(),
+				row.queueKeptUntil(), texts);
+		return new StoredState(this.nowMicros, this.process, this.incarnation, this.mark, this.genuineMark,
+				new StoredName(merged, this.name.version()), this.sessions, this.waiterListens);
+	}
 
 }

@@ -1,0 +1,96 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.regex.Matcher;
+
+/**
+ * Finds out whether a connection can use the table of {@link LoggedTexts}. Locks and
+ * texts also work without it.
+ */
+public final class TextTable {
+
+	/**
+	 * Asks the catalog, because a query of a missing table would leave an error in the
+	 * server's log.
+	 */
+	private static final String LOOK = """
+			select n.relnamespace::regnamespace::text, case
+				when t.oid is null and exists (select 1 from pg_publication_tables p, pg_class u
+					where u.oid = to_regclass('lock_usage') and p.tablename = u.relname
+						and quote_ident(p.schemaname) = u.relnamespace::regnamespace::text) then 'MISSING_AND_PUBLISHED'
+				when t.oid is null then 'MISSING'
+				when t.relnamespace <> n.relnamespace or 4 > (select count(*) from pg_attribute a
+					where a.attrelid = t.oid and a.attname in ('name', 'texts', 'token', 'kept_until')) then 'FOREIGN'
+				when has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'insert')
+					and has_table_privilege(t.oid, 'update') and has_table_privilege(t.oid, 'delete') then 'USABLE'
+				else 'FORBIDDEN' end
+			from pg_class n left join pg_class t on t.oid = to_regclass('lock_text')
+			where n.oid = 'lock_name'::regclass
+			""";
+
+	private final SqlRunner runner;
+
+	private final String prefix;
+
+	private String schema = "";
+
+	private volatile State state = State.MISSING;
+
+	TextTable(SqlRunner runner, String prefix) {
+		this.runner = runner;
+		this.prefix = prefix;
+	}
+
+	/** Asks the database for the state of the table. */
+	public State look() throws SQLException {
+		try (ResultSet row = this.runner.prepare(LOOK).executeQuery()) {
+			row.next();
+			this.schema = row.getString(1);
+			this.state = State.valueOf(row.getString(2));
+			return this.state;
+		}
+	}
+
+	/** Returns the result of the last look. Any thread may call this method. */
+	public State state() {
+		return this.state;
+	}
+
+	public boolean isUsable() {
+		return this.state == State.USABLE;
+	}
+
+	/**
+	 * Creates the table beside the others, which need not be in the first schema of the
+	 * search path.
+	 */
+	public void create() throws SQLException {
+		String qualified = this.schema + "." + this.prefix.substring(this.prefix.indexOf('.') + 1);
+		Schema.run(this.runner.connection, Schema.textsScript(Matcher.quoteReplacement(qualified)));
+	}
+
+	/** What a connection has found. */
+	public enum State {
+
+		/** The connection may read and write the table. */
+		USABLE,
+
+		/** There is no such table. */
+		MISSING,
+
+		/**
+		 * There is no such table, and the others are published. A subscriber that lacks a
+		 * published table stops replicating.
+		 */
+		MISSING_AND_PUBLISHED,
+
+		/** The user lacks a privilege. */
+		FORBIDDEN,
+
+		/** The table of that name has other columns, or is in another schema. */
+		FOREIGN
+
+	}
+
+}

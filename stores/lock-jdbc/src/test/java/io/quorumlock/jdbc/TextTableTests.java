@@ -1,0 +1,120 @@
+package io.quorumlock.jdbc;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testing.Tokens;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How the tables of version 0.4 get the table of logged texts. */
+class TextTableTests {
+
+	private static final SessionId ANN = new SessionId("ann");
+
+	private static final long LONG = Patience.LEASE_TIME.toMillis();
+
+	private final PostgresDatabase database = PostgresDatabase.create();
+
+	private final RecordedLog log = new RecordedLog(TableSetup.class.getName());
+
+	private final PGSimpleDataSource dataSource = (PGSimpleDataSource) this.database.dataSource();
+
+	@BeforeEach
+	void createFormerTables() {
+		this.database.execute(Schema.script(Dialect.POSTGRESQL, "lock_").replace(Schema.textsScript("lock_"), ""));
+	}
+
+	@AfterEach
+	void close() {
+		this.log.close();
+		this.database.close();
+	}
+
+	@Test
+	void upgradeCopiesEarlierTextsIntoTheSchemaOfTheOtherTables() {
+		connectAndSave(false).close();
+		this.database.execute("create schema first");
+		this.dataSource.setCurrentSchema("first,public");
+		try (DatabaseClient client = new DatabaseClient(this.dataSource).connected()) {
+			assertThat(client.node.losesTextsIn()).isEmpty();
+			assertThat(this.database.query("select name from public.lock_text")).contains("job");
+		}
+	}
+
+	@Test
+	void ownerOfTheSchemaIsToldOnceAndNeedsNoRestart() {
+		try (DatabaseClient client = connectAndSave(false)) {
+			cleanUp(client);
+			assertThat(client.node.losesTextsIn()).get().asString().contains(Schema.TEXTS_FILE);
+			this.database.execute(Schema.textsScript("lock_"));
+			cleanUp(client);
+			assertThat(client.node.losesTextsIn()).isEmpty();
+			assertThat(this.database.query("select name from lock_text")).contains("job");
+			assertToldOnce("run " + Schema.TEXTS_FILE);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void userWithThePrivilegesOfTheFormerVersionKeepsWorking(boolean tableExists) {
+		String user = this.database.name() + "_narrow";
+		this.database.execute("create user " + user + "; revoke create on schema public from public; "
+				+ "grant all on all tables in schema public to " + user + ";\n"
+				+ (tableExists ? Schema.textsScript("lock_") : ""));
+		this.dataSource.setUser(user);
+		connectAndSave(true).close();
+		assertToldOnce(tableExists ? "grant this user" : "run " + Schema.TEXTS_FILE);
+	}
+
+	@Test
+	void upgradeAddsNoTableToAPublication() {
+		this.database.execute("create publication everything for all tables");
+		connectAndSave(true).close();
+		assertThat(this.database.query("select to_regclass('lock_text')")).containsOnlyNulls();
+		assertToldOnce("first on the subscribers");
+	}
+
+	@Test
+	void tableOfTheApplicationIsLeftAlone() {
+		this.database.execute("create table lock_text (name text)");
+		connectAndSave(true).close();
+		assertThat(this.database.query("select name from lock_text")).isEmpty();
+		assertToldOnce("rename the table lock_text");
+	}
+
+	private void assertToldOnce(String remedy) {
+		assertThat(this.log.lines()).filteredOn((line) -> line.contains("loses checkpoints"))
+			.singleElement()
+			.asString()
+			.contains(remedy);
+	}
+
+	private static void cleanUp(DatabaseClient client) {
+		client.node.ask((connection) -> connection.purge("")).toCompletableFuture().join();
+	}
+
+	private DatabaseClient connectAndSave(boolean createTables) {
+		DatabaseClient client = new DatabaseClient(this.dataSource, Managers.PATIENT.withTables("lock_", createTables))
+			.connected();
+		long token = Tokens.now();
+		assertThat(client.answers(new Operation.Open(ANN, LONG, "ann", "replies"),
+				new Operation.Acquire(ANN, 1, "job", token, 1, false),
+				new Operation.SaveText(ANN, 1, "job", "page", new SavedText(token, 0, "17"), LONG)))
+			.containsExactly(new Answer.Ok(), new Answer.Granted(), new Answer.Ok());
+		return client;
+	}
+
+}

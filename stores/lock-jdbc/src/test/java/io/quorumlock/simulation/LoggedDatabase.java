@@ -1,0 +1,172 @@
+package io.quorumlock.simulation;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.quorumlock.jdbc.store.LeaseStore;
+import io.quorumlock.jdbc.store.NameChange;
+import io.quorumlock.jdbc.store.Saves;
+import io.quorumlock.jdbc.store.StoredState;
+import io.quorumlock.node.Decision;
+import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
+import io.quorumlock.node.SessionRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated PostgreSQL, which saves texts without reading them first, and keeps a copy
+ * of them when it loses its locks.
+ */
+final class LoggedDatabase extends SimulatedDatabase {
+
+	private final Map<String, Map<String, NameRecord.Text>> logged = new TreeMap<>();
+
+	private final @Nullable Mutant mutant;
+
+	LoggedDatabase(SimulatedClock clock, @Nullable Mutant mutant) {
+		super(clock, (tables) -> new LeaseStore(tables, new NodeRules()));
+		this.mutant = mutant;
+	}
+
+	private boolean knowsCopy() {
+		return this.caller != Participation.VERSION_0_4 && this.caller != Participation.OLDER_VERSION;
+	}
+
+	@Override
+	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) {
+		return (knowsCopy() && this.mutant != Mutant.COPY_NOT_READ)
+				? names.stream().map((name) -> read(name, session).withCopy(copy(name))).toList()
+				: readAll(names, session);
+	}
+
+	private Map<String, NameRecord.Text> copy(String name) {
+		return this.logged.getOrDefault(name, Map.of());
+	}
+
+	private Map<String, NameRecord.Text> newest(String name) {
+		Map<String, NameRecord.Text> texts = new HashMap<>(
+				read(name, null).withCopy(copy(name)).name().record().texts());
+		if (this.mutant == Mutant.COPY_ALWAYS_WINS) {
+			texts.putAll(copy(name));
+		}
+		return texts;
+	}
+
+	@Override
+	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+		requireWritable();
+		Set<String> saved = new HashSet<>();
+		for (Saves each : saves) {
+			if (knowsCopy() && (owns(each, asker) || this.mutant == Mutant.OWNER_NOT_COMPARED) && save(each)) {
+				saved.add(each.name());
+			}
+		}
+		return saved;
+	}
+
+	private boolean owns(Saves saves, Asker asker) {
+		SessionRecord session = this.rules.living(asker.session(), this);
+		NameRecord.Grant grant = name(saves.name()).grant();
+		return isPresent() && session != null && session.connection() == asker.connection() && grant != null
+				&& grant.isOf(asker.session(), saves.lease());
+	}
+
+	private boolean save(Saves saves) {
+		NameRecord row = name(saves.name());
+		Map<String, NameRecord.Text> texts = (this.mutant == Mutant.OTHER_KEYS_DROPPED) ? new HashMap<>(row.texts())
+				: newest(saves.name());
+		for (Operation.SaveText save : saves.texts()) {
+			NameRecord.Text former = texts.put(save.key(),
+					new NameRecord.Text(save.text(), nowMillis() + save.retentionMillis()));
+			if (former != null && former.saved().compareTo(save.text()) >= 0
+					&& this.mutant != Mutant.REVISION_NOT_COMPARED) {
+				return false;
+			}
+		}
+		writeBoth(saves.name(), texts, row.highestToken(), row.keptUntil());
+		return true;
+	}
+
+	@Override
+	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+			throws SQLException {
+		boolean changed = super.change(change, asker, messages);
+		if (changed && knowsCopy() && !change.next().texts().equals(change.former().record().texts())
+				&& this.mutant != Mutant.RULES_WRITE_NO_COPY) {
+			this.logged.put(change.name(), change.next().texts());
+		}
+		return changed;
+	}
+
+	@Override
+	public boolean add(SessionId id, SessionRecord session) throws SQLException {
+		requireWritable();
+		if (knowsCopy() && this.mutant != Mutant.TOKENS_NOT_RAISED) {
+			List.copyOf(this.logged.keySet())
+				.stream()
+				.filter((name) -> highestToken(copy(name)) > Math.max(session.incarnation(), name(name).highestToken()))
+				.forEach(this::reconcile);
+		}
+		return super.add(id, session);
+	}
+
+	/** Does for one name what the cleanup does. */
+	void reconcile(String name) {
+		NameRecord row = name(name);
+		if (!row.texts().equals(copy(name))) {
+			Map<String, NameRecord.Text> texts = newest(name);
+			writeBoth(name, texts, Math.max(row.highestToken(), highestToken(texts)),
+					Math.max(row.keptUntil(), nowMillis() + this.rules.fenceRetentionMillis()));
+		}
+	}
+
+	private static long highestToken(Map<String, NameRecord.Text> texts) {
+		return texts.values().stream().mapToLong((text) -> text.saved().token()).max().orElse(0);
+	}
+
+	private void writeBoth(String name, Map<String, NameRecord.Text> texts, long highestToken, long keptUntil) {
+		NameRecord row = name(name);
+		if (this.mutant != Mutant.VERSION_NOT_RAISED) {
+			raiseVersion(name);
+		}
+		store(name, new NameRecord(highestToken, row.grant(), keptUntil, row.queue(), row.queueKeptUntil(), texts));
+		this.logged.put(name, texts);
+	}
+
+	/** The rules that can be broken. */
+	enum Mutant {
+
+		/** A read looks only at the unlogged row. */
+		COPY_NOT_READ,
+
+		/** The copy replaces a newer text of version 0.4. */
+		COPY_ALWAYS_WINS,
+
+		/** The first save after a crash overwrites the copy with its own keys. */
+		OTHER_KEYS_DROPPED,
+
+		/** A save that the rules have decided writes only the unlogged row. */
+		RULES_WRITE_NO_COPY,
+
+		/** A former holder may save. */
+		OWNER_NOT_COMPARED,
+
+		/** A late save replaces a newer text of the same holder. */
+		REVISION_NOT_COMPARED,
+
+		/** A change that was decided before a save is still stored after it. */
+		VERSION_NOT_RAISED,
+
+		/** After a crash, a holder may get a lower token than that of a text. */
+		TOKENS_NOT_RAISED
+
+	}
+
+}
