@@ -125,7 +125,7 @@ final class Statements {
 		String isPresent = "n.server = " + dialect.server() + " and "
 				+ (acceptsSeal ? SealColumn.IS_GENUINE : "n.written_by = " + dialect.writtenBy());
 		this.isPresent = isPresent;
-		String incarnation = "(select n.started_at from lock_node n where " + isPresent + ")";
+		String incarnation = "(select n.started_at from lock_node n where n.id = 1 and " + isPresent + ")";
 		this.read = "select " + dialect.clockMicros() + " as now_micros, " + dialect.process() + " as process, "
 				+ "n.started_at, n.votes_from, n.longest_lease, n.server as run, " + dialect.server()
 				+ " as genuine_run, " + "n.written_by as node_origin, " + dialect.writtenBy()
