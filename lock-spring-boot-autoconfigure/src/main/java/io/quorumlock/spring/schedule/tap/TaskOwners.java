@@ -19,6 +19,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodIntrospector;
@@ -37,7 +38,7 @@ import org.springframework.util.ReflectionUtils;
  * {@link MergedBeanDefinitionPostProcessor} without an order, because only such a
  * post-processor runs after the one that creates the tasks. Thread-safe.
  */
-public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
+public final class TaskOwners implements MergedBeanDefinitionPostProcessor, DestructionAwareBeanPostProcessor {
 
 	/** The scheduled methods of the beans that a thread is creating, innermost first. */
 	private static final ThreadLocal<@Nullable Creation> CREATING = new ThreadLocal<>();
@@ -57,8 +58,11 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 
 	private final ConfigurableListableBeanFactory beans;
 
+	private final LeftoverTasks leftovers;
+
 	public TaskOwners(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
+		this.leftovers = new LeftoverTasks(beans);
 	}
 
 	/**
@@ -88,6 +92,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		List<TaskOwner> found = ownersOf(bean, name);
 		if (!found.isEmpty()) {
+			this.leftovers.cancel(name);
 			CREATING.set(new Creation(name, found, CREATING.get()));
 		}
 		return bean;
@@ -103,6 +108,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 		List<TaskOwner> found = (creation != null) ? creation.owners() : ownersOf(bean, name);
 		if (!found.isEmpty()) {
 			this.beansWithTasks.put(name, AopUtils.isAopProxy(bean));
+			this.leftovers.created(name, found.get(0).target(), bean);
 			tasks().forEach((task) -> assign(task, found));
 			if (this.beans.containsBeanDefinition(name) && this.beans.getMergedBeanDefinition(name).isSingleton()) {
 				this.singletons.put(name, found);
@@ -113,6 +119,16 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor {
 			CREATING.set(creation.outer());
 		}
 		return bean;
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return this.leftovers.isKnown(bean);
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String name) {
+		this.leftovers.destroyed(bean);
 	}
 
 	private Stream<Runnable> tasks() {

@@ -74,6 +74,8 @@ class ReplacedTaskTests extends AbstractScenarioTests {
 	void timeThatPassesBeforeTheBeanIsCreatedAgainIsCaughtUp() {
 		Instance instance = this.deployment.start(TwoSchedules.class, RefreshScope.PROPERTY);
 		this.deployment.runTo("08:01:30");
+		// Spring Framework 6 does not cancel the tasks of a proxy by itself
+		cancelAll(instance);
 		instance.run(instance.scope()::destroyBeans);
 		this.deployment.runTo("08:03:30");
 		assertThat(instance.status("report").state()).isEqualTo(JobStatus.State.OVERDUE);

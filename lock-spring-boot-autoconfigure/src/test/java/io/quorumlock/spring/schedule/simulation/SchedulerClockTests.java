@@ -7,6 +7,7 @@ import java.util.List;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.schedule.stored.JobStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that jobs run at the same times as a method without a lock, whatever the
  * scheduler's clock shows.
  */
+@Tag("slow")
 class SchedulerClockTests extends AbstractScenarioTests {
 
 	@ParameterizedTest(name = "{0}")
