@@ -38,12 +38,17 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 			Instant now = startOfRound(view, timing.now());
 			SavedRun opened = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(),
 					this.host.store().instance());
-			JobView changed = (due.isRepeat() ? view : view.with(opened))
-				.with(due.begin(completeHistory(view), opened));
+			RunHistory complete = completeHistory(view);
+			JobView changed = (due.isRepeat() ? view : view.with(opened)).with(due.begin(complete, opened));
+			// The saved run may be the only trace of the former round, and is about to be
+			// overwritten
+			CompletableFuture<?> kept = (due.isRepeat() || complete.equals(view.history()))
+					? CompletableFuture.completedFuture(null) : ledger.save(complete);
 			// The round exists as soon as its run is saved. A failure to save the history
 			// is ignored, because the next report adds the missing entry
-			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history()) : ledger.save(opened)
-				.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
+			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history())
+					: kept.thenCompose((done) -> ledger.save(opened))
+						.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
 			return saved.thenApply((done) -> this.job.sawAsHolder(changed, token));
 		});
 	}
