@@ -30,6 +30,8 @@ public class LeaderGate {
 
 	private volatile boolean open;
 
+	private volatile boolean cancelled;
+
 	/**
 	 * Creates a closed gate.
 	 * @param onIdle runs when the last work lease is returned while the gate is closed,
@@ -101,7 +103,16 @@ public class LeaderGate {
 	/** Closes the gate, and cancels all work in progress. */
 	void cancelWork() {
 		this.open = false;
+		this.cancelled = true;
 		this.workLeases.forEach(WorkLease::cancel);
+	}
+
+	/**
+	 * Returns whether the work is cancelled. All work leases end at that moment, before
+	 * any of their callbacks runs.
+	 */
+	boolean isCancelled() {
+		return this.cancelled;
 	}
 
 	void callBack(Runnable callback) {

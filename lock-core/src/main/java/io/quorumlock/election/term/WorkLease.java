@@ -55,7 +55,7 @@ final class WorkLease implements Lease {
 
 	@Override
 	public boolean isHeld() {
-		return this.state == State.HELD && this.gate.lease().isHeld();
+		return this.state == State.HELD && !this.gate.isCancelled() && this.gate.lease().isHeld();
 	}
 
 	@Override
@@ -63,8 +63,9 @@ final class WorkLease implements Lease {
 		if (isHeld()) {
 			return;
 		}
-		// If this lease has not ended yet, the term's lease has
-		end(State.LOST);
+		// If this lease has not ended yet, the term's lease has, or the gate is about to
+		// cancel it
+		cancel();
 		if (this.state == State.RELEASED) {
 			throw lost("was released");
 		}
@@ -130,6 +131,9 @@ final class WorkLease implements Lease {
 
 	@Override
 	public void close() {
+		if (this.gate.isCancelled()) {
+			cancel();
+		}
 		end(this.gate.lease().isHeld() ? State.RELEASED : State.LOST);
 		this.gate.returned(this);
 	}

@@ -38,6 +38,16 @@ class LeaderGateTests {
 		assertThat(this.told).containsExactly("lost", "idle");
 	}
 
+	// A listener that is interrupted asks the work lease of its container for the reason
+	@Test
+	void allWorkHasLostItsLeaseBeforeAnyIsTold() {
+		this.term.open();
+		List<Lease> work = List.of(this.term.enter(), this.term.enter());
+		work.forEach((each) -> each.onLost(() -> this.told.add(work.stream().filter(Lease::isHeld).count() + " held")));
+		this.term.cancelWork();
+		assertThat(this.told).containsExactly("0 held", "0 held");
+	}
+
 	@Test
 	void permitIsNotHandedOutWhilePermitsAreCancelled() {
 		this.term.open();
