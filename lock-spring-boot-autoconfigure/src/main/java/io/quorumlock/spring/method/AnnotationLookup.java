@@ -25,13 +25,18 @@ public final class AnnotationLookup {
 
 	public static <A extends Annotation> @Nullable A find(Class<A> annotationType, Class<?> type, Method method) {
 		A own = AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
-		return (own == null && isCoveredByType(annotationType, method))
+		return (own == null && isInherited(annotationType, type, method))
 				? AnnotatedElementUtils.findMergedAnnotation(type, annotationType) : own;
 	}
 
 	static boolean isPresent(Class<? extends Annotation> annotationType, Class<?> type, Method method) {
-		return AnnotatedElementUtils.hasAnnotation(method, annotationType) || (isCoveredByType(annotationType, method)
-				&& AnnotatedElementUtils.hasAnnotation(type, annotationType));
+		return AnnotatedElementUtils.hasAnnotation(method, annotationType) || isInherited(annotationType, type, method);
+	}
+
+	/** Returns whether the class has the annotation, and passes it on to the method. */
+	private static boolean isInherited(Class<? extends Annotation> annotationType, Class<?> type, Method method) {
+		return isCoveredByType(annotationType, method) && AnnotatedElementUtils.hasAnnotation(type, annotationType)
+				&& !(annotationType == LeaderOnly.class && ListenerExpressions.call(type, method));
 	}
 
 	// An annotation on a class covers neither static methods nor the methods of Object
