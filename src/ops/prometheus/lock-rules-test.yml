@@ -247,3 +247,19 @@ tests:
               runbook: Open the console or /actuator/lockjobs to see the error and the items that have failed. The log has the stack trace. Remove the cause, and then run the job from the console. That run repeats the scheduled time that has failed.
       - eval_time: 2h3m
         alertname: LockJobFailing
+  - interval: 1m
+    input_series:
+      - series: 'lock_leader_containers_stopped{job="shop", instance="a", role="orders"}'
+        values: '0 1 1 1 0'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: LockListenerStopped
+      - eval_time: 3m
+        alertname: LockListenerStopped
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop, instance: a, role: orders}
+            exp_annotations:
+              summary: 'Instance a leads the role orders, but a listener container has stopped, so no instance consumes its messages'
+              runbook: Open /actuator/health/leadership on the instance to see which container has stopped, and look for the cause in the log. Remove the cause and restart the instance, or pause the role on it so that another instance consumes.
+      - eval_time: 4m
+        alertname: LockListenerStopped

@@ -65,6 +65,14 @@ groups:
         annotations:
           summary: 'The role {{ $labels.role }} of {{ $labels.job }} has no leader'
           runbook: Open /actuator/leadership on each instance to see why it does not lead. The instance may be paused, may be in its cooldown after it gave up the role, or may be unable to reach the store.
+      - alert: LockListenerStopped
+        expr: lock_leader_containers_stopped > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Instance {{ $labels.instance }} leads the role {{ $labels.role }}, but a listener container has stopped, so no instance consumes its messages'
+          runbook: Open /actuator/health/leadership on the instance to see which container has stopped, and look for the cause in the log. Remove the cause and restart the instance, or pause the role on it so that another instance consumes.
       - alert: LockLeaderFlapping
         expr: sum by (job, role) (increase(lock_leader_transitions_total{transition="granted"}[10m])) > 4
         labels:

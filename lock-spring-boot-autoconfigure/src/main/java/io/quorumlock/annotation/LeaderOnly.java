@@ -37,7 +37,8 @@ import org.springframework.core.annotation.AliasFor;
  * You can also put the annotation in these places:
  * <ul>
  * <li>On a class, it applies to all public methods, including inherited ones. An
- * annotation on a method takes precedence.
+ * annotation on a method takes precedence. It does not apply to a getter that a listener
+ * annotation of the class reads, as in <code>#{__listener.topic}</code>.
  * <li>On a Kafka, RabbitMQ or JMS listener, it lets the listener container run only while
  * this instance is the leader. A message that arrives after the leadership has ended goes
  * back to the broker. For other listeners, see
@@ -106,7 +107,9 @@ public @interface LeaderOnly {
 	/**
 	 * What happens to the running method if its work lease is lost, for example because
 	 * this instance is no longer the leader. With every value, the caller gets a
-	 * {@link io.quorumlock.LeaseLostException} instead of the result.
+	 * {@link io.quorumlock.LeaseLostException} instead of the result. A Kafka, RabbitMQ
+	 * or JMS listener with manual acknowledgement is interrupted only if you set
+	 * {@code INTERRUPT}.
 	 * @return whether the method continues, is interrupted or is cancelled
 	 */
 	OnLeaseLost onLeaseLost() default OnLeaseLost.CANCEL;

@@ -1,6 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.time.Duration;
+import java.util.function.Function;
+
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import io.quorumlock.spring.listener.EndpointRegistrations;
@@ -8,11 +12,13 @@ import io.quorumlock.spring.listener.JmsListeners;
 import io.quorumlock.spring.listener.KafkaListeners;
 import io.quorumlock.spring.listener.ListenerRuntimeHints;
 import io.quorumlock.spring.listener.RabbitListeners;
+import io.quorumlock.spring.listener.RegistryLifecycle;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.listener.UnmanagedListenerCheck;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.time.TimeSource;
 
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -21,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
 
 /**
  * Configures the beans that run the containers of message listeners only on the leader.
@@ -32,8 +39,10 @@ class ListenerConfiguration {
 	@Bean
 	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
 			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
-			ApplicationContext context, TimeSource time) {
-		return new RoleContainers(election::getObject, (role) -> {
+			ObjectProvider<LockSettings> settings, ApplicationContext context, TimeSource time) {
+		Function<String, Duration> drainTimeouts = (
+				role) -> settings.getObject().roles(inspection.getObject()::roles).apply(role).drainTimeout();
+		return new RoleContainers(election::getObject, drainTimeouts, (role) -> {
 			inspection.getObject().addRole(role);
 			campaigns.getObject().update();
 		}, context, time);
@@ -76,6 +85,12 @@ class ListenerConfiguration {
 			return new RabbitListeners(registrations);
 		}
 
+		@Bean
+		static RegistryLifecycle<?> lockRabbitRegistryLifecycle(ObjectProvider<RoleContainers> containers) {
+			return new RegistryLifecycle<>(RabbitListenerEndpointRegistry.class,
+					(registry) -> registry.getListenerContainers(), containers::getObject);
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -85,6 +100,12 @@ class ListenerConfiguration {
 		@Bean
 		JmsListeners lockJmsListeners(EndpointRegistrations registrations) {
 			return new JmsListeners(registrations);
+		}
+
+		@Bean
+		static RegistryLifecycle<?> lockJmsRegistryLifecycle(ObjectProvider<RoleContainers> containers) {
+			return new RegistryLifecycle<>(JmsListenerEndpointRegistry.class,
+					(registry) -> registry.getListenerContainers(), containers::getObject);
 		}
 
 	}

@@ -40,6 +40,27 @@ public enum ForeignField {
 	/** The factory that knows whether a consumer commits automatically. */
 	KAFKA_CONSUMER_FACTORY("consumerFactory", "org.springframework.kafka.listener.AbstractMessageListenerContainer"),
 
+	/**
+	 * The consumer of a Kafka container, which queues the failures of asynchronous calls.
+	 */
+	KAFKA_LISTENER_CONSUMER("listenerConsumer", "org.springframework.kafka.listener.KafkaMessageListenerContainer"),
+
+	/** The error handler that a RabbitMQ listener names. */
+	RABBIT_ERROR_HANDLER("errorHandler", "org.springframework.amqp.rabbit.listener.MethodRabbitListenerEndpoint"),
+
+	/** Whether a container returns its prefetched messages when it stops. */
+	RABBIT_FORCE_STOP("forceStop", "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),
+
+	/** Whether a container closes the channel of a listener that outlasts its stop. */
+	RABBIT_FORCE_CLOSE("forceCloseChannel",
+			"org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),
+
+	/** How many messages a container acknowledges together. */
+	RABBIT_BATCH_SIZE("batchSize", "org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer"),
+
+	/** How long a container waits for the next message of a batch. */
+	RABBIT_RECEIVE_TIMEOUT("receiveTimeout", "org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer"),
+
 	/** The advice that the application has given to a container. */
 	RABBIT_ADVICE_CHAIN("adviceChain", "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),
 

@@ -4,20 +4,31 @@ import java.lang.reflect.Method;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
+import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code @LeaderOnly} annotation of a method, read once and with its placeholders
  * resolved.
+ *
+ * @param interruptsByDefault whether the style interrupts the method although its
+ * annotation does not say {@code INTERRUPT}
  */
 record LeaderDefinition(String role, LockName lock, Refusal refusal, boolean runOnGrant, CallStyle style,
-		@Nullable JobDefinition job) {
+		boolean interruptsByDefault, @Nullable JobDefinition job) {
 
 	LeaderDefinition(String role, Refusal refusal, boolean runOnGrant, CallStyle style, @Nullable JobDefinition job) {
-		this(role, LockName.ofRole(role), refusal, runOnGrant, style, job);
+		this(role, LockName.ofRole(role), refusal, runOnGrant,
+				cancelsByInterrupt(style) ? style.with(OnLeaseLost.INTERRUPT) : style, cancelsByInterrupt(style), job);
+	}
+
+	/** A synchronous method can only be cancelled by interrupting its thread. */
+	private static boolean cancelsByInterrupt(CallStyle style) {
+		return style.onLeaseLost() == OnLeaseLost.CANCEL && style.returnStyle() == ReturnStyle.DIRECT;
 	}
 
 	/**

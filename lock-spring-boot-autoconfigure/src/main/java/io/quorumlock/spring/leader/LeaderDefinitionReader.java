@@ -104,10 +104,8 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 	private static OnLeaseLost onLeaseLost(LeaderOnly annotation, Method method, BiConsumer<String, String> here) {
 		OnLeaseLost onLeaseLost = LossReaction.of(annotation, annotation.onLeaseLost(), "onLoss", annotation.onLoss(),
 				here);
-		ReturnStyle style = ReturnStyle.of(method);
-		style.checkOnLeaseLost(onLeaseLost, here);
-		// A synchronous method can only be cancelled by interrupting its thread
-		return (onLeaseLost == OnLeaseLost.CANCEL && style == ReturnStyle.DIRECT) ? OnLeaseLost.INTERRUPT : onLeaseLost;
+		ReturnStyle.of(method).checkOnLeaseLost(onLeaseLost, here);
+		return onLeaseLost;
 	}
 
 	private static @Nullable Fallback fallback(LeaderOnly annotation, Class<?> type, Method method,

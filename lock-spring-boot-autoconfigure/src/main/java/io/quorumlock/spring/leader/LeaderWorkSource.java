@@ -11,6 +11,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.NotLeaderException;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
@@ -135,6 +136,12 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 
 	@Override
 	public CallStyle style() {
+		// Such a listener would take the interrupt for a failure of its message, and give
+		// the message up
+		if (this.definition.interruptsByDefault()
+				&& this.listeners.get().acknowledgesManually(this.definition.refusal().method())) {
+			return this.definition.style().with(OnLeaseLost.CONTINUE);
+		}
 		return this.definition.style();
 	}
 

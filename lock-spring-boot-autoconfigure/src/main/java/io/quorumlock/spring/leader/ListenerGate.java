@@ -30,6 +30,14 @@ public interface ListenerGate {
 	boolean delivers(Method method);
 
 	/**
+	 * Returns whether such a container leaves it to this method to acknowledge or reject
+	 * its messages.
+	 */
+	default boolean acknowledgesManually(Method method) {
+		return false;
+	}
+
+	/**
 	 * Decides about a message for which the role has refused a work lease. There are two
 	 * cases:
 	 * <ul>

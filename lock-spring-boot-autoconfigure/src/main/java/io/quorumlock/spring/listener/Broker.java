@@ -1,8 +1,8 @@
 package io.quorumlock.spring.listener;
 
 import java.lang.reflect.Method;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Hides the differences between Spring's support for Kafka, RabbitMQ and JMS. All three
- * have endpoints, registries and containers, which are alike but share no types.
+ * have endpoints, registries and containers, which are alike but share no types. Each
+ * listener has an instance of its own.
  */
 interface Broker {
 
@@ -23,9 +24,9 @@ interface Broker {
 	/**
 	 * Adapts an endpoint before the container of its {@code @LeaderOnly} listener is
 	 * created.
-	 * @param handsBack calls {@link ContainerControl#handsBack()} for that container
+	 * @param control supplies the control of that container, once it exists
 	 */
-	default void prepareEndpoint(Object endpoint, LeaderListener listener, BooleanSupplier handsBack) {
+	default void prepareEndpoint(Object endpoint, LeaderListener listener, Supplier<ContainerControl> control) {
 	}
 
 	/**
@@ -46,6 +47,19 @@ interface Broker {
 	/** Returns whether the container runs, and nobody has begun to stop it. */
 	default boolean isRunning(SmartLifecycle container) {
 		return container.isRunning();
+	}
+
+	/** Returns whether the listener's own code can acknowledge or reject a message. */
+	boolean acknowledgesManually(SmartLifecycle container);
+
+	/** See {@link Container#hasFailed}. */
+	default boolean hasFailed(SmartLifecycle container) {
+		return false;
+	}
+
+	/** See {@link Container#drains}. */
+	default boolean drains(HandOver handOver) {
+		return false;
 	}
 
 	/** Stops the container in a way that lets it start again. */

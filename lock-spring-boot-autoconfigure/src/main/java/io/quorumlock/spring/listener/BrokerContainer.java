@@ -20,6 +20,16 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 	}
 
 	@Override
+	public boolean drains(HandOver handOver) {
+		return this.broker.drains(handOver);
+	}
+
+	@Override
+	public boolean hasFailed() {
+		return this.broker.hasFailed(this.lifecycle);
+	}
+
+	@Override
 	public void stop(Runnable callback) {
 		this.broker.stop(this.lifecycle, callback);
 	}

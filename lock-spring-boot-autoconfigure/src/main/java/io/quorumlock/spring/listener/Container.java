@@ -23,6 +23,24 @@ interface Container {
 	 */
 	boolean autoStartup();
 
+	/**
+	 * Keeps the container from fetching more messages, if it should finish those that it
+	 * has before it stops. A planned hand-over repeats this call until it returns
+	 * {@code false}, and then stops the container.
+	 * @return whether the container needs more time
+	 */
+	default boolean drains(HandOver handOver) {
+		return false;
+	}
+
+	/**
+	 * Returns whether an error is known to have stopped the container, or one of its
+	 * consumers.
+	 */
+	default boolean hasFailed() {
+		return false;
+	}
+
 	/** Stops the container, and runs the callback when its last message is done. */
 	void stop(Runnable callback);
 

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -16,12 +17,14 @@ import org.slf4j.LoggerFactory;
  * <p>
  * {@link #follow()} compares what the container does with what it should do, and corrects
  * the difference. It runs after each leadership event and several times a second, so a
- * late or missing event does no harm. The container is in one of three states:
+ * late or missing event does no harm. The container is in one of four states:
  * <ul>
  * <li><em>Stopped</em>, without a work lease. It starts if the application wants it to
  * run and the role grants a {@link ContainerWorkLease work lease}.</li>
  * <li><em>Running</em>, with a work lease. It begins to stop when the role is being
  * handed over, when the work lease is lost, or when the application asks for it.</li>
+ * <li><em>Draining</em>, only in a planned {@link HandOver}. It still runs, but only to
+ * finish what it has fetched.</li>
  * <li><em>Stopping</em>, still with the work lease, until the {@link ContainerStop} finds
  * that the last message is done.</li>
  * </ul>
@@ -42,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The container's {@link ControlThread} makes all changes of state, so the fields that
  * are not volatile need no lock. The listener's threads call only {@link #enter()},
- * {@link #share()} and {@link #handsBack()}.
+ * {@link #share()}, {@link #handOver()} and {@link #handsBack()}.
  */
 final class ContainerControl {
 
@@ -55,6 +58,8 @@ final class ContainerControl {
 	private final Container container;
 
 	private final Supplier<Leadership> leadership;
+
+	private final Supplier<Duration> drainTimeout;
 
 	private final Ticker ticker;
 
@@ -69,6 +74,22 @@ final class ContainerControl {
 	private volatile boolean handingBack;
 
 	private volatile boolean closed;
+
+	/** The planned hand-over that the container is part of, until it has stopped. */
+	private volatile @Nullable HandOver handOver;
+
+	private volatile @Nullable StoppedContainer stopped;
+
+	/**
+	 * Completes when the container has stopped for a shutdown. It is {@code null} before
+	 * the shutdown.
+	 */
+	private @Nullable CompletableFuture<Void> shutdown;
+
+	/**
+	 * Whether the container has stopped without a call of its registry or of this class.
+	 */
+	private boolean stoppedUnasked;
 
 	/** Whether the application wants the container to run on the leader. */
 	private boolean wanted;
@@ -86,9 +107,11 @@ final class ContainerControl {
 	 * Creates the control of a container.
 	 * @param wakeUp asks for a call of {@link #follow()} on the control thread
 	 */
-	ContainerControl(Container container, Supplier<Leadership> leadership, Ticker ticker, Runnable wakeUp) {
+	ContainerControl(Container container, Supplier<Leadership> leadership, Supplier<Duration> drainTimeout,
+			Ticker ticker, Runnable wakeUp) {
 		this.container = container;
 		this.leadership = leadership;
+		this.drainTimeout = drainTimeout;
 		this.ticker = ticker;
 		this.wakeUp = wakeUp;
 		this.workLease = new ContainerWorkLease(leadership, wakeUp);
@@ -99,22 +122,50 @@ final class ContainerControl {
 		return this.container;
 	}
 
+	Ticker ticker() {
+		return this.ticker;
+	}
+
+	@Nullable HandOver handOver() {
+		return this.handOver;
+	}
+
+	/**
+	 * Describes the container if it does not consume although this instance leads. Any
+	 * thread may call this.
+	 */
+	@Nullable StoppedContainer stopped() {
+		return this.leadership.get().isLeader() ? this.stopped : null;
+	}
+
 	void follow() {
+		correct();
+		boolean failed = (this.wanted || this.stoppedUnasked)
+				&& (this.startFailedAt != null || this.container.hasFailed());
+		this.stopped = (failed || this.stoppedUnasked) ? new StoppedContainer(this.container.name(), failed) : null;
+	}
+
+	private void correct() {
 		if (this.stopping != null) {
 			if (!this.stopping.isOver()) {
 				return;
 			}
 			this.stopping = null;
+			this.handOver = null;
 			this.workLease.release();
 		}
 		boolean running = noticeApplication();
 		if (running) {
-			if (!mayRun()) {
+			if (!mayRun() && !drains()) {
 				stop();
 			}
 			return;
 		}
 		this.handingBack = false;
+		this.handOver = null;
+		if (this.shutdown != null) {
+			this.shutdown.complete(null);
+		}
 		if (!this.workLease.isHeld()) {
 			this.workLease.release();
 		}
@@ -126,11 +177,50 @@ final class ContainerControl {
 		}
 	}
 
+	/**
+	 * Returns whether the container keeps running for now, to finish its messages in a
+	 * planned hand-over.
+	 */
+	private boolean drains() {
+		return this.wanted && !this.closed && !this.handingBack && this.workLease.isHeld()
+				&& this.container.drains(beginHandOver());
+	}
+
+	private HandOver beginHandOver() {
+		HandOver present = this.handOver;
+		if (present == null) {
+			present = new HandOver(this.ticker, this.drainTimeout.get());
+			this.handOver = present;
+		}
+		return present;
+	}
+
+	/**
+	 * Follows the role, which this instance has begun to give up with the given drain
+	 * timeout.
+	 */
+	void revoking(Duration timeout) {
+		if (!this.leadership.get().isLeader()) {
+			beginHandOver().setTimeout(timeout);
+		}
+		follow();
+	}
+
+	/**
+	 * Stops the container for good as in a planned hand-over, and then completes the
+	 * future.
+	 */
+	void shutDown(CompletableFuture<Void> done) {
+		this.shutdown = done;
+		follow();
+	}
+
 	/** Sets whether the application wants the container to run on the leader. */
 	void setWanted(boolean running) {
 		if (this.stopping == null) {
 			noticeApplication();
 		}
+		this.stoppedUnasked = false;
 		this.wanted = running;
 		follow();
 	}
@@ -141,6 +231,7 @@ final class ContainerControl {
 	 * container, even on a follower.
 	 */
 	void restarted() {
+		this.stoppedUnasked = false;
 		this.stopping = null;
 		this.wasRunning = this.container.isRunning();
 		this.wanted = this.container.autoStartup() || this.wasRunning;
@@ -160,6 +251,8 @@ final class ContainerControl {
 		boolean running = this.container.isRunning();
 		if (running != this.wasRunning && (running || this.container.registryRuns())) {
 			this.wanted = running;
+			this.stoppedUnasked = !running;
+			this.startFailedAt = null;
 			if (!running && this.leadership.get().isLeader()) {
 				logger.atWarn()
 					.addKeyValue("role", role())
@@ -173,8 +266,8 @@ final class ContainerControl {
 	}
 
 	private boolean mayRun() {
-		return this.wanted && !this.closed && !this.handingBack && this.leadership.get().isLeader()
-				&& this.workLease.keep();
+		return this.wanted && !this.closed && !this.handingBack && this.handOver == null && this.shutdown == null
+				&& this.leadership.get().isLeader() && this.workLease.keep();
 	}
 
 	private boolean isStartDue() {

@@ -31,11 +31,12 @@ final class ControlThread {
 
 	private final ScheduledExecutorService executor;
 
-	ControlThread(Container container, Supplier<Leadership> leadership, Ticker ticker) {
+	ControlThread(Container container, Supplier<Leadership> leadership, Supplier<Duration> drainTimeout,
+			Ticker ticker) {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-container-" + container.role() + "-");
 		threads.setDaemon(true);
 		this.executor = Executors.newSingleThreadScheduledExecutor(threads);
-		this.control = new ContainerControl(container, leadership, ticker, this::wakeUp);
+		this.control = new ContainerControl(container, leadership, drainTimeout, ticker, this::wakeUp);
 	}
 
 	ContainerControl control() {

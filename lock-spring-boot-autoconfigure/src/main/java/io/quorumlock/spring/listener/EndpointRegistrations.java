@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import org.aopalliance.intercept.MethodInvocation;
@@ -61,14 +62,14 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 	 * nothing to watch
 	 */
 	<R extends SmartLifecycle> @Nullable R watch(Class<R> type, @Nullable R configured, String beanName,
-			Broker broker) {
+			Supplier<Broker> brokers) {
 		if (!this.hasRoles.getAsBoolean() || (configured == null && !this.context.containsBean(beanName))) {
 			return configured;
 		}
 		R registry = (configured != null) ? configured : this.context.getBean(beanName, type);
 		return type.cast(ListenerProxies.around(type, registry,
 				(call) -> call.getMethod().getName().equals("registerListenerContainer")
-						? register(call, registry, broker) : call.proceed()));
+						? register(call, registry, brokers.get()) : call.proceed()));
 	}
 
 	private @Nullable Object register(MethodInvocation call, SmartLifecycle registry, Broker broker) throws Throwable {
@@ -81,7 +82,7 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 			return call.proceed();
 		}
 		Registration registration = new Registration(listener, registry, broker);
-		broker.prepareEndpoint(endpoint, listener, () -> registration.thread().control().handsBack());
+		broker.prepareEndpoint(endpoint, listener, () -> registration.thread().control());
 		arguments[1] = ListenerProxies.around(call.getMethod().getParameterTypes()[1], factory,
 				(creation) -> registration.created(creation.proceed()));
 		if (arguments.length > 2) {
@@ -152,6 +153,9 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 						.addKeyValue("role", this.listener.role())
 						.log("The listener {} {}", this.listener.name(), warning));
 			suppressStart(container, this.broker);
+			if (this.broker.acknowledgesManually(container)) {
+				EndpointRegistrations.this.containers.addAcknowledging(this.listener.methods());
+			}
 			EndpointRegistrations.this.containers.add(thread(), this.listener.methods());
 		}
 

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.listener;
 
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.quorumlock.spring.boot.ForeignField;
@@ -34,7 +35,7 @@ public final class JmsListeners implements JmsListenerConfigurer {
 	public void configureJmsListeners(JmsListenerEndpointRegistrar registrar) {
 		JmsListenerEndpointRegistry registry = this.registrations.watch(JmsListenerEndpointRegistry.class,
 				registrar.getEndpointRegistry(), JmsListenerConfigUtils.JMS_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				new Jms());
+				Jms::new);
 		if (registry != null) {
 			registrar.setEndpointRegistry(registry);
 		}
@@ -70,6 +71,13 @@ public final class JmsListeners implements JmsListenerConfigurer {
 						+ "CachingConnectionFactory leaves consumers open. Give its container factory "
 						+ "ConnectionFactoryUnwrapper.unwrapCaching(connectionFactory)");
 			}
+		}
+
+		@Override
+		public boolean acknowledgesManually(SmartLifecycle container) {
+			return container instanceof AbstractJmsListeningContainer jms && !jms.isSessionTransacted()
+					&& !Set.of(Session.SESSION_TRANSACTED, Session.AUTO_ACKNOWLEDGE, Session.DUPS_OK_ACKNOWLEDGE)
+						.contains(jms.getSessionAcknowledgeMode());
 		}
 
 		@Override

@@ -1,8 +1,10 @@
 package io.quorumlock.spring.listener;
 
+import java.lang.reflect.Method;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
+import io.quorumlock.spring.boot.ForeignField;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -19,6 +21,7 @@ import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.messaging.Message;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Keeps Spring for Apache Kafka from committing the offset of a record that failed
@@ -34,25 +37,37 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	private static final Set<String> DECISIONS = Set.of("handleOne", "handleRemaining", "handleBatch",
 			"handleBatchAndReturnRemaining", "process", "processBatch");
 
-	private final ContainerControl control;
+	/**
+	 * The method with which a consumer passes the failures of asynchronous calls to the
+	 * error handler.
+	 */
+	static final String HANDLE_QUEUED = "handleAsyncFailure";
 
-	private KafkaErrorHandling(ContainerControl control) {
+	private final Supplier<ContainerControl> control;
+
+	/**
+	 * Whether the listener is known to acknowledge out of order. Spring acknowledges a
+	 * failed record of such a listener before the container's error handler sees it, so
+	 * only {@link OfListener} can leave it to the next leader.
+	 */
+	private volatile boolean asynchronous;
+
+	KafkaErrorHandling(Supplier<ContainerControl> control) {
 		this.control = control;
 	}
 
 	@SuppressWarnings("unchecked")
-	static <K, V> void guard(AbstractMessageListenerContainer<K, V> container, ContainerControl control) {
-		KafkaErrorHandling guard = new KafkaErrorHandling(control);
+	<K, V> void guard(AbstractMessageListenerContainer<K, V> container) {
 		CommonErrorHandler handler = container.getCommonErrorHandler();
 		boolean transactional = isTransactional(container.getContainerProperties());
 		if (handler != null || !transactional) {
 			container.setCommonErrorHandler((CommonErrorHandler) ListenerProxies.around(CommonErrorHandler.class,
-					(handler != null) ? handler : new DefaultErrorHandler(), guard));
+					(handler != null) ? handler : new DefaultErrorHandler(), this));
 		}
 		if (transactional) {
 			container.setAfterRollbackProcessor(
 					(AfterRollbackProcessor<K, V>) ListenerProxies.around(AfterRollbackProcessor.class,
-							container.getAfterRollbackProcessor(), guard, DeliveryAttemptAware.class));
+							container.getAfterRollbackProcessor(), this, DeliveryAttemptAware.class));
 		}
 	}
 
@@ -64,8 +79,17 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
 		String name = call.getMethod().getName();
-		if (!DECISIONS.contains(name) || !this.control.handsBack()) {
+		if (!DECISIONS.contains(name) || this.asynchronous) {
 			return call.proceed();
+		}
+		if (!this.control.get().handsBack()) {
+			try {
+				guardRetries(call.getArguments());
+				return call.proceed();
+			}
+			catch (RoleIsGone ex) {
+				// The retries have ended before the recoverer was called
+			}
 		}
 		if (name.equals("handleOne")) {
 			return false;
@@ -73,21 +97,68 @@ final class KafkaErrorHandling implements MethodInterceptor {
 		// The container commits nothing if the handler throws. It logs the exception at
 		// the level that is given here
 		throw new KafkaException("The record is left to the next leader, because this instance does not lead role '"
-				+ this.control.container().role() + "'", KafkaException.Level.DEBUG, null);
+				+ this.control.get().container().role() + "'", KafkaException.Level.DEBUG, null);
+	}
+
+	/**
+	 * The handler of a batch retries it within one call, so the role can also end after
+	 * that call has begun.
+	 */
+	private void guardRetries(@Nullable Object[] arguments) {
+		if (arguments[arguments.length - 1] instanceof Runnable listener) {
+			arguments[arguments.length - 1] = (Runnable) () -> {
+				try {
+					listener.run();
+				}
+				catch (RuntimeException ex) {
+					if (this.control.get().handsBack()) {
+						throw new RoleIsGone();
+					}
+					throw ex;
+				}
+			};
+		}
+	}
+
+	/**
+	 * Lets a consumer that is stopping handle the asynchronous failures since its last
+	 * poll. It would otherwise commit those records without sending them to their retry
+	 * topic.
+	 * @param child the container of that one consumer
+	 */
+	void handleQueuedFailures(Object child) {
+		Object consumer = this.asynchronous ? ForeignField.KAFKA_LISTENER_CONSUMER.read(child) : null;
+		Method method = (consumer != null) ? ReflectionUtils.findMethod(consumer.getClass(), HANDLE_QUEUED) : null;
+		if (method != null && method.trySetAccessible()) {
+			ReflectionUtils.invokeMethod(method, consumer);
+		}
 	}
 
 	/**
 	 * Returns the error handler for a listener.
 	 * @param own the handler that the listener names in its annotation, if any
 	 */
-	static KafkaListenerErrorHandler ofListener(@Nullable KafkaListenerErrorHandler own, BooleanSupplier handsBack) {
-		return new OfListener(own, handsBack);
+	KafkaListenerErrorHandler ofListener(@Nullable KafkaListenerErrorHandler own) {
+		return new OfListener(own, this);
+	}
+
+	/**
+	 * Ends the retries of a batch. It is an error, because they take any exception for a
+	 * failed attempt.
+	 */
+	@SuppressWarnings("serial")
+	private static final class RoleIsGone extends Error {
+
+		RoleIsGone() {
+			super(null, null, false, false);
+		}
+
 	}
 
 	// A handler returns null for "no reply", but the interface does not declare that
 	@SuppressWarnings("NullAway")
 	private record OfListener(@Nullable KafkaListenerErrorHandler own,
-			BooleanSupplier handsBack) implements KafkaListenerErrorHandler {
+			KafkaErrorHandling errors) implements KafkaListenerErrorHandler {
 
 		@Override
 		public Object handleError(Message<?> message, ListenerExecutionFailedException exception) {
@@ -97,11 +168,15 @@ final class KafkaErrorHandling implements MethodInterceptor {
 		@Override
 		public @Nullable Object handleError(Message<?> message, ListenerExecutionFailedException exception,
 				@Nullable Consumer<?, ?> consumer, @Nullable Acknowledgment acknowledgment) {
-			boolean roleIsGone = this.handsBack.getAsBoolean();
-			if (roleIsGone && acknowledgment != null && acknowledgment.isOutOfOrderCommit()) {
-				// Do not throw, because the record of an asynchronous listener would then
-				// be acknowledged
-				return null;
+			ContainerControl control = this.errors.control.get();
+			boolean roleIsGone = control.handsBack();
+			if (acknowledgment != null && acknowledgment.isOutOfOrderCommit()) {
+				this.errors.asynchronous = true;
+				if (roleIsGone || !control.container().isRunning()) {
+					// Do not throw, because the record would then be acknowledged, and a
+					// container that is stopping does not retry it
+					return null;
+				}
 			}
 			if (roleIsGone || this.own == null) {
 				throw exception;

@@ -1,8 +1,11 @@
 package io.quorumlock.spring.listener;
 
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.method.call.ReturnStyle;
@@ -10,6 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
 import org.springframework.kafka.config.KafkaListenerConfigUtils;
@@ -18,15 +22,20 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.EndpointHandlerMethod;
 import org.springframework.kafka.support.EndpointHandlerMultiMethod;
 
 /** Makes the containers of Kafka listeners follow the leader. */
-public final class KafkaListeners implements KafkaListenerConfigurer {
+public final class KafkaListeners implements KafkaListenerConfigurer, ApplicationListener<ConsumerStoppingEvent> {
+
+	/** The error handling of each container that follows the leader. */
+	private final Map<Object, KafkaErrorHandling> containers = new ConcurrentHashMap<>();
 
 	private final EndpointRegistrations registrations;
 
@@ -41,10 +50,24 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 	public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
 		KafkaListenerEndpointRegistry registry = this.registrations.watch(KafkaListenerEndpointRegistry.class,
 				registrar.getEndpointRegistry(), KafkaListenerConfigUtils.KAFKA_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				new Kafka(this.beans));
+				Kafka::new);
 		if (registry != null) {
 			registrar.setEndpointRegistry(registry);
 		}
+	}
+
+	@Override
+	public void onApplicationEvent(ConsumerStoppingEvent event) {
+		KafkaErrorHandling errors = this.containers.get(event.getContainer(Object.class));
+		if (errors != null) {
+			errors.handleQueuedFailures(event.getSource());
+		}
+	}
+
+	/** Only the thread that publishes the event may use its consumer. */
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
 	}
 
 	/**
@@ -56,7 +79,9 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 				&& concurrent.getContainers().stream().anyMatch(SmartLifecycle::isRunning));
 	}
 
-	private record Kafka(BeanFactory beans) implements Broker {
+	private final class Kafka implements Broker {
+
+		private @Nullable KafkaErrorHandling errors;
 
 		@Override
 		public @Nullable Listener listenerOf(Object endpoint) {
@@ -66,7 +91,7 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 			boolean onClass = endpoint instanceof MultiMethodKafkaListenerEndpoint;
 			// The endpoints of retry topics refer to their bean indirectly
 			if (method.getBean() instanceof EndpointHandlerMethod handler) {
-				Object bean = handler.resolveBean(this.beans);
+				Object bean = handler.resolveBean(KafkaListeners.this.beans);
 				return new Listener(bean,
 						(onClass || handler instanceof EndpointHandlerMultiMethod) ? null : handler.getMethod());
 			}
@@ -74,20 +99,21 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		}
 
 		@Override
-		public void prepareEndpoint(Object endpoint, LeaderListener listener, BooleanSupplier handsBack) {
+		public void prepareEndpoint(Object endpoint, LeaderListener listener, Supplier<ContainerControl> control) {
+			this.errors = new KafkaErrorHandling(control);
 			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
 				.read(MethodKafkaListenerEndpoint.class, ForeignField.KAFKA_ERROR_HANDLER, endpoint);
 			if (own != null
 					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
-				((MethodKafkaListenerEndpoint<?, ?>) endpoint)
-					.setErrorHandler(KafkaErrorHandling.ofListener(own, handsBack));
+				((MethodKafkaListenerEndpoint<?, ?>) endpoint).setErrorHandler(this.errors.ofListener(own));
 			}
 		}
 
 		@Override
 		public void prepare(SmartLifecycle container, ContainerControl control) {
 			if (container instanceof AbstractMessageListenerContainer<?, ?> kafka) {
-				KafkaErrorHandling.guard(kafka, control);
+				Objects.requireNonNull(this.errors).guard(kafka);
+				KafkaListeners.this.containers.put(kafka, this.errors);
 				// With auto-commit, an immediate stop would commit the unhandled rest of
 				// the last poll
 				if (!commitsAutomatically(kafka)) {
@@ -128,6 +154,18 @@ public final class KafkaListeners implements KafkaListenerConfigurer {
 		@Override
 		public boolean takesMessages(SmartLifecycle container) {
 			return KafkaListeners.takesMessages(container);
+		}
+
+		@Override
+		public boolean acknowledgesManually(SmartLifecycle container) {
+			return container instanceof AbstractMessageListenerContainer<?, ?> kafka
+					&& EnumSet.of(AckMode.MANUAL, AckMode.MANUAL_IMMEDIATE)
+						.contains(kafka.getContainerProperties().getAckMode());
+		}
+
+		@Override
+		public boolean hasFailed(SmartLifecycle container) {
+			return !((MessageListenerContainer) container).isInExpectedState();
 		}
 
 		@Override

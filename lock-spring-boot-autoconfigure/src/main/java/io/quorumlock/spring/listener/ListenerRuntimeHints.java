@@ -6,6 +6,7 @@ import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -21,6 +22,8 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final String RABBIT = "org.springframework.amqp.rabbit.listener.";
 
+	private static final String CHANNEL = "com.rabbitmq.client.Channel";
+
 	private static final String JMS = "org.springframework.jms.";
 
 	/**
@@ -31,16 +34,19 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 			List.of(KAFKA + "listener.AfterRollbackProcessor"),
 			List.of(KAFKA + "listener.AfterRollbackProcessor", KAFKA + "listener.DeliveryAttemptAware"),
 			List.of(RABBIT + "RabbitListenerEndpointRegistry"), List.of(RABBIT + "RabbitListenerContainerFactory"),
+			List.of(RABBIT + "api.RabbitListenerErrorHandler"), List.of(CHANNEL),
+			List.of(CHANNEL, "org.springframework.amqp.rabbit.connection.ChannelProxy"),
 			List.of(JMS + "config.JmsListenerEndpointRegistry"), List.of(JMS + "config.JmsListenerContainerFactory"));
 
 	private static final List<ForeignField> FIELDS = List.of(ForeignField.KAFKA_ERROR_HANDLER,
-			ForeignField.KAFKA_CONSUMER_FACTORY, ForeignField.RABBIT_ADVICE_CHAIN,
-			ForeignField.JMS_TRANSACTION_MANAGER);
+			ForeignField.KAFKA_CONSUMER_FACTORY, ForeignField.KAFKA_LISTENER_CONSUMER, ForeignField.RABBIT_ADVICE_CHAIN,
+			ForeignField.RABBIT_ERROR_HANDLER, ForeignField.RABBIT_FORCE_STOP, ForeignField.RABBIT_FORCE_CLOSE,
+			ForeignField.RABBIT_BATCH_SIZE, ForeignField.RABBIT_RECEIVE_TIMEOUT, ForeignField.JMS_TRANSACTION_MANAGER);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		for (List<String> names : PROXIES) {
-			if (ClassUtils.isPresent(names.get(0), classLoader)) {
+			if (names.stream().allMatch((name) -> ClassUtils.isPresent(name, classLoader))) {
 				registerProxy(hints,
 						names.stream()
 							.map((name) -> ClassUtils.resolveClassName(name, classLoader))
@@ -48,6 +54,9 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 			}
 		}
 		FIELDS.forEach((field) -> field.registerHint(hints, classLoader));
+		hints.reflection()
+			.registerTypeIfPresent(classLoader, KAFKA + "listener.KafkaMessageListenerContainer$ListenerConsumer",
+					(type) -> type.withMethod(KafkaErrorHandling.HANDLE_QUEUED, List.of(), ExecutableMode.INVOKE));
 	}
 
 	private static void registerProxy(RuntimeHints hints, Class<?>[] types) {

@@ -2,30 +2,38 @@ package io.quorumlock.spring.listener;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import io.quorumlock.Lease;
 import io.quorumlock.spring.boot.ForeignField;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.amqp.rabbit.config.RabbitListenerConfigUtils;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
-import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.ListenerContainerConsumerFailedEvent;
 import org.springframework.amqp.rabbit.listener.MethodRabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.MultiMethodRabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistrar;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.api.RabbitListenerErrorHandler;
 import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /** Makes the containers of RabbitMQ listeners follow the leader. */
-public final class RabbitListeners implements RabbitListenerConfigurer {
+public final class RabbitListeners
+		implements RabbitListenerConfigurer, ApplicationListener<ListenerContainerConsumerFailedEvent> {
+
+	/** The containers that follow the leader. */
+	private final Map<Object, Rabbit> containers = new ConcurrentHashMap<>();
 
 	private final EndpointRegistrations registrations;
 
@@ -37,13 +45,29 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 	public void configureRabbitListeners(RabbitListenerEndpointRegistrar registrar) {
 		RabbitListenerEndpointRegistry registry = this.registrations.watch(RabbitListenerEndpointRegistry.class,
 				registrar.getEndpointRegistry(), RabbitListenerConfigUtils.RABBIT_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				new Rabbit());
+				Rabbit::new);
 		if (registry != null) {
 			registrar.setEndpointRegistry(registry);
 		}
 	}
 
-	private static final class Rabbit implements Broker {
+	/**
+	 * A simple container reports a fatal failure after it has stopped. A direct container
+	 * keeps trying instead.
+	 */
+	@Override
+	public void onApplicationEvent(ListenerContainerConsumerFailedEvent event) {
+		Rabbit rabbit = this.containers.get(event.getSource());
+		if (rabbit != null && event.isFatal() && event.getSource() instanceof SimpleMessageListenerContainer) {
+			rabbit.failed = true;
+		}
+	}
+
+	private final class Rabbit implements Broker {
+
+		private volatile @Nullable RabbitDrain drain;
+
+		private volatile boolean failed;
 
 		@Override
 		public @Nullable Listener listenerOf(Object endpoint) {
@@ -54,23 +78,48 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 			return null;
 		}
 
+		/**
+		 * Guards the listener's error handler with a proxy, as its signature differs
+		 * between the supported versions.
+		 */
+		@Override
+		public void prepareEndpoint(Object endpoint, LeaderListener listener, Supplier<ContainerControl> control) {
+			Object own = ListenerProxies.read(MethodRabbitListenerEndpoint.class, ForeignField.RABBIT_ERROR_HANDLER,
+					endpoint);
+			if (own != null) {
+				MethodInterceptor guard = (call) -> {
+					for (Object argument : call.getArguments()) {
+						if (argument instanceof Exception failure && control.get().handsBack()) {
+							throw failure;
+						}
+					}
+					return call.proceed();
+				};
+				((MethodRabbitListenerEndpoint) endpoint).setErrorHandler((RabbitListenerErrorHandler) ListenerProxies
+					.around(RabbitListenerErrorHandler.class, own, guard));
+			}
+		}
+
 		@Override
 		public void prepare(SmartLifecycle container, ContainerControl control) {
 			if (container instanceof AbstractMessageListenerContainer rabbit) {
+				RabbitDrain created = new RabbitDrain(rabbit, control);
 				List<Advice> chain = new ArrayList<>();
-				chain.add(new Requeue(control));
+				chain.add(new RabbitRequeue(rabbit, control, created));
 				if (ListenerProxies.read(AbstractMessageListenerContainer.class, ForeignField.RABBIT_ADVICE_CHAIN,
 						rabbit) instanceof Advice[] own) {
-					chain.addAll(List.of(own));
+					Stream.of(own).map(RabbitRetry::guard).forEach(chain::add);
 				}
 				rabbit.setAdviceChain(chain.toArray(Advice[]::new));
-				// A forced stop returns prefetched messages to the queue, so that they do
-				// not delay the hand-over. A direct container is left out, because an
-				// idle one would notice a forced stop only at its timeout.
-				if (!(rabbit instanceof DirectMessageListenerContainer)) {
-					rabbit.setForceStop(true);
-				}
+				this.drain = created;
+				RabbitListeners.this.containers.put(container, this);
 			}
+		}
+
+		@Override
+		public boolean acknowledgesManually(SmartLifecycle container) {
+			return container instanceof AbstractMessageListenerContainer rabbit
+					&& rabbit.getAcknowledgeMode().isManual();
 		}
 
 		@Override
@@ -96,16 +145,25 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 					&& (!(container instanceof AbstractMessageListenerContainer rabbit) || rabbit.isActive());
 		}
 
-		/**
-		 * Stops a direct container without a callback. After a stop with a callback, the
-		 * direct container of Spring AMQP 3.2 cannot start again. It also never calls
-		 * back if it has not reached its broker.
-		 */
+		@Override
+		public boolean hasFailed(SmartLifecycle container) {
+			if (this.failed && isRunning(container)) {
+				this.failed = false;
+			}
+			return this.failed;
+		}
+
+		@Override
+		public boolean drains(HandOver handOver) {
+			RabbitDrain present = this.drain;
+			return present != null && present.drains(handOver);
+		}
+
 		@Override
 		public void stop(SmartLifecycle container, Runnable callback) {
-			if (container instanceof DirectMessageListenerContainer) {
-				container.stop();
-				callback.run();
+			RabbitDrain present = this.drain;
+			if (present != null) {
+				present.stop(callback);
 			}
 			else {
 				container.stop(callback);
@@ -122,38 +180,6 @@ public final class RabbitListeners implements RabbitListenerConfigurer {
 				// containers has moved between the supported versions
 				new BeanWrapperImpl(container).setPropertyValue("autoStartup", autoStartup);
 			}
-		}
-
-	}
-
-	/**
-	 * Requeues a message if the role is gone before or after the listener runs. It is the
-	 * outermost advice, because the application's retries and error handlers would
-	 * otherwise reject the message for good, or swallow the exception.
-	 */
-	private record Requeue(ContainerControl control) implements MethodInterceptor {
-
-		@Override
-		public @Nullable Object invoke(MethodInvocation delivery) throws Throwable {
-			try (Lease workLease = this.control.enter()) {
-				if (workLease != null) {
-					try {
-						Object result = delivery.proceed();
-						if (workLease.isHeld()) {
-							return result;
-						}
-					}
-					catch (Exception ex) {
-						if (workLease.isHeld()) {
-							throw ex;
-						}
-					}
-				}
-			}
-			this.control.handsBack();
-			// The exception has no cause, because a cause could overrule the requeue
-			throw new ImmediateRequeueAmqpException("The message returns to its queue, because this instance does not "
-					+ "lead role '" + this.control.container().role() + "'");
 		}
 
 	}

@@ -60,7 +60,11 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	private final Set<Method> methods = ConcurrentHashMap.newKeySet();
 
+	private final Set<Method> acknowledging = ConcurrentHashMap.newKeySet();
+
 	private final Supplier<LeaderElection> election;
+
+	private final Function<String, Duration> drainTimeouts;
 
 	private final Consumer<String> campaign;
 
@@ -74,9 +78,10 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	 * Creates an instance without containers.
 	 * @param campaign makes the application campaign for a role once it is ready
 	 */
-	public RoleContainers(Supplier<LeaderElection> election, Consumer<String> campaign, ApplicationContext context,
-			Ticker ticker) {
+	public RoleContainers(Supplier<LeaderElection> election, Function<String, Duration> drainTimeouts,
+			Consumer<String> campaign, ApplicationContext context, Ticker ticker) {
 		this.election = SingletonSupplier.of(election);
+		this.drainTimeouts = drainTimeouts;
 		this.campaign = campaign;
 		this.context = context;
 		this.ticker = ticker;
@@ -97,7 +102,8 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	/** Creates the control of a container, which does nothing until it is added. */
 	ControlThread create(Container container) {
-		return new ControlThread(container, () -> this.election.get().leadership(container.role()), this.ticker);
+		return new ControlThread(container, () -> this.election.get().leadership(container.role()),
+				() -> this.drainTimeouts.apply(container.role()), this.ticker);
 	}
 
 	synchronized void add(ControlThread thread, Collection<Method> listeners) {
@@ -109,6 +115,18 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		if (this.refreshed) {
 			thread.begin();
 		}
+	}
+
+	void addAcknowledging(Collection<Method> listeners) {
+		this.acknowledging.addAll(listeners);
+	}
+
+	/**
+	 * Returns the containers of a role that do not consume although this instance leads
+	 * it.
+	 */
+	public List<StoppedContainer> stopped(String role) {
+		return threadsOf(role).flatMap((thread) -> Stream.ofNullable(thread.control().stopped())).toList();
 	}
 
 	/** Returns whether the application has added a container of its own for a role. */
@@ -137,6 +155,11 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	@Override
 	public boolean delivers(Method method) {
 		return this.methods.contains(method);
+	}
+
+	@Override
+	public boolean acknowledgesManually(Method method) {
+		return this.acknowledging.contains(method);
 	}
 
 	@Override
@@ -179,7 +202,13 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	@EventListener({ LeadershipRevoking.class, LeadershipRevoked.class })
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void onEnding(LeadershipEvent event) {
-		follow(event);
+		if (event instanceof LeadershipRevoking revoking) {
+			Duration timeout = Duration.between(revoking.timestamp(), revoking.deadline());
+			awaitBriefly(threadsOf(event.role()), (thread) -> thread.submit((control) -> control.revoking(timeout)));
+		}
+		else {
+			follow(event);
+		}
 	}
 
 	@EventListener
@@ -196,16 +225,15 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		awaitBriefly(this.threads.stream(), ControlThread::close);
 	}
 
-	private Stream<ControlThread> threadsOf(String role) {
+	Stream<ControlThread> threadsOf(String role) {
 		return this.threads.stream().filter((thread) -> thread.control().container().role().equals(role));
 	}
 
-	private Stream<ControlThread> threadsOf(Lifecycle container) {
+	Stream<ControlThread> threadsOf(Lifecycle container) {
 		return this.threads.stream().filter((thread) -> thread.control().container().lifecycle() == container);
 	}
 
-	private static void awaitBriefly(Stream<ControlThread> threads,
-			Function<ControlThread, CompletableFuture<Void>> step) {
+	static void awaitBriefly(Stream<ControlThread> threads, Function<ControlThread, CompletableFuture<Void>> step) {
 		try {
 			CompletableFuture.allOf(threads.map(step).toArray(CompletableFuture<?>[]::new))
 				.get(BRIEFLY.toMillis(), TimeUnit.MILLISECONDS);

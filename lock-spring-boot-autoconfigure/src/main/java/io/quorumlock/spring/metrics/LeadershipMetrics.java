@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -43,15 +44,18 @@ public final class LeadershipMetrics {
 
 	private final Supplier<Set<String>> roles;
 
+	private final ToIntFunction<String> stoppedContainers;
+
 	private final Ticker ticker;
 
 	private final Map<String, Departure> departures = new ConcurrentHashMap<>();
 
 	public LeadershipMetrics(MeterRegistry registry, LeaderElection election, Supplier<Set<String>> roles,
-			Ticker ticker) {
+			ToIntFunction<String> stoppedContainers, Ticker ticker) {
 		this.registry = registry;
 		this.election = election;
 		this.roles = roles;
+		this.stoppedContainers = stoppedContainers;
 		this.ticker = ticker;
 	}
 
@@ -118,6 +122,7 @@ public final class LeadershipMetrics {
 		gauge(LockMeters.LEADER_TERM, role, (status) -> (status.leader() != null) ? status.leader().term() : 0);
 		gauge(LockMeters.LEADER_KNOWN, role, (status) -> isKnown(status.leader()) ? 1 : 0);
 		gauge(LockMeters.LEADER_IN_FLIGHT, role, RoleStatus::inFlight);
+		gauge(LockMeters.LEADER_CONTAINERS_STOPPED, role, (status) -> this.stoppedContainers.applyAsInt(role));
 		TimeGauge
 			.builder(LockMeters.LEADER_TRUST.getName(), this.election, TimeUnit.NANOSECONDS,
 					(source) -> source.leadership(role).status().trustRemaining().toNanos())

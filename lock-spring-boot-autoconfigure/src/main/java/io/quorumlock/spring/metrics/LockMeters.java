@@ -104,6 +104,10 @@ public enum LockMeters implements MeterDocumentation {
 	LEADER_IN_FLIGHT("lock.leader.in.flight", "How many calls run on this instance as the leader", Type.GAUGE,
 			Tag.ROLE),
 
+	LEADER_CONTAINERS_STOPPED("lock.leader.containers.stopped",
+			"How many listener containers do not consume although this instance leads their role", Type.GAUGE,
+			Tag.ROLE),
+
 	LEADER_TRANSITIONS("lock.leader.transitions", "How often this instance became the leader, or stopped " + "leading",
 			Type.COUNTER, Tag.ROLE, Tag.TRANSITION, Tag.CAUSE),
 

@@ -28,6 +28,11 @@ class ForeignFieldTests {
 			case SCHEDULER_DELEGATE -> "TaskScheduler";
 			case KAFKA_ERROR_HANDLER -> "KafkaListenerErrorHandler";
 			case KAFKA_CONSUMER_FACTORY -> "ConsumerFactory";
+			case KAFKA_LISTENER_CONSUMER -> "ListenerConsumer";
+			case RABBIT_ERROR_HANDLER -> "RabbitListenerErrorHandler";
+			case RABBIT_FORCE_STOP, RABBIT_FORCE_CLOSE -> "boolean";
+			case RABBIT_BATCH_SIZE -> "int";
+			case RABBIT_RECEIVE_TIMEOUT -> "long";
 			case RABBIT_ADVICE_CHAIN -> "Advice[]";
 			case JMS_TRANSACTION_MANAGER -> "PlatformTransactionManager";
 			case MONGO_CLIENT -> "Object";

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
@@ -32,6 +34,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,6 +69,11 @@ abstract class AbstractBrokerTests {
 		return container.isRunning();
 	}
 
+	/** Waits until the container has reacted to a planned hand-over. */
+	void awaitHandOver(ApplicationContext context) {
+		Await.until("the container stops", () -> !takesMessages(container(context)));
+	}
+
 	@Test
 	void backlogWaitsForTheLeader() {
 		assertThat(warningsOf(application(listener()))).isEmpty();
@@ -74,18 +82,22 @@ abstract class AbstractBrokerTests {
 
 	@Test
 	void handOverWaitsForThePresentMessageAndLeavesTheOthers() {
+		handOverLeavesTheOtherMessages(UnaryOperator.identity());
+	}
+
+	final void handOverLeavesTheOtherMessages(UnaryOperator<ApplicationContextRunner> settings) {
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		this.inbox.during = (message) -> {
 			begun.complete(null);
 			done.join();
 		};
-		application(listener()).run((context) -> {
+		settings.apply(application(listener())).run((context) -> {
 			send(context, "1", "2", "3");
 			lead();
 			Await.until("the first message arrives", begun::isDone);
 			this.election.led.clear();
-			Await.until("the container stops", () -> !takesMessages(container(context)));
+			awaitHandOver(context);
 			assertThat(this.election.permits).isNotEmpty();
 			done.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
@@ -93,7 +105,7 @@ abstract class AbstractBrokerTests {
 			// The former leader is still alive, and must have let go of the messages
 			FakeLeaderElection next = new FakeLeaderElection();
 			next.led.add("orders");
-			application(next).withBean(listener()).run((other) -> awaitHandled("2", "3"));
+			settings.apply(application(next)).withBean(listener()).run((other) -> awaitHandled("2", "3"));
 			assertThat(this.inbox.handled).containsExactlyInAnyOrder("1", "2", "3");
 		});
 	}
@@ -160,6 +172,20 @@ abstract class AbstractBrokerTests {
 	}
 
 	@Test
+	void registryThatWasStoppedOnAFollowerStaysStoppedOnTheLeader() {
+		application(listener()).run((context) -> {
+			registry(context).stop();
+			lead();
+			follow(context);
+			assertThat(container(context).isRunning()).isFalse();
+			assertThat(context.getBean(RoleContainers.class).stopped("orders")).isEmpty();
+			send(context, "1");
+			registry(context).start();
+			awaitHandled("1");
+		});
+	}
+
+	@Test
 	void containerRunsAsUsualWithoutLocks() {
 		application(listener()).withPropertyValues("lock.enabled=false").run((context) -> {
 			assertThat(container(context).isRunning()).isTrue();
@@ -202,6 +228,49 @@ abstract class AbstractBrokerTests {
 				assertThat(this.inbox.givenUp).isEmpty();
 			}
 		});
+	}
+
+	/** The message fails once by itself, and the role is lost during its only retry. */
+	final void messageSurvivesTheLossOfTheRoleInItsLastRetry(ApplicationContextRunner application) {
+		AtomicInteger calls = new AtomicInteger();
+		AtomicBoolean lost = new AtomicBoolean();
+		this.inbox.during = (message) -> {
+			if (calls.incrementAndGet() == 2) {
+				lose(lost);
+			}
+			Assert.state(calls.get() > 2, "A passing failure");
+		};
+		lead();
+		application.run((context) -> {
+			send(context, "1");
+			Await.until("the role is lost", lost::get);
+			Await.until("the containers have stopped", this.election.permits::isEmpty);
+			assertThat(this.inbox.givenUp).isEmpty();
+			lead();
+			awaitHandled("1");
+		});
+	}
+
+	/** Returns whether the loss of the role interrupts the listener. */
+	final boolean isInterruptedByALoss(ApplicationContextRunner application) {
+		CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+		this.inbox.during = (message) -> {
+			lose(new AtomicBoolean());
+			interrupted.complete(Thread.interrupted());
+		};
+		lead();
+		application.run((context) -> {
+			send(context, "1");
+			Await.until("the message arrives", interrupted::isDone);
+		});
+		return interrupted.join();
+	}
+
+	/** Waits until each container has been compared with the state of the role. */
+	static void follow(ApplicationContext context) {
+		context.getBean(RoleContainers.class)
+			.threadsOf("orders")
+			.forEach((thread) -> thread.submit(ContainerControl::follow).join());
 	}
 
 	/** A failure that has nothing to do with the role reaches the error handling. */
@@ -258,7 +327,7 @@ abstract class AbstractBrokerTests {
 		this.election.led.add("orders");
 	}
 
-	private void lose(AtomicBoolean lost) {
+	final void lose(AtomicBoolean lost) {
 		this.election.led.clear();
 		this.election.permits.forEach(FakeLease::lose);
 		lost.set(true);
@@ -268,12 +337,12 @@ abstract class AbstractBrokerTests {
 		Await.until(List.of(messages) + " are handled", () -> this.inbox.handled.containsAll(List.of(messages)));
 	}
 
-	private SmartLifecycle container(ApplicationContext context) {
+	final SmartLifecycle container(ApplicationContext context) {
 		assertThat(containers(context)).hasSize(1);
 		return containers(context).iterator().next();
 	}
 
-	private static Consumer<String> once(String expected, Runnable action) {
+	static Consumer<String> once(String expected, Runnable action) {
 		AtomicBoolean done = new AtomicBoolean();
 		return (message) -> {
 			if (message.equals(expected) && done.compareAndSet(false, true)) {

@@ -9,6 +9,8 @@ import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -30,6 +32,8 @@ class ContainerControlTests {
 	private Duration quietTime = Duration.ZERO;
 
 	private int wakeUps;
+
+	private boolean hasFetched;
 
 	private ContainerControl control = control(true);
 
@@ -208,6 +212,7 @@ class ContainerControlTests {
 		}
 		finishStop();
 		assertThat(this.election.permits).isEmpty();
+		assertThat(this.control.stopped()).isEqualTo(new StoppedContainer("the inbox", true));
 		this.container.startFailure = null;
 		pass(ContainerControl.RETRY_DELAY.minusMillis(1));
 		assertThat(this.container.starts).hasValue(1);
@@ -277,12 +282,71 @@ class ContainerControlTests {
 	}
 
 	@Test
+	void containerThatHasBegunToDrainStopsAfterwardsEvenIfTheInstanceLeadsAgain() {
+		beginDrain();
+		lead();
+		this.hasFetched = false;
+		this.control.follow();
+		finishStop();
+		assertThat(this.container.starts).hasValue(2);
+		assertThat(this.control.handOver()).isNull();
+	}
+
+	@Test
+	void lossOfTheRoleEndsTheDrain() {
+		beginDrain();
+		lose();
+		this.control.follow();
+		assertThat(this.container.isRunning()).isFalse();
+	}
+
+	@Test
+	void stopByTheApplicationEndsTheDrain() {
+		beginDrain();
+		this.control.setWanted(false);
+		assertThat(this.container.isRunning()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ ", 0, 14, true", ", 0, 15, false", ", 8, 9, true", ", 8, 10, false", "4, 0, 2, true", "4, 0, 3, false",
+			"60, 0, 44, true" })
+	void drainLeavesTimeForTheLastMessage(Integer commanded, int slowest, int elapsed, boolean hasTime) {
+		beginDrain();
+		if (commanded != null) {
+			this.control.revoking(Duration.ofSeconds(commanded));
+		}
+		this.control.handOver().recordMessage(Duration.ofSeconds(slowest).toNanos());
+		pass(Duration.ofSeconds(elapsed));
+		assertThat(this.control.handOver().hasTimeForMessage()).isEqualTo(hasTime);
+	}
+
+	@Test
+	void containerThatStoppedUnaskedIsReportedInEachTerm() {
+		lead();
+		assertThat(this.control.stopped()).isNull();
+		this.container.stop();
+		closeGate();
+		assertThat(this.control.stopped()).isNull();
+		lead();
+		assertThat(this.control.stopped()).isEqualTo(new StoppedContainer("the inbox", false));
+		this.control.setWanted(false);
+		assertThat(this.control.stopped()).isNull();
+	}
+
+	@Test
 	void closingStopsTheContainerForGood() {
 		lead();
 		this.control.close();
 		finishStop();
 		assertThat(this.container.isRunning()).isFalse();
 		assertThat(this.election.permits).isEmpty();
+	}
+
+	private void beginDrain() {
+		this.hasFetched = true;
+		lead();
+		closeGate();
+		assertThat(this.container.isRunning()).isTrue();
 	}
 
 	private void lead() {
@@ -318,6 +382,7 @@ class ContainerControlTests {
 		given(inbox.autoStartup()).willReturn(autoStartup);
 		given(inbox.isRunning()).will((call) -> this.container.isRunning());
 		given(inbox.registryRuns()).will((call) -> this.registryRuns);
+		given(inbox.drains(any())).will((call) -> this.hasFetched);
 		given(inbox.quietTime()).will((call) -> this.quietTime);
 		willAnswer((call) -> {
 			this.container.stop(call.getArgument(0));
@@ -340,8 +405,8 @@ class ContainerControlTests {
 			}
 
 		};
-		return new ContainerControl(inbox(autoStartup), () -> this.election.leadership("orders"), ticker,
-				() -> this.wakeUps++);
+		return new ContainerControl(inbox(autoStartup), () -> this.election.leadership("orders"),
+				() -> Duration.ofSeconds(20), ticker, () -> this.wakeUps++);
 	}
 
 }

@@ -10,6 +10,8 @@ import jakarta.jms.ConnectionFactory;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.activemq.autoconfigure.ActiveMQAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -68,6 +70,21 @@ class JmsListenersTests extends AbstractBrokerTests {
 	@Override
 	Collection<? extends SmartLifecycle> containers(ApplicationContext context) {
 		return registry(context).getListenerContainers();
+	}
+
+	@Test
+	void handOverUsesUpNoDeliveryOfThePrefetchedMessages() {
+		handOverLeavesTheOtherMessages((application) -> application.withPropertyValues("spring.activemq.broker-url="
+				+ ActiveMqBroker.shared().url() + "?jms.redeliveryPolicy.maximumRedeliveries=0"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void listenerIsInterruptedOnlyIfItCannotAcknowledge(boolean transacted) {
+		assertThat(isInterruptedByALoss(
+				application(Orders.class).withPropertyValues("spring.jms.listener.session.transacted=" + transacted,
+						"spring.jms.listener.session.acknowledge-mode=client")))
+			.isEqualTo(transacted);
 	}
 
 	@Test

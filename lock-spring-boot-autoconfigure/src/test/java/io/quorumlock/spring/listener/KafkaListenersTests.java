@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
@@ -17,9 +19,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -27,11 +31,15 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+import org.springframework.kafka.annotation.DltHandler;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.listener.AfterRollbackProcessor;
+import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
 import org.springframework.kafka.listener.DefaultErrorHandler;
@@ -154,6 +162,106 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void batchSurvivesTheLossOfTheRoleInItsLastRetry(boolean seeks) {
+		DefaultErrorHandler handler = new DefaultErrorHandler(this::giveUp, new FixedBackOff(0, 1));
+		handler.setSeekAfterError(seeks);
+		messageSurvivesTheLossOfTheRoleInItsLastRetry(
+				application(Batches.class).withBean(CommonErrorHandler.class, () -> handler));
+	}
+
+	@Test
+	void recordSurvivesTheLossOfTheRoleInItsLastRetry() {
+		messageSurvivesTheLossOfTheRoleInItsLastRetry(application(Orders.class).withBean(CommonErrorHandler.class,
+				() -> new DefaultErrorHandler(this::giveUp, new FixedBackOff(0, 1))));
+	}
+
+	@Test
+	void asynchronousRecordSurvivesTheLossOfTheRoleInItsLastRetryTopic() {
+		messageSurvivesTheLossOfTheRoleInItsLastRetry(withRetryTopic());
+	}
+
+	/**
+	 * The consumer is busy with record 2, so it has not yet seen the failure of record 1.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void asynchronousFailureJustBeforeTheRoleEndsReachesItsRetryTopic(boolean planned) {
+		this.inbox.during = once("1", () -> {
+			throw new IllegalStateException("A passing failure");
+		});
+		withRetryTopic().run((context) -> {
+			AtomicBoolean ended = new AtomicBoolean();
+			this.inbox.before = once("2", () -> {
+				this.election.led.clear();
+				if (!planned) {
+					lose(ended);
+				}
+				follow(context);
+				ended.set(true);
+			});
+			send(context, "1", "2");
+			lead();
+			Await.until("the role has ended", () -> ended.get() && this.election.permits.isEmpty());
+			lead();
+			awaitHandled("1", "2");
+		});
+	}
+
+	@Test
+	void asynchronousFailureDuringAHandOverIsLeftToTheNextLeader() {
+		CompletableFuture<Void> stopping = new CompletableFuture<>();
+		withRetryTopic().run((context) -> {
+			context.getSourceApplicationContext().addApplicationListener((event) -> {
+				if (event instanceof ConsumerStoppingEvent stop
+						&& stop.getPartitions().contains(new TopicPartition(this.queue, 0))) {
+					stopping.completeExceptionally(new IllegalStateException("A passing failure"));
+				}
+			});
+			context.getBean(RetriedAsynchronously.class).beginAfter(() -> {
+				this.election.led.clear();
+				return stopping;
+			});
+			send(context, "1");
+			lead();
+			Await.until("the role has ended", () -> stopping.isDone() && this.election.permits.isEmpty());
+			context.getBean(RetriedAsynchronously.class).beginAfter(RetriedAsynchronously.AT_ONCE);
+			lead();
+			awaitHandled("1");
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "batch, true", "manual, false", "manual_immediate, false" })
+	void listenerIsInterruptedOnlyIfItCannotAcknowledge(String mode, boolean interrupted) {
+		assertThat(isInterruptedByALoss(
+				application(Orders.class).withPropertyValues("spring.kafka.listener.ack-mode=" + mode)))
+			.isEqualTo(interrupted);
+	}
+
+	@Test
+	void topicComesFromAGetterOfALeaderOnlyClass() {
+		backlogWaitsForTheLeader(application(WithGetter.class));
+	}
+
+	@Test
+	void containerThatItsErrorHandlerStopsIsReportedAsFailed() {
+		this.inbox.during = (message) -> {
+			throw new IllegalStateException("A bad message");
+		};
+		lead();
+		application(Orders.class).withBean(CommonErrorHandler.class, CommonContainerStoppingErrorHandler::new)
+			.run((context) -> {
+				send(context, "1");
+				Await.until("the failure is reported",
+						() -> context.getBean(RoleContainers.class)
+							.stopped("orders")
+							.stream()
+							.anyMatch(StoppedContainer::failed));
+			});
+	}
+
 	@Test
 	void automaticCommitsCauseAWarning() {
 		assertThat(warningsOf(
@@ -167,6 +275,11 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	void missingGroupStillStopsTheApplication() {
 		application(Orders.class).withPropertyValues("spring.kafka.consumer.group-id=")
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("No group.id found"));
+	}
+
+	private ApplicationContextRunner withRetryTopic() {
+		return application(RetriedAsynchronously.class).withBean(TaskScheduler.class, ThreadPoolTaskScheduler::new)
+			.withPropertyValues("spring.kafka.listener.poll-timeout=100ms");
 	}
 
 	private void giveUp(ConsumerRecord<?, ?> failed, Exception cause) {
@@ -265,6 +378,55 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		@LeaderOnly("refunds")
 		@KafkaHandler
 		void on(Integer message) {
+		}
+
+	}
+
+	static class RetriedAsynchronously extends Listener {
+
+		static final Supplier<CompletableFuture<Void>> AT_ONCE = () -> CompletableFuture.completedFuture(null);
+
+		private volatile Supplier<CompletableFuture<Void>> begin = AT_ONCE;
+
+		RetriedAsynchronously(Inbox inbox) {
+			super(inbox);
+		}
+
+		void beginAfter(Supplier<CompletableFuture<Void>> signal) {
+			this.begin = signal;
+		}
+
+		@LeaderOnly("orders")
+		@RetryableTopic(attempts = "2")
+		@KafkaListener(topics = "${queue}")
+		CompletableFuture<Void> on(String message) {
+			return this.begin.get().thenRun(() -> this.inbox.handle(message));
+		}
+
+		@DltHandler
+		void giveUp(String message) {
+			this.inbox.givenUp.add(message);
+		}
+
+	}
+
+	@LeaderOnly("orders")
+	public static class WithGetter extends Listener {
+
+		private final String topic;
+
+		WithGetter(Inbox inbox, Environment environment) {
+			super(inbox);
+			this.topic = environment.getProperty("queue");
+		}
+
+		public String getTopic() {
+			return this.topic;
+		}
+
+		@KafkaListener(topics = "#{__listener.topic}")
+		public void on(String message) {
+			this.inbox.handle(message);
 		}
 
 	}

@@ -38,7 +38,7 @@ class ListenerRuntimeHintsTests {
 	@Test
 	void missingLibrariesGetNoHints() {
 		new ListenerRuntimeHints().registerHints(this.hints, new FilteredClassLoader("org.springframework.kafka",
-				"org.springframework.amqp", "org.springframework.jms"));
+				"org.springframework.amqp", "com.rabbitmq", "org.springframework.jms"));
 		assertThat(this.hints.reflection().typeHints()).isEmpty();
 	}
 

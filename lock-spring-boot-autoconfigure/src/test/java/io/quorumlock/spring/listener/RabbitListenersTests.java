@@ -1,32 +1,54 @@
 package io.quorumlock.spring.listener;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
+import com.rabbitmq.client.Channel;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RabbitBroker;
 import io.quorumlock.testkit.junit.Installed;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.amqp.core.AmqpAdmin;
+import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.config.BaseRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.api.RabbitListenerErrorHandler;
 import org.springframework.amqp.rabbit.retry.MessageRecoverer;
+import org.springframework.amqp.support.AmqpHeaders;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.util.ObjectUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,11 +56,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Installed(RabbitBroker.PROGRAM)
 class RabbitListenersTests extends AbstractBrokerTests {
 
+	private static final String[] FETCHED = { "1", "2", "3", "4", "5" };
+
+	private Queue declared = new Queue(this.queue);
+
+	/** Lets the listener go on after {@link #fetchAndHold}. */
+	private final CompletableFuture<Void> released = new CompletableFuture<>();
+
 	@Override
 	ApplicationContextRunner withBroker(ApplicationContextRunner runner) {
 		return runner.withConfiguration(AutoConfigurations.of(RabbitAutoConfiguration.class))
-			.withBean(Queue.class, () -> new Queue(this.queue))
+			.withBean(Queue.class, () -> this.declared)
 			.withPropertyValues(RabbitBroker.shared().properties())
+			.withPropertyValues("lock.leader.drain-timeout=" + Patience.MILLIS + "ms")
 			// A listener that throws loses its message with these
 			.withPropertyValues("spring.rabbitmq.listener.simple.default-requeue-rejected=false",
 					"spring.rabbitmq.listener.direct.default-requeue-rejected=false");
@@ -56,7 +86,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	@Override
 	void send(ApplicationContext context, String... messages) {
-		context.getBean(AmqpAdmin.class).declareQueue(new Queue(this.queue));
+		context.getBean(AmqpAdmin.class).declareQueue(this.declared);
 		List.of(messages)
 			.forEach((message) -> context.getBean(RabbitTemplate.class).convertAndSend(this.queue, message));
 	}
@@ -69,6 +99,181 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	@Override
 	Collection<? extends SmartLifecycle> containers(ApplicationContext context) {
 		return registry(context).getListenerContainers();
+	}
+
+	@Override
+	void awaitHandOver(ApplicationContext context) {
+		follow(context);
+	}
+
+	/** RabbitMQ's containers leave their other messages only if they are set to do so. */
+	@Test
+	@Override
+	void handOverWaitsForThePresentMessageAndLeavesTheOthers() {
+		handOverLeavesTheOtherMessages(
+				(application) -> application.withPropertyValues("spring.rabbitmq.listener.simple.force-stop=true"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("listeners")
+	void handOverFinishesWhatWasFetchedAndFetchesNoMore(String type, Class<?> listener) {
+		this.declared = QueueBuilder.durable(this.queue).quorum().deliveryLimit(0).build();
+		application(type, listener).run((context) -> {
+			fetchAndHold(context);
+			this.election.led.clear();
+			follow(context);
+			// A quorum queue still counts a cancelled consumer, so ask over the same
+			// channel
+			context.getBean(Channels.class).last.queueDeclarePassive(this.queue);
+			send(context, "later");
+			this.released.complete(null);
+			Await.until("the role is free", this.election.permits::isEmpty);
+			assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
+			lead();
+			awaitHandled("later");
+		});
+	}
+
+	@ParameterizedTest
+	@MethodSource("listeners")
+	void shutdownFinishesAndAcknowledgesWhatWasFetched(String type, Class<?> listener) {
+		application(type, listener).run((context) -> {
+			fetchAndHold(context);
+			AmqpAdmin admin = context.getBean(AmqpAdmin.class);
+			CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+			Await.sparinglyUntil("the container fetches no more",
+					() -> admin.getQueueInfo(this.queue).getConsumerCount() == 0);
+			this.released.complete(null);
+			closed.join();
+		});
+		assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
+		application(Orders.class).run((context) -> {
+			send(context, "later");
+			awaitHandled("later");
+		});
+		assertThat(this.inbox.handled).doesNotHaveDuplicates();
+	}
+
+	static Stream<Arguments> listeners() {
+		return Stream.concat(Stream.of(Arguments.of("simple", Batches.class)),
+				Stream.of("simple", "direct")
+					.flatMap((type) -> Stream.of(Orders.class, Manual.class, Asynchronous.class)
+						.map((listener) -> Arguments.of(type, listener))));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "simple", "direct" })
+	void handOverWithoutTimeReturnsTheRestOnceAndWarns(String type) {
+		this.declared = QueueBuilder.durable(this.queue).quorum().deliveryLimit(1).build();
+		application(type, Orders.class).run((context) -> {
+			fetchAndHold(context);
+			try (Warnings warnings = new Warnings(RabbitDrain.class)) {
+				this.election.led.clear();
+				context.getBean(RoleContainers.class)
+					.threadsOf("orders")
+					.forEach((thread) -> thread.submit((control) -> control.revoking(Duration.ZERO)));
+				Await.until("the container stops",
+						() -> !((AbstractMessageListenerContainer) container(context)).isActive());
+				this.released.complete(null);
+				Await.until("the role is free", this.election.permits::isEmpty);
+				assertThat(warnings.messages()).singleElement().asString().contains("Lower its prefetch");
+			}
+			assertThat(this.inbox.handled).containsExactly("1");
+			lead();
+			awaitHandled(FETCHED);
+		});
+	}
+
+	@ParameterizedTest
+	@MethodSource("listeners")
+	void lossOfTheRoleCountsAsOneDeliveryAndRejectsNothing(String type, Class<?> listener) {
+		this.declared = QueueBuilder.durable(this.queue).quorum().deliveryLimit(1).build();
+		messageSurvivesTheLossOfTheRole(application(type, listener));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Orders.class, Asynchronous.class })
+	void errorHandlerOfTheListenerSeesOnlyOtherFailures(Class<?> listener) {
+		ApplicationContextRunner application = application(listener).withPropertyValues("handler=swallow")
+			.withBean("swallow", RabbitListenerErrorHandler.class, () -> (message, channel, converted, cause) -> {
+				giveUp(message, cause);
+				return null;
+			});
+		messageSurvivesTheLossOfTheRole(application);
+		ordinaryFailureIsGivenUp(application);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "simple", "direct" })
+	void recovererIsNotCalledIfTheRoleIsLostInTheLastRetry(String type) {
+		String retry = "spring.rabbitmq.listener." + type + ".retry.";
+		messageSurvivesTheLossOfTheRoleInItsLastRetry(
+				application(type, Orders.class).withBean(MessageRecoverer.class, () -> this::giveUp)
+					.withPropertyValues(retry + "enabled=true", retry + "initial-interval=1ms", retry + "max-retries=1",
+							retry + "max-attempts=2"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Orders.class, Manual.class, Interruptible.class })
+	void listenerThatAcknowledgesIsInterruptedOnlyIfItAsks(Class<?> listener) {
+		assertThat(isInterruptedByALoss(application(listener))).isEqualTo(listener != Manual.class);
+	}
+
+	@Test
+	void listenerThatOutlastsTheStopOfItsContainerIsNotInterruptedAndKeepsNoMessages() {
+		application("simple", Manual.class).run((context) -> {
+			((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(1);
+			CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+			AtomicBoolean lost = new AtomicBoolean();
+			this.inbox.during = once("1", () -> {
+				lose(lost);
+				this.released.join();
+				interrupted.complete(Thread.interrupted());
+			});
+			send(context, FETCHED);
+			lead();
+			Await.until("the role is lost", lost::get);
+			lead();
+			awaitHandled(FETCHED);
+			this.released.complete(null);
+			assertThat(interrupted.join()).isFalse();
+		});
+	}
+
+	@Test
+	void registryThatIsStoppedDuringAHandOverStaysStopped() {
+		application(Orders.class).run((context) -> {
+			fetchAndHold(context);
+			this.election.led.clear();
+			follow(context);
+			registry(context).stop(() -> {
+			});
+			this.released.complete(null);
+			Await.until("the role is free", this.election.permits::isEmpty);
+			lead();
+			follow(context);
+			assertThat(container(context).isRunning()).isFalse();
+		});
+	}
+
+	@Test
+	void containerWhoseQueueIsDeletedIsReportedAsFailed() {
+		application(Orders.class).run((context) -> {
+			SimpleMessageListenerContainer container = (SimpleMessageListenerContainer) container(context);
+			container.setAutoDeclare(false);
+			container.setDeclarationRetries(0);
+			send(context, "1");
+			lead();
+			awaitHandled("1");
+			context.getBean(AmqpAdmin.class).deleteQueue(this.queue);
+			RoleContainers containers = context.getBean(RoleContainers.class);
+			Await.until("the failure is reported",
+					() -> containers.stopped("orders").stream().anyMatch(StoppedContainer::failed));
+			send(context, "2");
+			containers.start(container);
+			awaitHandled("2");
+			Await.until("the report ends", () -> containers.stopped("orders").isEmpty());
+		});
 	}
 
 	@Test
@@ -122,14 +327,12 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void recovererCannotAcknowledgeTheMessage() {
-		messageSurvivesTheLossOfTheRole(withRetries((message, cause) -> {
-		}));
+		messageSurvivesTheLossOfTheRole(withRetries(this::giveUp));
 	}
 
 	@Test
 	void retriesOfTheApplicationStillApply() {
-		ordinaryFailureIsGivenUp(withRetries(
-				(message, cause) -> this.inbox.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8))));
+		ordinaryFailureIsGivenUp(withRetries(this::giveUp));
 	}
 
 	@Test
@@ -139,6 +342,34 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			.singleElement()
 			.asString()
 			.contains("Orders.on(String) loses its prefetched messages");
+	}
+
+	private void giveUp(Message message, Throwable cause) {
+		this.inbox.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Lets the container fetch all messages, while its listener stays in the first one.
+	 */
+	private void fetchAndHold(ApplicationContext context) {
+		AtomicBoolean begun = new AtomicBoolean();
+		this.inbox.during = (message) -> {
+			begun.set(true);
+			this.released.join();
+		};
+		send(context, FETCHED);
+		LongSupplier waiting = () -> context.getBean(AmqpAdmin.class).getQueueInfo(this.queue).getMessageCount();
+		Await.sparinglyUntil("the messages are in the queue", () -> waiting.getAsLong() == FETCHED.length);
+		lead();
+		Await.sparinglyUntil("the messages are fetched", () -> begun.get() && waiting.getAsLong() == 0);
+	}
+
+	private ApplicationContextRunner application(String type, Class<?> listener) {
+		ApplicationContextRunner application = application(listener).withBean(Channels.class)
+			.withPropertyValues("spring.rabbitmq.listener.type=" + type);
+		return (listener != Batches.class) ? application
+				: application.withPropertyValues("spring.rabbitmq.listener.simple.consumer-batch-enabled=true",
+						"spring.rabbitmq.listener.simple.batch-size=2");
 	}
 
 	private ApplicationContextRunner withRetries(MessageRecoverer recoverer) {
@@ -156,9 +387,82 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		}
 
 		@LeaderOnly("orders")
-		@RabbitListener(queues = "${queue}", autoStartup = "${auto:true}")
+		@RabbitListener(queues = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
 		void on(String message) {
 			this.inbox.handle(message);
+		}
+
+	}
+
+	/** Remembers the channel of the latest delivery. */
+	static class Channels implements BeanPostProcessor {
+
+		volatile Channel last;
+
+		@Override
+		public Object postProcessAfterInitialization(Object bean, String name) {
+			if (bean instanceof BaseRabbitListenerContainerFactory<?> factory
+					&& ObjectUtils.isEmpty(factory.getAdviceChain())) {
+				factory.setAdviceChain((MethodInterceptor) (delivery) -> {
+					this.last = (Channel) delivery.getArguments()[0];
+					return delivery.proceed();
+				});
+			}
+			return bean;
+		}
+
+	}
+
+	static class Manual {
+
+		private final Inbox inbox;
+
+		Manual(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+		@LeaderOnly("orders")
+		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
+		void on(String message, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) throws IOException {
+			try {
+				this.inbox.handle(message);
+				channel.basicAck(tag, false);
+			}
+			catch (RuntimeException ex) {
+				channel.basicNack(tag, false, false);
+			}
+		}
+
+	}
+
+	static class Interruptible {
+
+		private final Inbox inbox;
+
+		Interruptible(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+		@LeaderOnly(role = "orders", onLeaseLost = OnLeaseLost.INTERRUPT)
+		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
+		void on(String message) {
+			this.inbox.handle(message);
+		}
+
+	}
+
+	static class Asynchronous {
+
+		private final Inbox inbox;
+
+		Asynchronous(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+		@LeaderOnly("orders")
+		@RabbitListener(queues = "${queue}", ackMode = "MANUAL", errorHandler = "${handler:}")
+		CompletableFuture<Void> on(String message) {
+			return CompletableFuture.runAsync(() -> this.inbox.handle(message), new SimpleAsyncTaskExecutor());
 		}
 
 	}

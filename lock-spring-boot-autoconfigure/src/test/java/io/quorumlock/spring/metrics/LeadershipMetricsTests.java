@@ -36,7 +36,7 @@ class LeadershipMetricsTests {
 	private final FakeLeaderElection election = new FakeLeaderElection();
 
 	private final LeadershipMetrics metrics = new LeadershipMetrics(this.meters, this.election, () -> Set.of("reports"),
-			new Ticker() {
+			(role) -> 2, new Ticker() {
 
 				@Override
 				public long nanos() {
@@ -58,6 +58,7 @@ class LeadershipMetricsTests {
 		assertThat(gauge("lock.leader.status")).isEqualTo(1);
 		assertThat(gauge("lock.leader.term")).isEqualTo(7);
 		assertThat(gauge("lock.leader.known")).isEqualTo(1);
+		assertThat(gauge("lock.leader.containers.stopped")).isEqualTo(2);
 		assertThat(gauge("lock.leader.in.flight")).isEqualTo(2);
 		assertThat(this.meters.get("lock.leader.trust").timeGauge().value(TimeUnit.SECONDS)).isEqualTo(8.5);
 		assertThat(this.meters.get("lock.leader.transitions")

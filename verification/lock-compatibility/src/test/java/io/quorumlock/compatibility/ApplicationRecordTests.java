@@ -28,9 +28,11 @@ import io.quorumlock.election.LeadershipState;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.WokeLate;
+import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
+import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,7 @@ import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -78,8 +81,8 @@ class ApplicationRecordTests {
 	}
 
 	@Test
-	void endpoints(@Autowired LockManager lockManager, @Autowired TestLocks locks, @Autowired Events events)
-			throws Exception {
+	void endpoints(@Autowired LockManager lockManager, @Autowired TestLocks locks, @Autowired Events events,
+			@Autowired LeaderContainers containers, @Autowired MeterRegistry registry) throws Exception {
 		locks.lead("reports");
 		lockManager.execute(LeaseRequest.of("accounts", "ann"), (lease) -> {
 			this.http.show("GET locks", this.http.get("locks"));
@@ -98,6 +101,9 @@ class ApplicationRecordTests {
 		this.http.show("POST leadership/{role}", this.http.post("leadership/archive", "{'action':'pause'}"));
 		this.http.show("GET leadership", this.http.get("leadership"));
 		this.http.show("GET leadership/{role}", this.http.get("leadership/reports"));
+		containers.add("reports", new StoppingContainer());
+		Await.until("the container is reported",
+				() -> registry.get("lock.leader.containers.stopped").tag("role", "reports").gauge().value() > 0);
 		this.http.show("GET health/leadership", this.http.get("health/leadership"));
 		this.http.show("POST leadership/{role}", this.http.post("leadership/archive", "{'action':'resume'}"));
 		this.http.show("GET health/lock", this.http.get("health/lock"));
@@ -158,6 +164,24 @@ class ApplicationRecordTests {
 		while (role.status().state() == state) {
 			locks.advance(Duration.ofSeconds(1));
 		}
+	}
+
+	/** A container that stops by itself as soon as it has started. */
+	static class StoppingContainer implements Lifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.quorumlock.spring.actuate.health;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,13 +16,16 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
+import io.quorumlock.spring.listener.StoppedContainer;
 
 /**
  * The check behind the {@code leadership} health indicator. It reports {@code DOWN} if
- * this instance's campaign for a role has ended or is stuck. Being a follower is healthy.
+ * this instance's campaign for a role has ended or is stuck, or if an error has stopped a
+ * listener container of the leader. Being a follower is healthy.
  */
 public record LeadershipHealthIndicator(LeaderElection election, Supplier<Set<String>> campaigns,
-		Function<String, RoleSettings> settings) implements Callable<HealthReport> {
+		Function<String, RoleSettings> settings,
+		Function<String, List<StoppedContainer>> containers) implements Callable<HealthReport> {
 
 	private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
 
@@ -34,16 +38,17 @@ public record LeadershipHealthIndicator(LeaderElection election, Supplier<Set<St
 		Status all = Status.UP;
 		for (String role : known) {
 			RoleStatus status = this.election.leadership(role).status();
-			String problem = problem(status, campaigns.contains(role));
+			List<StoppedContainer> stopped = this.containers.apply(role);
+			String problem = problem(status, campaigns.contains(role), stopped);
 			if (!problem.isEmpty()) {
 				all = Status.DOWN;
 			}
-			roles.put(role, details(status, problem));
+			roles.put(role, details(status, problem, stopped));
 		}
 		return new HealthReport(all, new TreeMap<>(Map.of("instanceId", this.election.instanceId(), "roles", roles)));
 	}
 
-	private String problem(RoleStatus status, boolean expected) {
+	private String problem(RoleStatus status, boolean expected, List<StoppedContainer> stopped) {
 		if (expected && !status.campaigning() && status.paused().isEmpty()) {
 			return "The campaign has ended";
 		}
@@ -53,10 +58,12 @@ public record LeadershipHealthIndicator(LeaderElection election, Supplier<Set<St
 			return "Listeners have been busy with one event for " + status.listenersBusy().toSeconds()
 					+ " s, and the campaign waits for them";
 		}
-		return "";
+		return stopped.stream().anyMatch(StoppedContainer::failed)
+				? "A listener container has failed, and no other instance consumes its messages while this one leads"
+				: "";
 	}
 
-	private static Map<String, Object> details(RoleStatus status, String problem) {
+	private static Map<String, Object> details(RoleStatus status, String problem, List<StoppedContainer> stopped) {
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("status", (problem.isEmpty() ? Status.UP : Status.DOWN).name());
 		details.put("state", status.state().name());
@@ -66,6 +73,9 @@ public record LeadershipHealthIndicator(LeaderElection election, Supplier<Set<St
 		}
 		if (!status.paused().isEmpty()) {
 			details.put("paused", status.paused());
+		}
+		if (!stopped.isEmpty()) {
+			details.put("stoppedContainers", stopped.stream().map(StoppedContainer::name).toList());
 		}
 		if (!problem.isEmpty()) {
 			details.put("detail", problem);

@@ -10,6 +10,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.metrics.JobMetrics;
 import io.quorumlock.spring.metrics.LeadershipMetrics;
 import io.quorumlock.spring.metrics.LockMeters;
@@ -62,11 +63,13 @@ public final class LockMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(LeaderElection.class)
 	LeadershipMetrics lockLeadershipMetrics(MeterRegistry registry, LeaderElection election,
-			ObjectProvider<LeaderInspection> inspection, LockProperties properties, ObjectProvider<TimeSource> time) {
+			ObjectProvider<LeaderInspection> inspection, LockProperties properties,
+			ObjectProvider<RoleContainers> containers, ObjectProvider<TimeSource> time) {
+		RoleContainers all = containers.getIfAvailable();
 		return new LeadershipMetrics(registry, election, () -> {
 			LeaderInspection found = properties.leader().enabled() ? inspection.getIfAvailable() : null;
 			return (found != null) ? found.roles() : Set.of();
-		}, SystemTimeSource.unlessDefined(time));
+		}, (role) -> (all != null) ? all.stopped(role).size() : 0, SystemTimeSource.unlessDefined(time));
 	}
 
 	@Bean

@@ -22,6 +22,10 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 		return new CallStyle(ReturnStyle.of(method), method.getReturnType(), onLeaseLost, fallback, method);
 	}
 
+	public CallStyle with(OnLeaseLost reaction) {
+		return new CallStyle(this.returnStyle, this.returnType, reaction, this.fallback, this.method);
+	}
+
 	/**
 	 * Returns the result of a skipped call, which is {@code null} or an empty value.
 	 * @throws IllegalStateException if a Kotlin function cannot return {@code null}

@@ -12,7 +12,10 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.spring.fake.FakeLeaderElection;
+import io.quorumlock.spring.listener.StoppedContainer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -29,6 +32,8 @@ class LeadershipHealthIndicatorTests {
 
 	private final FakeLeaderElection election = new FakeLeaderElection();
 
+	private List<StoppedContainer> stopped = List.of();
+
 	private Duration drainTimeout = Duration.ofSeconds(20);
 
 	@Test
@@ -38,6 +43,15 @@ class LeadershipHealthIndicatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).isEqualTo(Map.of("instanceId", "this", "roles",
 				Map.of("reports", Map.of("status", "UP", "state", "LEADING", "leader", "that"))));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, DOWN", "false, UP" })
+	void stoppedContainerIsShownAndDownOnlyAfterAnError(boolean failed, String expected) {
+		status(LeadershipState.LEADING, true, Set.of(), Duration.ZERO);
+		this.stopped = List.of(new StoppedContainer("the inbox", failed));
+		assertThat(health("reports").getStatus()).hasToString(expected);
+		assertThat(health("reports").getDetails().toString()).contains("stoppedContainers=[the inbox]");
 	}
 
 	@Test
@@ -97,7 +111,8 @@ class LeadershipHealthIndicatorTests {
 	private Health health(String... campaigns) {
 		return ((HealthIndicator) new HealthIndicatorFactoryBean(
 				() -> new LeadershipHealthIndicator(this.election, () -> Set.of(campaigns),
-						(role) -> RoleSettings.defaults().withDrain(this.drainTimeout, false, Duration.ZERO)))
+						(role) -> RoleSettings.defaults().withDrain(this.drainTimeout, false, Duration.ZERO),
+						(role) -> this.stopped))
 			.getObject()).health();
 	}
 

@@ -1,0 +1,55 @@
+package io.quorumlock.spring.listener;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.quorumlock.time.Ticker;
+
+/**
+ * The time that a container has to finish its fetched messages in a planned hand-over.
+ * The last message has to end before the drain timeout does. Otherwise it would be
+ * cancelled, and the next leader would have to wait for the lease to expire. Thread-safe.
+ */
+final class HandOver {
+
+	private final Ticker ticker;
+
+	private final long begunAt;
+
+	private final AtomicLong longestMessageNanos = new AtomicLong();
+
+	private volatile Duration timeout;
+
+	HandOver(Ticker ticker, Duration timeout) {
+		this.ticker = ticker;
+		this.begunAt = ticker.nanos();
+		this.timeout = timeout;
+	}
+
+	/** Replaces the configured drain timeout with that of the command to step down. */
+	void setTimeout(Duration timeout) {
+		this.timeout = timeout;
+	}
+
+	void recordMessage(long nanos) {
+		this.longestMessageNanos.accumulateAndGet(nanos, Math::max);
+	}
+
+	/**
+	 * Returns whether another message may begin. That takes a quarter of the timeout, and
+	 * somewhat more time than the slowest message has needed.
+	 */
+	boolean hasTimeForMessage() {
+		long longest = this.longestMessageNanos.get();
+		return remainingNanos() > Math.max(this.timeout.toNanos() / 4, longest + longest / 4);
+	}
+
+	boolean hasTimedOut() {
+		return remainingNanos() <= 0;
+	}
+
+	private long remainingNanos() {
+		return this.timeout.toNanos() - (this.ticker.nanos() - this.begunAt);
+	}
+
+}

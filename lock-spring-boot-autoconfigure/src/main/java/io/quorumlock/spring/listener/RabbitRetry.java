@@ -1,0 +1,120 @@
+package io.quorumlock.spring.listener;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Method;
+
+import io.quorumlock.Lease;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+
+/**
+ * Keeps a retry interceptor from passing a message to its {@code MessageRecoverer}
+ * because the role is gone. The interceptor recovers from every kind of exception, so
+ * such an attempt has to look like a success to it. All other advice still sees the
+ * exception, because a transaction must roll back.
+ */
+record RabbitRetry(MethodInterceptor retry) implements MethodInterceptor {
+
+	private static final String WORK_LEASE = RabbitRetry.class.getName();
+
+	/**
+	 * Guards an advice if it retries. The classes of these interceptors differ between
+	 * the supported versions.
+	 */
+	static Advice guard(Advice advice) {
+		for (Class<?> type = advice.getClass(); type != null; type = type.getSuperclass()) {
+			if (type.getName().endsWith("RetryOperationsInterceptor") && advice instanceof MethodInterceptor retry) {
+				return new RabbitRetry(retry);
+			}
+		}
+		return advice;
+	}
+
+	/** Sets the lease under which all attempts of a delivery run. */
+	static void setWorkLease(MethodInvocation delivery, Lease workLease) {
+		((ProxyMethodInvocation) delivery).setUserAttribute(WORK_LEASE, workLease);
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+		if (!(call instanceof ProxyMethodInvocation delivery)
+				|| !(delivery.getUserAttribute(WORK_LEASE) instanceof Lease workLease)) {
+			return this.retry.invoke(call);
+		}
+		Object result = this.retry.invoke(new Attempt(delivery, workLease));
+		workLease.ensureHeld();
+		return result;
+	}
+
+	private record Attempt(ProxyMethodInvocation delivery, Lease workLease) implements ProxyMethodInvocation {
+
+		@Override
+		public @Nullable Object proceed() throws Throwable {
+			try {
+				return this.workLease.isHeld() ? this.delivery.invocableClone().proceed() : null;
+			}
+			catch (Exception ex) {
+				if (this.workLease.isHeld()) {
+					throw ex;
+				}
+				return null;
+			}
+		}
+
+		@Override
+		public MethodInvocation invocableClone() {
+			return this;
+		}
+
+		@Override
+		public MethodInvocation invocableClone(@Nullable Object... arguments) {
+			return new Attempt((ProxyMethodInvocation) this.delivery.invocableClone(arguments), this.workLease);
+		}
+
+		@Override
+		public Method getMethod() {
+			return this.delivery.getMethod();
+		}
+
+		@Override
+		public @Nullable Object[] getArguments() {
+			return this.delivery.getArguments();
+		}
+
+		@Override
+		public void setArguments(@Nullable Object... arguments) {
+			this.delivery.setArguments(arguments);
+		}
+
+		@Override
+		public @Nullable Object getThis() {
+			return this.delivery.getThis();
+		}
+
+		@Override
+		public AccessibleObject getStaticPart() {
+			return this.delivery.getStaticPart();
+		}
+
+		@Override
+		public Object getProxy() {
+			return this.delivery.getProxy();
+		}
+
+		@Override
+		public void setUserAttribute(String key, @Nullable Object value) {
+			this.delivery.setUserAttribute(key, value);
+		}
+
+		@Override
+		public @Nullable Object getUserAttribute(String key) {
+			return this.delivery.getUserAttribute(key);
+		}
+
+	}
+
+}

@@ -1,0 +1,12 @@
+package io.quorumlock.spring.listener;
+
+/**
+ * A container that should consume on this leader, but does not.
+ *
+ * @param name how the log refers to the container
+ * @param failed whether an error is known to be the cause. If not, the application may
+ * have called the container's {@code stop()} method
+ */
+public record StoppedContainer(String name, boolean failed) {
+
+}
