@@ -28,6 +28,12 @@ final class Journal {
 
 	static final String HANDLED = "handled";
 
+	/** A recoverer has got the message. The report has no real term. */
+	static final String GIVEN_UP = "given-up";
+
+	/** A quorum queue has counted an earlier delivery of the message. */
+	static final String REDELIVERED = "redelivered";
+
 	private final NavigableMap<Long, Grant> leaders = new TreeMap<>();
 
 	private final Set<Long> lostTerms = new HashSet<>();
@@ -35,6 +41,10 @@ final class Journal {
 	private final List<Call> held = new ArrayList<>();
 
 	private final List<Call> interrupted = new ArrayList<>();
+
+	private final List<Call> givenUp = new ArrayList<>();
+
+	private final List<Call> redelivered = new ArrayList<>();
 
 	private final List<Handling> handlings = new ArrayList<>();
 
@@ -48,6 +58,12 @@ final class Journal {
 			case LOST -> this.lostTerms.add(Long.parseLong(words[1]));
 			case HOLDING -> this.held.add(call(words));
 			case INTERRUPTED -> this.interrupted.add(call(words));
+			case REDELIVERED -> this.redelivered.add(call(words));
+			case GIVEN_UP -> {
+				Call call = call(words);
+				this.givenUp.add(call);
+				numbersHandled(call.broker()).set(call.number());
+			}
 			case HANDLED -> add(new Handling(Broker.valueOf(words[2]), Integer.parseInt(words[3]), instance,
 					Long.parseLong(words[1]), Long.parseLong(words[4]), Long.parseLong(words[5])));
 			default -> {
@@ -87,6 +103,14 @@ final class Journal {
 		return List.copyOf(this.interrupted);
 	}
 
+	synchronized List<Call> givenUp() {
+		return List.copyOf(this.givenUp);
+	}
+
+	synchronized List<Call> redelivered() {
+		return List.copyOf(this.redelivered);
+	}
+
 	synchronized boolean wasHeld(long term, Broker broker, int number) {
 		return this.held.contains(new Call(term, broker, number));
 	}
@@ -95,7 +119,9 @@ final class Journal {
 		return numbersHandled(broker).get(number);
 	}
 
-	/** Returns the messages from 1 to the given one that nobody has handled. */
+	/**
+	 * Returns the messages from 1 to the given one that nobody has handled or given up.
+	 */
 	synchronized BitSet missing(Broker broker, int last) {
 		BitSet missing = new BitSet();
 		missing.set(1, last + 1);

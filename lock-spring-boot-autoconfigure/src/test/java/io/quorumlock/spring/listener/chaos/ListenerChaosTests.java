@@ -4,6 +4,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,8 @@ class ListenerChaosTests {
 
 	private final Map<String, ChildJvm> instances = new HashMap<>();
 
+	private final BitSet sentBeforeFault = new BitSet();
+
 	private int started;
 
 	private Producer producer;
@@ -99,6 +102,18 @@ class ListenerChaosTests {
 		print(lostByChance);
 		assertThat(this.producer.sent()).isEqualTo(1000);
 		SoftAssertions softly = new SoftAssertions();
+		softly.assertThat(this.journal.givenUp())
+			.as("messages that were given up")
+			.isNotEmpty()
+			.allMatch((call) -> OrdersApplication.isBad(call.broker(), call.number()), "always fails");
+		// RabbitMQ itself returns a message that is published just as its consumer is
+		// cancelled
+		softly.assertThat(this.journal.redelivered())
+			.filteredOn((call) -> this.sentBeforeFault.get(call.number()))
+			.filteredOn((call) -> call.number() <= lastPlanned
+					&& lostByChance.stream().noneMatch((term) -> term < call.term()))
+			.as("fetched messages that have used up a delivery without a crash")
+			.isEmpty();
 		softly.assertThat(this.journal.interrupted())
 			.filteredOn((call) -> call.number() <= lastPlanned && !lostByChance.contains(call.term()))
 			.as("calls that were interrupted without a crash")
@@ -189,6 +204,7 @@ class ListenerChaosTests {
 	 */
 	private Moment catchLeaderAtWork() throws Exception {
 		int number = this.producer.sent() + HELD;
+		this.sentBeforeFault.set(this.producer.sent() + 1, this.producer.sent() + BATCH + 1);
 		this.instances.keySet().forEach((name) -> command(name, OrdersApplication.HOLD + " " + number));
 		this.producer.send(BATCH);
 		// A leader that loses its lease lets the message go

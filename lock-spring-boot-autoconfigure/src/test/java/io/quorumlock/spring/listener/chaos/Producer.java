@@ -25,7 +25,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.connection.CorrelationData;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.jms.connection.SingleConnectionFactory;
@@ -37,6 +39,10 @@ import org.springframework.jms.core.JmsTemplate;
 final class Producer implements AutoCloseable {
 
 	private static final String ORDERS = OrdersApplication.ORDERS;
+
+	private static final List<String> QUORUM_QUEUES = List.of(OrdersApplication.QUORUM, OrdersApplication.MANUAL);
+
+	private static final List<String> GROUPS = List.of(ORDERS, OrdersApplication.BATCHES);
 
 	/** With a single partition, Kafka itself would keep the instances apart. */
 	private static final int PARTITIONS = 3;
@@ -61,8 +67,11 @@ final class Producer implements AutoCloseable {
 				"max.in.flight.requests.per.connection", 1), new StringSerializer(), new StringSerializer());
 		this.jms = new SingleConnectionFactory(new ActiveMQConnectionFactory(ActiveMqBroker.shared().url()));
 		this.rabbit = new CachingConnectionFactory(rabbitBroker.get().host(), rabbitBroker.get().port());
+		this.rabbit.setPublisherConfirmType(CachingConnectionFactory.ConfirmType.CORRELATED);
 		this.rabbit.getRabbitConnectionFactory().setHandshakeTimeout(Patience.MILLIS);
 		new RabbitAdmin(this.rabbit).declareQueue(new Queue(ORDERS));
+		QUORUM_QUEUES.forEach((name) -> new RabbitAdmin(this.rabbit)
+			.declareQueue(QueueBuilder.durable(name).quorum().deliveryLimit(2).build()));
 	}
 
 	/** Returns the properties that lead an application to the brokers. */
@@ -86,6 +95,11 @@ final class Producer implements AutoCloseable {
 			String message = Integer.toString(++this.sent);
 			confirmations.add(this.kafka.send(new ProducerRecord<>(ORDERS, this.sent % PARTITIONS, null, message)));
 			rabbitTemplate.convertAndSend(ORDERS, message);
+			for (String name : QUORUM_QUEUES) {
+				CorrelationData confirmation = new CorrelationData();
+				rabbitTemplate.convertAndSend("", name, message, confirmation);
+				confirmations.add(confirmation.getFuture());
+			}
 			jmsTemplate.convertAndSend(ORDERS, message);
 		}
 		for (Future<?> confirmation : confirmations) {
@@ -98,7 +112,9 @@ final class Producer implements AutoCloseable {
 		Map<TopicPartition, OffsetAndMetadata> offsets = IntStream.range(0, PARTITIONS)
 			.mapToObj((partition) -> new TopicPartition(ORDERS, partition))
 			.collect(Collectors.toMap((partition) -> partition, (partition) -> new OffsetAndMetadata(0)));
-		this.kafkaAdmin.alterConsumerGroupOffsets(ORDERS, offsets).all().get();
+		for (String group : GROUPS) {
+			this.kafkaAdmin.alterConsumerGroupOffsets(group, offsets).all().get();
+		}
 	}
 
 	/**
@@ -107,9 +123,11 @@ final class Producer implements AutoCloseable {
 	 */
 	void expireKafkaSessions() throws InterruptedException {
 		try {
-			this.kafkaAdmin.removeMembersFromConsumerGroup(ORDERS, new RemoveMembersFromConsumerGroupOptions())
-				.all()
-				.get();
+			for (String group : GROUPS) {
+				this.kafkaAdmin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions())
+					.all()
+					.get();
+			}
 		}
 		catch (ExecutionException ex) {
 			System.out.println("The Kafka sessions have to expire by themselves: " + ex.getCause());
