@@ -72,7 +72,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	}
 
 	@SuppressWarnings({ "deprecation", "removal" })
-	private static boolean isTransactional(ContainerProperties properties) {
+	static boolean isTransactional(ContainerProperties properties) {
 		return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
 	}
 

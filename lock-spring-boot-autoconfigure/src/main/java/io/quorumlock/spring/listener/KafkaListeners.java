@@ -83,6 +83,12 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 
 		private @Nullable KafkaErrorHandling errors;
 
+		/**
+		 * Whether the listener is one method without an error handler, so that each call
+		 * ends in the same way.
+		 */
+		private boolean plain;
+
 		@Override
 		public @Nullable Listener listenerOf(Object endpoint) {
 			if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> method) || method.getBean() == null) {
@@ -103,6 +109,7 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 			this.errors = new KafkaErrorHandling(control);
 			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
 				.read(MethodKafkaListenerEndpoint.class, ForeignField.KAFKA_ERROR_HANDLER, endpoint);
+			this.plain = own == null && !(endpoint instanceof MultiMethodKafkaListenerEndpoint);
 			if (own != null
 					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
 				((MethodKafkaListenerEndpoint<?, ?>) endpoint).setErrorHandler(this.errors.ofListener(own));
@@ -112,6 +119,10 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 		@Override
 		public void prepare(SmartLifecycle container, ContainerControl control) {
 			if (container instanceof AbstractMessageListenerContainer<?, ?> kafka) {
+				if (this.plain && !acknowledgesManually(kafka) && !commitsAutomatically(kafka)
+						&& !KafkaErrorHandling.isTransactional(kafka.getContainerProperties())) {
+					KafkaEarlyCommits.prevent(kafka);
+				}
 				Objects.requireNonNull(this.errors).guard(kafka);
 				KafkaListeners.this.containers.put(kafka, this.errors);
 				// With auto-commit, an immediate stop would commit the unhandled rest of
@@ -134,6 +145,10 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 				// Fail at startup if the group id is missing, as the application would
 				// without @LeaderOnly
 				kafka.checkGroupId();
+			}
+			if (KafkaEarlyCommits.affect(kafka)) {
+				warnings.accept("can lose records when the leader changes, because its container does not wait for "
+						+ "asynchronous calls before it commits. Make the listener synchronous");
 			}
 			if (commitsAutomatically(kafka)) {
 				warnings.accept("can lose records when the leader loses its role, because its consumer commits "

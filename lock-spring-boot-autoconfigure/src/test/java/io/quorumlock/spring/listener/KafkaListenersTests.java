@@ -46,6 +46,7 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -206,6 +207,27 @@ class KafkaListenersTests extends AbstractBrokerTests {
 			Await.until("the role has ended", () -> ended.get() && this.election.permits.isEmpty());
 			lead();
 			awaitHandled("1", "2");
+		});
+	}
+
+	@Test
+	void asynchronousListenerGoesOnAfterFailuresHaveBeenGivenUp() {
+		this.inbox.before = (message) -> Assert.state(!message.equals("thrown"), "A bad message");
+		this.inbox.during = (message) -> Assert.state(!message.equals("returned"), "A bad message");
+		lead();
+		withRetryTopic().run((context) -> {
+			// Without asyncAcks, Spring for Apache Kafka 4.2 stalls after a thrown
+			// exception even without locks
+			boolean asyncAcks = registry(context).getListenerContainers()
+				.stream()
+				.anyMatch((container) -> container.getContainerProperties().isAsyncAcks());
+			for (int round = 1; round <= 2; round++) {
+				int failures = 2 * round;
+				send(context, asyncAcks ? "thrown" : "returned", "returned", "good " + round);
+				awaitHandled("good " + round);
+				Await.until("the bad messages are given up", () -> this.inbox.givenUp,
+						(seen) -> seen.size() == failures);
+			}
 		});
 	}
 
