@@ -73,6 +73,7 @@ class TaskSchedulesTests {
 		@Bean
 		ThreadPoolTaskScheduler nepal() {
 			ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+			// Holds at any speed: only the zone of the clock is compared
 			scheduler.setClock(Clock.system(ZoneId.of("Asia/Kathmandu")));
 			return scheduler;
 		}
