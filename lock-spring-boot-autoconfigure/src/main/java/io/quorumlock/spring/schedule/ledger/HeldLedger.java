@@ -62,11 +62,10 @@ public final class HeldLedger {
 	}
 
 	/**
-	 * Copies the last run and the history to the job's id, and to the nodes that lack
-	 * them.
+	 * Copies the last run and the history to the keys and the nodes that lack them.
 	 * @return completes with {@code false} if that is not possible now
 	 */
-	public CompletableFuture<Boolean> copyToId(BooleanSupplier isUnchanged) {
+	public CompletableFuture<Boolean> copyToAllKeys(BooleanSupplier isUnchanged) {
 		List<String> runs = this.keys.runs();
 		return copy(runs, (key) -> this.leases.apply(key).checkpoint(key), LatestTexts::latestRun, isUnchanged)
 			.thenCombine(copy(runs, (key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
@@ -74,21 +73,28 @@ public final class HeldLedger {
 	}
 
 	/**
-	 * Copies the latest of some texts to the first key. It gives up if the job has
-	 * changed since the texts were read, because a leader may begin a run under the same
-	 * lease at any time.
+	 * Copies the latest of some texts to the keys that lack it. It gives up if the job
+	 * has changed since the texts were read, because a leader may begin a run under the
+	 * same lease at any time.
 	 */
 	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
 			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
 			BooleanSupplier isUnchanged) {
 		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((texts) -> {
 			Optional<Checkpoint.Saved> latest = choice.apply(texts);
-			if (latest.isEmpty() || latest.equals(texts.get(0))) {
-				return CompletableFuture.completedFuture(true);
-			}
-			return (checkpoints.apply(keys.get(0)) instanceof QuorumCheckpoint target && isUnchanged.getAsBoolean())
-					? target.copyAsync(latest.get(), SavedRun.RETENTION).thenApply((done) -> true)
-					: CompletableFuture.completedFuture(false);
+			List<String> lacking = keys.stream()
+				.filter((key) -> !texts.get(keys.indexOf(key))
+					.map(Checkpoint.Saved::text)
+					.equals(latest.map(Checkpoint.Saved::text)))
+				.toList();
+			return Futures
+				.all(lacking,
+						(key) -> (checkpoints.apply(key) instanceof QuorumCheckpoint target
+								&& isUnchanged.getAsBoolean())
+										? target.copyAsync(latest.orElseThrow(), SavedRun.RETENTION)
+											.thenApply((done) -> true)
+										: CompletableFuture.completedFuture(false))
+				.thenApply((copied) -> !copied.contains(false));
 		});
 	}
 

@@ -162,21 +162,25 @@ public final class JobLedger {
 	/**
 	 * The answer to a query for the runs.
 	 *
-	 * @param isUncopied whether the last run is missing under the job's id
+	 * @param isUncopied whether the last run is missing under one of the job's keys
 	 * @param historyAge the time since the history was saved, or {@code null} if there is
 	 * no history
 	 */
 	public record Sighting(JobView view, boolean isUncopied, @Nullable Duration historyAge) {
 
 		private static Sighting of(JobView view, List<String> keys, Map<String, Checkpoint.Saved> texts) {
-			Checkpoint.Saved underId = texts.get(keys.get(0));
+
 			SavedRun.Last last = view.last();
 			Duration historyAge = keys.stream()
 				.flatMap((key) -> Stream.ofNullable(texts.get(RunHistory.key(key))))
 				.map(Checkpoint.Saved::age)
 				.min(Duration::compareTo)
 				.orElse(null);
-			return new Sighting(view, last != null && (underId == null || !underId.text().equals(last.run().text())),
+			return new Sighting(view,
+					last != null && keys.stream()
+						.anyMatch((key) -> !Optional.ofNullable(texts.get(key))
+							.map(Checkpoint.Saved::text)
+							.equals(Optional.of(last.run().text()))),
 					historyAge);
 		}
 

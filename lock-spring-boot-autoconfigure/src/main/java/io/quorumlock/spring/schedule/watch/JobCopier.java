@@ -14,8 +14,8 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
  * Copies the saved state of a job to the places that lack it, without waiting for the
  * job's next run, which may be a year away. There are two such cases:
  * <ul>
- * <li>A run that was only saved under the class and method name is copied to the job's
- * id, so that the class can be renamed.</li>
+ * <li>A run that was saved under only one of the job's keys is copied to the other key,
+ * so that the next deployment can rename the class or change the schedule.</li>
  * <li>In a quorum, a text may be missing on some nodes. Reading it as the lock's holder
  * copies it to those nodes, so that the servers can be replaced one by one.</li>
  * </ul>
@@ -83,7 +83,7 @@ final class JobCopier {
 
 	private CompletableFuture<Boolean> copy(HeldLedger ledger) {
 		long version = this.job.version();
-		return ledger.copyToId(() -> this.job.version() == version && !this.job.isBusy());
+		return ledger.copyToAllKeys(() -> this.job.version() == version && !this.job.isBusy());
 	}
 
 }

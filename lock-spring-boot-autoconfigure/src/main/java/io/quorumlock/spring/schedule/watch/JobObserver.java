@@ -109,8 +109,8 @@ final class JobObserver {
 	}
 
 	/**
-	 * Draws two conclusions from a sighting: whether the last run must be copied to the
-	 * job's id, and how far this instance's clock is ahead.
+	 * Draws two conclusions from a sighting: whether the last run must be copied to
+	 * another key, and how far this instance's clock is ahead.
 	 */
 	private JobView conclude(JobLedger.Sighting seen) {
 		if (seen.isUncopied()) {

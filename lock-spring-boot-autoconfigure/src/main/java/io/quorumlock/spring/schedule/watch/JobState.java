@@ -61,7 +61,7 @@ public final class JobState {
 
 	private volatile @Nullable RoundProgress progress;
 
-	/** Whether the runs may be missing under the job's id, or on some nodes. */
+	/** Whether the runs may be missing under one of the job's keys, or on some nodes. */
 	private volatile boolean uncopied;
 
 	private volatile Duration clockLead = Duration.ZERO;

@@ -70,6 +70,18 @@ class ChangedJobTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void jobThatIsRenamedAndLaterRescheduledKeepsItsLastRun() {
+		Instance former = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:11");
+		former.stop();
+		Instance renamed = this.deployment.start(RenamedReports.class);
+		this.deployment.runTo("08:12");
+		renamed.stop();
+		assertThat(this.deployment.start(RenamedReports.class, "cron=0 0 9 * * *").status("write").last().dueAt())
+			.isEqualTo(at("08:10"));
+	}
+
+	@Test
 	void renamedClassSharesItsRunsDuringTheRollout() {
 		this.deployment.start(Reports.class, "cron=0 * * * * *");
 		this.deployment.runTo("08:00:30");

@@ -85,12 +85,9 @@ final class Chronicle {
 	 * A job without an explicit name is a new one if its class and its schedule change.
 	 */
 	boolean sharesRuns(Execution run, Sighting sighting) {
-		return sharesRuns(sighting.job, run, version(sighting.instance, sighting.askedAt));
-	}
-
-	boolean sharesRuns(JobKind job, Execution run, Version second) {
+		Version second = version(sighting.instance, sighting.askedAt);
 		Version first = version(run.instance(), run.startedAt());
-		return first.renamed() == second.renamed() || (job.timing() == JobKind.Timing.CRON
+		return first.renamed() == second.renamed() || (sighting.job.timing() == JobKind.Timing.CRON
 				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
 	}
 

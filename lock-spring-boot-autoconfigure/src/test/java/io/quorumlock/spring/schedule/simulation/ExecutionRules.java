@@ -103,11 +103,7 @@ final class ExecutionRules {
 		if (this.chronicle.mayBeOperators(this.job, earlier) || this.chronicle.mayBeOperators(this.job, later)) {
 			return false;
 		}
-		if (!this.job.hasItems() && !this.chronicle.sharesRuns(this.job, earlier,
-				this.chronicle.version(later.instance(), later.startedAt()))) {
-			// As the reference says, this is the first run of a new job
-			return false;
-		}
+
 		Duration period = this.chronicle.phasesBetween(earlier.dueAt(), later.startedAt())
 			.map((phase) -> phase.version().period())
 			.min(Comparator.naturalOrder())
