@@ -57,9 +57,11 @@ class SavedTextsTests {
 	void labeledPauseIsReadByItsOwnJobAndByEarlierVersions() {
 		for (int i = 0; i < 300; i++) {
 			PauseScope scope = PauseScope.of(anyText());
-			String pause = (i % 3 == 0) ? JobPause.NONE : new JobPause(NOW, null, anyText()).text();
+			String pause = (i % 3 == 0) ? JobPause.NONE
+					: new JobPause(NOW.minusMillis(125L * i), null, anyText()).text();
 			String labeled = scope.label(pause);
 			assertThat(scope.unlabel(labeled)).isEqualTo(pause);
+			assertThat(scope.unlabel(i + " " + labeled)).isEqualTo(i + " " + pause);
 			assertThat(scope.unlabel(pause)).isEqualTo(pause);
 			assertThat(PauseScope.of(null).unlabel(labeled)).isEqualTo(pause);
 			assertThat(PauseScope.of("other").unlabel(labeled)).isNull();
