@@ -72,8 +72,14 @@ public final class JobPauses {
 	/** Pauses the job, or resumes it if the pause is {@code null}. */
 	public CompletableFuture<?> save(@Nullable JobPause pause) {
 		String text = (pause != null) ? pause.text() : JobPause.NONE;
-		return change((stored, leases) -> write(PauseCommand.after(saw(stored), text, this.ledger.now()),
-				stored.places(), leases));
+		return change((stored, leases) -> {
+			PauseCommand former = saw(stored);
+			// A pause of an earlier version has stopped all jobs with this method, so its
+			// end is meant for all of them too
+			boolean endsSharedPause = pause == null && former != null && current() != null && stored.isShared(former);
+			return write(PauseCommand.after(former, text, this.ledger.now()),
+					endsSharedPause ? PauseScope.of(null) : this.scope, stored.places(), leases);
+		});
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -94,7 +100,7 @@ public final class JobPauses {
 				.addKeyValue("job", this.name)
 				.log("The store has lost the pause of job {}, so this instance saves it again", this.name);
 		}
-		return write(latest, stored.lacking(latest), leases);
+		return write(latest, this.scope, stored.lacking(latest), leases);
 	}
 
 	private CompletableFuture<Void> change(
@@ -114,9 +120,9 @@ public final class JobPauses {
 	 * pause. Otherwise the older pause would reappear from a node that has missed the
 	 * resume.
 	 */
-	private CompletableFuture<Void> write(PauseCommand command, List<PauseTexts.Place> places,
+	private CompletableFuture<Void> write(PauseCommand command, PauseScope meantFor, List<PauseTexts.Place> places,
 			Function<String, Lease> leases) {
-		PauseCommand labeled = new PauseCommand(command.order(), this.scope.label(command.pause()));
+		PauseCommand labeled = new PauseCommand(command.order(), meantFor.label(command.pause()));
 		CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
 		for (PauseTexts.Place place : places) {
 			saved = saved

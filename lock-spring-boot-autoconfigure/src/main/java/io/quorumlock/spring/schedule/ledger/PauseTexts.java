@@ -56,8 +56,8 @@ record PauseTexts(List<Text> all) {
 			.all(places,
 					(place) -> reader.apply(place.lock(), place.key())
 						.thenApply((saved) -> saved
-							.map((found) -> new Text(place, true, scope.unlabel(found.text()), found.age()))
-							.orElseGet(() -> new Text(place, false, null, Duration.ZERO))))
+							.map((found) -> new Text(place, found.text(), scope.unlabel(found.text()), found.age()))
+							.orElseGet(() -> new Text(place, null, null, Duration.ZERO))))
 			.thenApply(PauseTexts::new);
 	}
 
@@ -82,6 +82,14 @@ record PauseTexts(List<Text> all) {
 			.min(Comparator.comparing(Text::age))
 			.map((text) -> PauseCommand.after(command, Objects.requireNonNull(text.content()), now.minus(text.age())))
 			.orElse(null);
+	}
+
+	/**
+	 * Returns whether the pause of a command is saved without a label, so that other jobs
+	 * obey it too.
+	 */
+	boolean isShared(PauseCommand command) {
+		return this.all.stream().anyMatch((text) -> !text.place().isNumbered() && command.pause().equals(text.saved()));
 	}
 
 	List<Place> places() {
@@ -120,10 +128,11 @@ record PauseTexts(List<Text> all) {
 	/**
 	 * What one place has.
 	 *
+	 * @param saved the text as it is saved, or {@code null} if there is none
 	 * @param content the text without its label, or {@code null} if there is none for
 	 * this job
 	 */
-	record Text(Place place, boolean exists, @Nullable String content, Duration age) {
+	record Text(Place place, @Nullable String saved, @Nullable String content, Duration age) {
 
 		private @Nullable PauseCommand command() {
 			return (this.content != null && this.place.isNumbered()) ? PauseCommand.read(this.content) : null;
@@ -134,7 +143,7 @@ record PauseTexts(List<Text> all) {
 		}
 
 		private boolean isOfOtherJob() {
-			return this.exists && this.content == null;
+			return this.saved != null && this.content == null;
 		}
 
 		private boolean isOfNewerVersion() {

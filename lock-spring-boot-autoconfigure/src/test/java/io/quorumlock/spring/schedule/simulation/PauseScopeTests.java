@@ -8,6 +8,8 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.job.JobName;
 import io.quorumlock.node.Operation;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.JobPause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,28 @@ class PauseScopeTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:02:10");
 		assertThat(sent).isNotEmpty().noneMatch(Operation.SaveText.class::isInstance);
 		assertThat(this.deployment.executions()).extracting(Execution::what).containsOnly("west");
+	}
+
+	@Test
+	void pauseOfAnEarlierVersionEndsInAllRegionsThatItHasStopped() {
+		Instance east = start(Locked.class, "east");
+		Instance west = start(Locked.class, "west");
+		String method = east.status("sync").name();
+		String text = new JobPause(at("08:00"), null, "old").text();
+		east.run(() -> east.bean(JobCoordinator.class)
+			.host()
+			.store()
+			.locked(List.of(method),
+					(leases) -> leases.apply(method)
+						.checkpoint("pause")
+						.saveAsync(text, minutes(60))
+						.toCompletableFuture())
+			.join());
+		this.deployment.runTo("08:00:30");
+		assertThat(west.status("sync").paused()).isNotNull();
+		east.resume("sync");
+		this.deployment.runTo("08:00:40");
+		assertThat(this.deployment.executions()).extracting(Execution::what).containsExactlyInAnyOrder("east", "west");
 	}
 
 	private Instance start(Class<?> jobs, String region) {
