@@ -113,6 +113,11 @@ public final class JobCoordinator
 				? this.registry.declared(owner) : null;
 		if (watch != null && watch.job().type().isAnnotated()) {
 			watch.tickBegins();
+			call.onEnd((failure) -> {
+				if (failure != null) {
+					watch.allowExtraCall();
+				}
+			});
 		}
 	}
 
@@ -175,7 +180,7 @@ public final class JobCoordinator
 			return null;
 		}
 		if (taskCall.reason() == CallReason.TICK) {
-			watch.tickReachedLock();
+			watch.allowExtraCall();
 		}
 		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
 				() -> new ScheduledCall(this.host, watch, scheduled, taskCall));

@@ -15,6 +15,7 @@ import io.quorumlock.spring.schedule.tap.TaskCall;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.watch.CallFilter;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
@@ -147,7 +148,7 @@ public final class ScheduledCall {
 		Lease acquired = null;
 		ScheduledLease started = null;
 		try {
-			if (failed == null && this.watch.filter().skips(this.scheduled, this.reason)) {
+			if (failed == null && isNeedless()) {
 				return null;
 			}
 			acquired = source.get();
@@ -200,6 +201,12 @@ public final class ScheduledCall {
 			this.host.time().start(JobHost.THREADS, acquisition);
 		}
 		return result;
+	}
+
+	private boolean isNeedless() {
+		CallFilter filter = this.watch.filter();
+		return (this.reason == CallReason.TICK && this.taskCall != null
+				&& filter.dropsFromBacklog(this.taskCall.slot())) || filter.skips(this.scheduled, this.reason);
 	}
 
 	private @Nullable ScheduledLease start(Lease acquired, boolean isRetry) {

@@ -86,11 +86,12 @@ public final class TaskSlot {
 	}
 
 	/**
-	 * Returns whether the time for Spring's next call has passed, and that call has not
-	 * ended.
+	 * Returns for how long Spring's present or next call has been due, which is negative
+	 * if it is not due yet.
 	 */
-	public boolean isLate() {
-		return this.future instanceof Delayed scheduled && scheduled.getDelay(TimeUnit.SECONDS) < 0;
+	public Duration lateness() {
+		return (this.future instanceof Delayed scheduled) ? Duration.ofNanos(-scheduled.getDelay(TimeUnit.NANOSECONDS))
+				: Duration.ZERO;
 	}
 
 	/** Returns the decorator that the task's scheduler applies to its tasks. */

@@ -1,9 +1,15 @@
 package io.quorumlock.spring.schedule.watch;
 
+import java.time.Duration;
+
 import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.CallReason;
+import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskTiming;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spares a call the job's lock if the call would only find out that it has nothing to do.
@@ -24,6 +30,9 @@ public final class CallFilter {
 	private final JobObserver observer;
 
 	private volatile boolean queriesFirst;
+
+	/** How late the previous tick was, if it was dropped from a backlog. */
+	private volatile @Nullable Duration droppedLateness;
 
 	CallFilter(JobWatch watch, JobState job, JobObserver observer) {
 		this.watch = watch;
@@ -63,6 +72,24 @@ public final class CallFilter {
 	private boolean isDone(JobDefinition scheduled, CallReason reason) {
 		JobView view = this.job.view().settled();
 		return view.last() != null && this.job.timing(scheduled, view).due(reason) == null;
+	}
+
+	/**
+	 * Returns whether a tick can be dropped, because the job's last run has outlasted its
+	 * fixed rate and the next tick is due too. The scheduler serves the oldest tick
+	 * first, so a backlog that kept growing would starve its other tasks. No further tick
+	 * is dropped if that does not shorten the backlog.
+	 */
+	public boolean dropsFromBacklog(TaskSlot slot) {
+		Duration period = slot.timing().period();
+		Duration lateness = slot.lateness();
+		Duration before = this.droppedLateness;
+		SavedRun.Last last = this.job.view().last();
+		boolean drops = slot.timing().kind() == TaskTiming.Kind.FIXED_RATE && lateness.compareTo(period) > 0
+				&& last != null && last.run().startedAt().plus(period).isBefore(last.run().endedAt())
+				&& (before == null || lateness.compareTo(before) < 0);
+		this.droppedLateness = drops ? lateness : null;
+		return drops;
 	}
 
 	/** Notes that a call has held the lock without running the job. */

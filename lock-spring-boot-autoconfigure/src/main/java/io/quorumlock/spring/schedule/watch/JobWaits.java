@@ -63,7 +63,7 @@ public final class JobWaits {
 					: null;
 		}
 		TaskSlot slot = job.origin().slot();
-		if (!job.isBusy() && (watch.isCalling() || (slot != null && slot.isLate()))) {
+		if (!job.isBusy() && (watch.isCalling() || (slot != null && slot.lateness().toSeconds() > 0))) {
 			return new Wait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
 					+ ". Raise spring.task.scheduling.pool.size, or make those tasks shorter");
 		}

@@ -214,7 +214,11 @@ public final class JobWatch {
 		}
 	}
 
-	public synchronized void tickReachedLock() {
+	/**
+	 * Notes that Spring's own call has reached the lock, or has failed for a reason that
+	 * may pass.
+	 */
+	public synchronized void allowExtraCall() {
 		this.unanswered = false;
 	}
 

@@ -2,6 +2,8 @@ package io.quorumlock.spring.schedule.simulation;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 import io.quorumlock.annotation.DistributedLock;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -18,6 +20,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,19 +46,34 @@ class CallsAroundTheLockTests extends AbstractScenarioTests {
 	void aspectForTenantsRunsEverywhereOnlyIfItChangesThreadsOutsideTheLock(String place, boolean isParallel,
 			int runsOfEachTenant) {
 		for (int i = 0; i < 2; i++) {
-			Instance instance = this.deployment.create(List.of(Reports.class), "cron=0 * * * * *");
-			DefaultPointcutAdvisor aspect = new DefaultPointcutAdvisor(
-					AnnotationMatchingPointcut.forMethodAnnotation(DistributedLock.class),
-					new ForEachTenant(instance, isParallel));
-			aspect.setOrder(place.equals("inside") ? Ordered.LOWEST_PRECEDENCE : 1);
-			((GenericApplicationContext) instance.context()).registerBean(DefaultPointcutAdvisor.class, () -> aspect,
-					(definition) -> definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
-			instance.call(instance::boot);
+			start((instance) -> new ForEachTenant(instance, isParallel),
+					place.equals("inside") ? Ordered.LOWEST_PRECEDENCE : 1);
 		}
 		this.deployment.runTo("08:01:30");
 		assertThat(this.deployment.executions()).hasSize(ForEachTenant.TENANTS * runsOfEachTenant);
 		assertThat(this.deployment.instances().get(0).status("report").overdue() != null).as("is overdue")
 			.isEqualTo(runsOfEachTenant > 1);
+	}
+
+	@Test
+	void runIsCaughtUpIfAnAspectHasFailedBeforeTheLock() {
+		AtomicBoolean failed = new AtomicBoolean();
+		start((instance) -> (call) -> {
+			Assert.state(failed.getAndSet(true), "The tenants are not available");
+			return call.proceed();
+		}, 1);
+		this.deployment.runTo("08:01:05");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(Deployment.at("08:01"));
+	}
+
+	private void start(Function<Instance, MethodInterceptor> advice, int order) {
+		Instance instance = this.deployment.create(List.of(Reports.class), "cron=0 * * * * *");
+		DefaultPointcutAdvisor aspect = new DefaultPointcutAdvisor(
+				AnnotationMatchingPointcut.forMethodAnnotation(DistributedLock.class), advice.apply(instance));
+		aspect.setOrder(order);
+		((GenericApplicationContext) instance.context()).registerBean(DefaultPointcutAdvisor.class, () -> aspect,
+				(definition) -> definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+		instance.call(instance::boot);
 	}
 
 	private record ForEachTenant(Instance instance, boolean isParallel) implements MethodInterceptor {
