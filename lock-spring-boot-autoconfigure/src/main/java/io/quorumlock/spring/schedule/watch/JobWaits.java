@@ -67,10 +67,13 @@ public final class JobWaits {
 			return new Wait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
 					+ ". Raise spring.task.scheduling.pool.size, or make those tasks shorter");
 		}
-		String holder = (job.type().role() == null && job.definition().onMissed() == OnMissed.RUN)
+		// A busy job holds the lock itself, until the store has confirmed its run
+		String holder = (!job.isBusy() && job.type().role() == null && job.definition().onMissed() == OnMissed.RUN)
 				? watch.lastSeenHolder() : null;
-		return (holder == null) ? null : new Wait(subject, "its lock", "Other code holds that lock on instance "
-				+ holder + ". Release it sooner, or give the job a lock of its own");
+		return (holder == null) ? null
+				: new Wait(subject, "its lock",
+						"Instance " + holder + " holds that lock without running the job. If other code uses the lock, "
+								+ "release it sooner, or give the job a lock of its own");
 	}
 
 	private List<String> runningTasks() {

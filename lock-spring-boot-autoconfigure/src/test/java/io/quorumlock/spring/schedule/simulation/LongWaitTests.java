@@ -76,7 +76,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		Instance instance = this.deployment.start(Reports.class);
 		instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
 		this.deployment.runTo("08:12");
-		assertReported(instance, LongWaits.OF_JOBS, "Other code holds that lock on instance pod-0");
+		assertReported(instance, LongWaits.OF_JOBS, "Instance pod-0 holds that lock");
 	}
 
 	@Test
