@@ -227,7 +227,8 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		ItemRecord counted = countedIn(round, last);
 		boolean isOver = counted != null
 				&& (counted.error() != null || steps.stream().allMatch((step) -> isDone(step, counted.done(), round)));
-		return (counted != null && isOver) ? new Result(counted.error(), null, false, true) : null;
+		return (counted != null && isOver) ? new Result(counted.error(), null, false, true, counted.done().size())
+				: null;
 	}
 
 	/**
@@ -283,8 +284,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	 * @param failure the exception, if it was thrown on this instance
 	 * @param hasRunHere whether this instance has run the item
 	 * @param isSaved whether the result is final. If not, the item is tried again
+	 * @param stepsSeen how many steps the item's record shows as done, if the result was
+	 * read from it. Another instance may know more steps than this one
 	 */
-	record Result(@Nullable String error, @Nullable Throwable failure, boolean hasRunHere, boolean isSaved) {
+	record Result(@Nullable String error, @Nullable Throwable failure, boolean hasRunHere, boolean isSaved,
+			int stepsSeen) {
 
 		/** A later round has the item, and may still do the missing steps. */
 		static final Result PENDING = new Result(null, null, false, false);
@@ -293,6 +297,10 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		 * A later round has taken the item, and has not done all of this round's steps.
 		 */
 		static final Result OVERTAKEN = new Result(RoundReport.OVERTAKEN, null, false, true);
+
+		Result(@Nullable String error, @Nullable Throwable failure, boolean hasRunHere, boolean isSaved) {
+			this(error, failure, hasRunHere, isSaved, 0);
+		}
 
 	}
 

@@ -122,9 +122,10 @@ final class OpenItems {
 		}
 		this.lookPause = FIRST_PAUSE;
 		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
-		// Whether an earlier round has steps that this round has not passed (yet)
+		// Whether an earlier round has steps that this round has not passed (yet), on any
+		// instance
 		Predicate<ItemRound> lacksSteps = (round) -> result.error() == null && !turn.round().isListed()
-				&& round.stepsOf(item.name) > turn.known();
+				&& round.stepsOf(item.name) > Math.max(turn.known(), result.stepsSeen());
 		boolean awaitsSteps = turn.round().isCalling() && turn.waiting().stream().anyMatch(lacksSteps);
 		List<ItemRound> covered = turn.waiting()
 			.stream()

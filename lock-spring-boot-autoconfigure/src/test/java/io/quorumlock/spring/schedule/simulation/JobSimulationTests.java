@@ -63,6 +63,11 @@ class JobSimulationTests {
 	}
 
 	@Test
+	void roundEndsWhileALaterCallHangsIfAnotherInstanceHasDoneItsSteps() {
+		assertThat(run(Story.of(1798517873078L)).map(Failure::error)).isEmpty();
+	}
+
+	@Test
 	void seedReproducesItsHistory() {
 		Story story = new Story(Cases.seed(), List.of(JobKind.SYNC, JobKind.REPORT),
 				List.of(Fault.STALL, Fault.KILL, Fault.OUTAGE), 1);
