@@ -12,7 +12,10 @@ import io.quorumlock.node.SavedText;
 
 /**
  * Saves the texts of a name in one statement of MySQL or MariaDB, which edits the lines
- * that {@link ListColumns#texts} describes.
+ * that {@link ListColumns#texts} describes. The statement is only a shortcut. Once the
+ * server has refused it, this connection reads and writes the row instead. MySQL refuses
+ * it with {@code NO_BACKSLASH_ESCAPES}, for example, because its driver then sends line
+ * breaks as binary strings.
  */
 final class MySqlTexts {
 
@@ -47,9 +50,14 @@ final class MySqlTexts {
 	 */
 	private static final Pattern EARLY_MYSQL = Pattern.compile("8\\.0\\.(\\d|1[0-6])\\b");
 
+	/** How the SQL states of a lost connection and of a deadlock begin. */
+	private static final Pattern PASSING = Pattern.compile("08|40");
+
 	private final SqlRunner runner;
 
 	private final List<String> bySize;
+
+	private boolean refused;
 
 	MySqlTexts(SqlRunner runner, Statements sql, Dialect dialect) {
 		this.runner = runner;
@@ -63,7 +71,7 @@ final class MySqlTexts {
 
 	/** See {@link LeaseTables#save}. */
 	boolean save(Saves saves, LeaseTables.Asker asker) throws SQLException {
-		if (saves.texts().size() > MAX_TEXTS
+		if (this.refused || saves.texts().size() > MAX_TEXTS
 				|| EARLY_MYSQL.matcher(this.runner.connection.getMetaData().getDatabaseProductVersion()).lookingAt()) {
 			return false;
 		}
@@ -85,7 +93,20 @@ final class MySqlTexts {
 		Collections.addAll(values, "\n", "(?-i)\\n(?:" + String.join("|", keys) + ")[ ][^\\n]*+",
 				this.runner.column(saves.name()), saves.lease(), asker.session().reveal(), asker.connection());
 		values.addAll(comparisons);
-		return this.runner.prepare(this.bySize.get(keys.size() - 1), values.toArray()).executeUpdate() > 0;
+		return tryUpdate(this.bySize.get(keys.size() - 1), values.toArray());
+	}
+
+	private boolean tryUpdate(String statement, Object[] values) throws SQLException {
+		try {
+			return this.runner.prepare(statement, values).executeUpdate() > 0;
+		}
+		catch (SQLException ex) {
+			if (LockedRows.isTimeout(ex) || PASSING.matcher(String.valueOf(ex.getSQLState())).lookingAt()) {
+				throw ex;
+			}
+			this.refused = true;
+			return false;
+		}
 	}
 
 }
