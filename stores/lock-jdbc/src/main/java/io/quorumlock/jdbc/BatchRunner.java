@@ -10,7 +10,6 @@ import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.UnconfirmedCommitException;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.time.Ticker;
@@ -72,6 +71,7 @@ final class BatchRunner {
 	 * @throws SQLException if the connection is of no more use
 	 */
 	void answer(List<Request> requests) throws SQLException {
+		this.connection.saveBackoff().refuseSaves(requests);
 		int deadlocks = 0;
 		boolean timedOut = false;
 		while (true) {
@@ -86,9 +86,8 @@ final class BatchRunner {
 				return;
 			}
 			catch (UnconfirmedCommitException ex) {
-				// Each further save would hold up the other operations again
-				refuse(requests.stream().filter((each) -> each.operation() instanceof Operation.SaveText).toList(),
-						new Answer.Failed(String.valueOf(ex.getMessage())), ex);
+				this.failures.failed(Level.WARN, "waiting for the synchronous standby to confirm a save", ex);
+				this.connection.saveBackoff().begin(ex, requests);
 			}
 			catch (SQLException ex) {
 				if (LockedRows.isTimeout(ex)) {

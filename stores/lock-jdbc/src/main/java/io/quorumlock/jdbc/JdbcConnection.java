@@ -79,6 +79,10 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final FailureLog failures;
 
+	private final TextTableLog textTableLog;
+
+	private final SaveBackoff saveBackoff;
+
 	private final @Nullable LoggedTexts loggedTexts;
 
 	private long usedAt;
@@ -88,7 +92,7 @@ final class JdbcConnection implements WorkerConnection {
 	private @Nullable TableLocation location;
 
 	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures) throws SQLException {
+			Ticker ticker, FailureLog failures, TextTableLog textTableLog) throws SQLException {
 		this.connection = connection;
 		this.number = number;
 		this.dialect = SupportedDatabases.require(connection);
@@ -100,6 +104,8 @@ final class JdbcConnection implements WorkerConnection {
 		this.ticker = ticker;
 		this.silence = settings.silence();
 		this.failures = failures;
+		this.textTableLog = textTableLog;
+		this.saveBackoff = new SaveBackoff(ticker, this.silence.dividedBy(2));
 		if (this.tables instanceof PostgresLeaseTables postgres) {
 			postgres.limitCommits(this.silence.dividedBy(5));
 			this.loggedTexts = postgres.loggedTexts();
@@ -117,10 +123,11 @@ final class JdbcConnection implements WorkerConnection {
 	 * not know
 	 */
 	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures) throws SQLException {
+			Ticker ticker, FailureLog failures, TextTableLog textTableLog) throws SQLException {
 		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
 		try {
-			JdbcConnection result = new JdbcConnection(opened, number, settings, participant, ticker, failures);
+			JdbcConnection result = new JdbcConnection(opened, number, settings, participant, ticker, failures,
+					textTableLog);
 			result.setUp(settings);
 			return result;
 		}
@@ -144,7 +151,8 @@ final class JdbcConnection implements WorkerConnection {
 			this.tables.useInstances();
 		}
 		if (this.loggedTexts != null) {
-			setup.findTexts(this.loggedTexts.table(), this.number == 1, this.failures);
+			setup.findTexts(this.loggedTexts.table(), this.failures);
+			this.textTableLog.found(this.loggedTexts.table().state());
 		}
 		this.location = setup.finish();
 		this.tables.limitWaits(true);
@@ -176,7 +184,7 @@ final class JdbcConnection implements WorkerConnection {
 		}
 		catch (SQLException ex) {
 			// The table may be gone, and this fails too if the connection is lost
-			this.loggedTexts.table().look();
+			this.textTableLog.found(this.loggedTexts.table().look());
 			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex);
 			this.failures.failed(passes ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
 			return null;
@@ -192,6 +200,10 @@ final class JdbcConnection implements WorkerConnection {
 
 	@Nullable TableLocation location() {
 		return this.location;
+	}
+
+	SaveBackoff saveBackoff() {
+		return this.saveBackoff;
 	}
 
 	Dialect dialect() {
@@ -325,7 +337,7 @@ final class JdbcConnection implements WorkerConnection {
 		if (after.isEmpty()) {
 			this.tables.unusedRows().purgeSessions();
 			if (this.loggedTexts != null && !hasLoggedTexts()) {
-				this.loggedTexts.table().look();
+				this.textTableLog.found(this.loggedTexts.table().look());
 			}
 		}
 		Purged texts = reconcileTexts(after);

@@ -39,6 +39,8 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	private final Participant participant;
 
+	private final TextTableLog textTableLog;
+
 	private volatile @Nullable TableLocation location;
 
 	private long connections;
@@ -56,6 +58,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		this.notifications = new Notifications(dataSource, settings.silence(), timers, failures(),
 				this::testConnection);
 		this.participant = new Participant(guard.member(), settings.rollCall());
+		this.textTableLog = new TextTableLog(settings.tablePrefix());
 	}
 
 	/** Returns where the latest connection has found the tables, if there was one. */
@@ -111,7 +114,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	@Override
 	protected JdbcConnection open() throws SQLException {
 		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings,
-				this.participant, this.ticker, failures());
+				this.participant, this.ticker, failures(), this.textTableLog);
 		this.connections++;
 		this.location = opened.location();
 		return opened;

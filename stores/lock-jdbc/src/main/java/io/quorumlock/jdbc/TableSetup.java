@@ -179,9 +179,8 @@ final class TableSetup {
 	/**
 	 * Looks for the table of logged texts, which version 0.5 has added, and creates it if
 	 * that does no harm.
-	 * @param isFirst whether this is the first connection, which reports a missing table
 	 */
-	void findTexts(TextTable table, boolean isFirst, FailureLog failures) throws SQLException {
+	void findTexts(TextTable table, FailureLog failures) throws SQLException {
 		String name = this.settings.tablePrefix() + "text";
 		if (table.look() == TextTable.State.MISSING && this.settings.createTables()) {
 			try {
@@ -192,18 +191,6 @@ final class TableSetup {
 				failures.failed(Level.DEBUG, "creating the table for saved texts", ex);
 			}
 			table.look();
-		}
-		String script = "run " + Schema.TEXTS_FILE + " from the jar of lock-jdbc";
-		String remedy = switch (table.state()) {
-			case USABLE -> null;
-			case MISSING -> script + ", and let this user read and write " + name;
-			case MISSING_AND_PUBLISHED -> script + ", first on the subscribers of this database's logical replication";
-			case FORBIDDEN -> "grant this user select, insert, update and delete on " + name;
-			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script;
-		};
-		if (remedy != null && isFirst) {
-			logger.info("A crash or a failover of PostgreSQL loses checkpoints, and the pauses and last runs of jobs. "
-					+ "To keep them, {}. No restart is needed", remedy);
 		}
 	}
 

@@ -1,15 +1,27 @@
 package io.quorumlock.jdbc;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
+import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +49,39 @@ class SynchronousStandbyTests {
 		}
 	}
 
+	@Test
+	void savesStayAwayFromTheServerForAWhileAfterAnUnconfirmedOne() {
+		RecordedStatements statements = new RecordedStatements();
+		AtomicLong nanos = new AtomicLong();
+		SessionId ann = new SessionId("ann");
+		long millis = Patience.LEASE_TIME.toMillis();
+		try (PostgresServer server = PostgresServer.start();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName());
+				DatabaseClient client = new DatabaseClient(statements.of(server.dataSource()),
+						JdbcNodeSettings.defaults(), UnaryOperator.identity(), new ManualTicker(nanos))
+					.connected()) {
+			long token = Tokens.now();
+			AtomicInteger revision = new AtomicInteger();
+			Supplier<Answer> save = () -> client
+				.answers(new Operation.SaveText(ann, 1, "job", "page",
+						new SavedText(token, revision.incrementAndGet(), "17"), millis))
+				.get(0);
+			client.answers(new Operation.Open(ann, millis, "ann", "replies"),
+					new Operation.Acquire(ann, 1, "job", token, 1, false));
+			waitFor(server, "missing");
+			Await.until("a save is not confirmed", save::get, Answer.Failed.class::isInstance);
+			statements.clear();
+			assertThat(save.get()).asString().contains("synchronous standby");
+			assertThat(statements.executed()).noneMatch((each) -> each.contains("insert into lock_text"));
+			assertThat(log.lines()).anyMatch((line) -> line.contains("synchronous standby"));
+			waitFor(server, "");
+			Await.until("a save is confirmed", () -> {
+				nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+				return save.get();
+			}, Answer.Ok.class::isInstance);
+		}
+	}
+
 	private static String save(Lease lease) {
 		try {
 			lease.checkpoint("page").save("17", Duration.ofDays(1));
@@ -50,6 +95,20 @@ class SynchronousStandbyTests {
 	private static void waitFor(PostgresServer server, String standby) {
 		server.execute("alter system set synchronous_standby_names = '" + standby + "'");
 		server.execute("select pg_reload_conf()");
+	}
+
+	private record ManualTicker(AtomicLong time) implements Ticker {
+
+		@Override
+		public long nanos() {
+			return this.time.get();
+		}
+
+		@Override
+		public long wallMicros() {
+			return Ticker.system().wallMicros();
+		}
+
 	}
 
 }

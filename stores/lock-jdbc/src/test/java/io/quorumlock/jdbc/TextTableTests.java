@@ -3,11 +3,13 @@ package io.quorumlock.jdbc;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +30,7 @@ class TextTableTests {
 
 	private final PostgresDatabase database = PostgresDatabase.create();
 
-	private final RecordedLog log = new RecordedLog(TableSetup.class.getName());
+	private final RecordedLog log = new RecordedLog(TextTableLog.class.getName());
 
 	private final PGSimpleDataSource dataSource = (PGSimpleDataSource) this.database.dataSource();
 
@@ -80,6 +82,32 @@ class TextTableTests {
 	}
 
 	@Test
+	void upgradeAddsNoTableBesideThoseOfAnotherOwner() {
+		useOtherUser();
+		connectAndSave(true).close();
+		assertThat(this.database.query("select to_regclass('lock_text')")).containsOnlyNulls();
+		assertToldOnce("as the owner of lock_name");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void revokedPrivilegesAreReportedOnce(boolean cleanupNoticesFirst) {
+		this.database.execute(Schema.textsScript("lock_"));
+		String user = useOtherUser();
+		try (DatabaseClient client = connectAndSave(true)) {
+			this.database.execute("revoke all on lock_text from " + user);
+			if (cleanupNoticesFirst) {
+				cleanUp(client);
+			}
+			Await.until("texts can be read", () -> client.run(new Operation.QueryText("job", "page")),
+					BatchResult.Answered.class::isInstance);
+			assertToldOnce("grant this user");
+			cleanUp(client);
+			assertToldOnce("grant this user");
+		}
+	}
+
+	@Test
 	void upgradeAddsNoTableToAPublication() {
 		this.database.execute("create publication everything for all tables");
 		connectAndSave(true).close();
@@ -93,6 +121,14 @@ class TextTableTests {
 		connectAndSave(true).close();
 		assertThat(this.database.query("select name from lock_text")).isEmpty();
 		assertToldOnce("rename the table lock_text");
+	}
+
+	private String useOtherUser() {
+		String user = this.database.name() + "_other";
+		this.database.execute("create user " + user + "; grant all on schema public to " + user
+				+ "; grant all on all tables in schema public to " + user);
+		this.dataSource.setUser(user);
+		return user;
 	}
 
 	private void assertToldOnce(String remedy) {

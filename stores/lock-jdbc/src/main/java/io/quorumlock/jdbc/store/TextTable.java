@@ -19,6 +19,7 @@ public final class TextTable {
 				when t.oid is null and exists (select 1 from pg_publication_tables p, pg_class u
 					where u.oid = to_regclass('lock_usage') and p.tablename = u.relname
 						and quote_ident(p.schemaname) = u.relnamespace::regnamespace::text) then 'MISSING_AND_PUBLISHED'
+				when t.oid is null and pg_get_userbyid(n.relowner) <> current_user then 'MISSING_AND_MANAGED'
 				when t.oid is null then 'MISSING'
 				when t.relnamespace <> n.relnamespace or 4 > (select count(*) from pg_attribute a
 					where a.attrelid = t.oid and a.attname in ('name', 'texts', 'token', 'kept_until')) then 'FOREIGN'
@@ -84,6 +85,12 @@ public final class TextTable {
 		 * published table stops replicating.
 		 */
 		MISSING_AND_PUBLISHED,
+
+		/**
+		 * There is no such table, and another role owns the others. That role's backups
+		 * and migrations would fail on a table that belongs to this user.
+		 */
+		MISSING_AND_MANAGED,
 
 		/** The user lacks a privilege. */
 		FORBIDDEN,
