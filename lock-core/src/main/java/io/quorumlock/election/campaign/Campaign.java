@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
  * a hand-over and influence who wins it, so losing one is harmless.
  * <p>
  * All state changes on the engine's thread, which is why there are no locks. The methods
- * {@code start}, {@code quiesce}, {@code stop} and {@code abandon} may be called from any
- * thread, and pass their work to the engine's thread. Any thread may read the volatile
- * fields.
+ * {@code start}, {@code prepareShutdown}, {@code quiesce}, {@code quiesceAfter},
+ * {@code stop} and {@code abandon} may be called from any thread, and pass their work to
+ * the engine's thread. Any thread may read the volatile fields.
  */
 final class Campaign {
 
@@ -189,16 +189,47 @@ final class Campaign {
 		this.context.later(this::close);
 	}
 
+	/** Starts no new term, and stops admitting new work once all roles are prepared. */
+	void quiesceAfter(CompletableFuture<Void> prepared) {
+		if (!prepared.isDone()) {
+			this.context.later(this::retire);
+		}
+		CompletableFuture<Void> unused = prepared.thenRun(this::quiesce);
+	}
+
+	/** Lets a leader finish what it has to do before a shutdown closes any gate. */
+	CompletableFuture<Void> prepareShutdown() {
+		CompletableFuture<Void> prepared = new CompletableFuture<>();
+		Runnable done = () -> prepared.complete(null);
+		Runnable prepare = () -> {
+			retire();
+			if (this.term != null) {
+				this.term.prepareShutdown(done);
+			}
+			else {
+				done.run();
+			}
+		};
+		if (this.context.preparations().isEmpty() || !this.context.later(prepare)) {
+			done.run();
+		}
+		return prepared;
+	}
+
 	private void close() {
+		retire();
+		if (this.term != null) {
+			this.term.stepDown(StepDownPlan.shutdown(this.context.settings()));
+		}
+	}
+
+	private void retire() {
 		if (!this.quiesced) {
 			this.quiesced = true;
 			this.firstAttempt.end();
 			this.acquirer.cancel("shutdown");
 			if (this.started) {
 				this.candidates.withdraw();
-			}
-			if (this.term != null) {
-				this.term.stepDown(StepDownPlan.shutdown(this.context.settings()));
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -18,6 +19,7 @@ import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleEvents;
+import io.quorumlock.election.term.StepDownPreparation;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,25 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	@Override
 	public void quiesce() {
 		this.stopped = true;
-		this.campaigns.values().forEach((each) -> each.campaign.quiesce());
+		// The preparation of one role may call the work of another
+		CompletableFuture<Void> prepared = CompletableFuture.allOf(this.campaigns.values()
+			.stream()
+			.map((each) -> each.campaign.prepareShutdown())
+			.toArray(CompletableFuture<?>[]::new));
+		this.campaigns.values().forEach((each) -> each.campaign.quiesceAfter(prepared));
+	}
+
+	/**
+	 * Adds work that precedes each planned step-down from a role. Internal: may change in
+	 * any version.
+	 * @param role the role
+	 * @param preparation the work
+	 * @return a task that removes the preparation
+	 */
+	public Runnable beforeStepDown(String role, StepDownPreparation preparation) {
+		Collection<StepDownPreparation> preparations = view(role).campaign.context.preparations();
+		preparations.add(preparation);
+		return () -> preparations.remove(preparation);
 	}
 
 	@Override
@@ -147,7 +167,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	private CampaignLeadership newCampaign(String role) {
 		RoleContext context = new RoleContext(role, this.engine, this.settings.apply(role), this.events.apply(role),
-				this.gates);
+				this.gates, new CopyOnWriteArrayList<>());
 		return new CampaignLeadership(new Campaign(context, this.channel, new LeaderCounts(this.campaigns.values())));
 	}
 

@@ -1,6 +1,7 @@
 package io.quorumlock.election.term;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -12,7 +13,7 @@ import io.quorumlock.quorum.LockEngine;
  * the store, and the delivery of events.
  */
 public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEvents events,
-		LeaderGate.Factory gates) {
+		LeaderGate.Factory gates, Collection<StepDownPreparation> preparations) {
 
 	public String self() {
 		return this.engine.settings().instanceId();

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * orderly way.
  * <p>
  * A term starts in {@code LEADING}, or in {@code WARMING} if the listeners have to handle
- * the grant first. It is {@code AT_RISK} while renewals are late. Stepping down closes
- * the gate ({@code DRAINING}), and then gives up the lease ({@code RELEASING}). The term
- * ends in one of four ways:
+ * the grant first. It is {@code AT_RISK} while renewals are late. Stepping down waits for
+ * any {@link StepDownPreparation}, closes the gate ({@code DRAINING}), and then gives up
+ * the lease ({@code RELEASING}). The term ends in one of four ways:
  * <ul>
  * <li>The work is done in time, and the lease is released.</li>
  * <li>The work is done in time, and the role is reserved for a chosen successor.</li>
@@ -60,6 +60,11 @@ public final class TermLifecycle {
 
 	private final RenewalWatch renewals;
 
+	private final TermPreparation preparation;
+
+	/** Whether the step-down has closed the gate. */
+	private volatile boolean draining;
+
 	/** How this instance is stepping down, or {@code null} if it has not begun to. */
 	private volatile @Nullable StepDownPlan plan;
 
@@ -90,6 +95,7 @@ public final class TermLifecycle {
 			.create(lease, context.engine()::callBack, () -> context.later(this::releaseIfDrained));
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
 		this.begunAt = context.engine().ticker().nanos();
+		this.preparation = new TermPreparation(context, this.gate);
 		this.renewals = new RenewalWatch(context.engine(), lease, context.leaseTime(), this::riskChanged);
 	}
 
@@ -150,7 +156,7 @@ public final class TermLifecycle {
 	}
 
 	private void riskChanged(boolean atRisk) {
-		if (isEnding() || !this.transitions.state().isLeading()) {
+		if (this.draining || this.over || !this.transitions.state().isLeading()) {
 			return;
 		}
 		Duration remaining = this.gate.lease().remaining();
@@ -164,12 +170,24 @@ public final class TermLifecycle {
 		}
 		to(state, atRisk ? "not renewed in time" : "renewed again");
 		this.context.events()
-			.post(this.gate.number(), this.context.self(), () -> !isEnding() && this.transitions.state() == state,
+			.post(this.gate.number(), this.context.self(),
+					() -> !this.draining && !this.over && this.transitions.state() == state,
 					(stamp) -> atRisk ? new LeadershipAtRisk(stamp, remaining, backers)
 							: new LeadershipRecovered(stamp, remaining, backers));
 	}
 
-	/** Closes the gate, and gives up the role once the work in progress is done. */
+	/**
+	 * Prepares the step-down of a shutdown, but leaves the gate open.
+	 * @param next runs when the gate may close
+	 */
+	public void prepareShutdown(Runnable next) {
+		this.preparation.prepare(this.context.settings().drainTimeout(), next);
+	}
+
+	/**
+	 * Closes the gate after the preparations, and gives up the role once the work in
+	 * progress is done.
+	 */
 	public void stepDown(StepDownPlan plan) {
 		if (isEnding()) {
 			return;
@@ -178,13 +196,23 @@ public final class TermLifecycle {
 			lost();
 			return;
 		}
-		this.gate.close();
 		this.plan = plan;
+		this.preparation.prepare(plan.drainTimeout(), this::closeGate);
+	}
+
+	private void closeGate() {
+		StepDownPlan plan = this.plan;
+		if (plan == null || this.released || this.over) {
+			return;
+		}
+		this.gate.close();
+		this.draining = true;
+		Duration remainder = this.preparation.remainderOf(plan.drainTimeout());
 		to(LeadershipState.DRAINING, plan.cause().name());
 		int inFlight = this.gate.inFlight();
 		this.context.events()
 			.post(this.gate.number(), this.context.self(), () -> !this.over, (stamp) -> new LeadershipRevoking(stamp,
-					plan.cause(), stamp.timestamp().plus(plan.drainTimeout()), inFlight));
+					plan.cause(), stamp.timestamp().plus(remainder), inFlight));
 		this.context.afterListeners(() -> {
 			this.revokingHandled = true;
 			releaseIfDrained();
@@ -221,7 +249,9 @@ public final class TermLifecycle {
 
 	private void drain(StepDownPlan plan) {
 		this.plan = plan;
-		this.context.engine().timers().schedule(plan.drainTimeout().toNanos(), () -> drainedTooLong(plan));
+		this.context.engine()
+			.timers()
+			.schedule(this.preparation.remainderOf(plan.drainTimeout()).toNanos(), () -> drainedTooLong(plan));
 		releaseIfDrained();
 	}
 

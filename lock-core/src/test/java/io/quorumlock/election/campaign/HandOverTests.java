@@ -1,6 +1,7 @@
 package io.quorumlock.election.campaign;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -72,6 +75,56 @@ class HandOverTests {
 		assertThat(leads()).isTrue();
 		assertThat(this.first.last(LeadershipRevoked.class).released()).isTrue();
 		assertThat(this.first.last(LeadershipRevoked.class).abandoned()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "step down", "transfer", "pause", "stop" })
+	void leaderLeadsDuringAPreparationWhichCountsTowardTheDrainTimeout(String how) {
+		CompletableFuture<Void> prepared = leadWithPreparation();
+		Lease permit = this.first.leadership().enter().orElseThrow();
+		switch (how) {
+			case "step down" -> command(this.first, LeadershipCommand.StepDown.now());
+			case "transfer" -> command(this.first, new LeadershipCommand.Transfer(this.second.id(), null, null));
+			case "pause" -> command(this.first, new LeadershipCommand.Pause(PauseReason.OPERATOR));
+			default -> this.first.election.stop();
+		}
+		this.cluster.pass(Duration.ofSeconds(3));
+		assertThat(this.first.leads()).isTrue();
+		assertThat(this.first.events).noneMatch(LeadershipRevoking.class::isInstance);
+		prepared.complete(null);
+		this.cluster.pass(Duration.ofSeconds(1));
+		assertThat(this.first.leads()).isFalse();
+		assertThat(permit.isHeld()).isTrue();
+		this.cluster.pass(Duration.ofMillis(1100));
+		assertThat(permit.isHeld()).isFalse();
+	}
+
+	@Test
+	void preparationThatNeverEndsDoesNotKeepTheRole() {
+		CompletableFuture<Void> unused = leadWithPreparation();
+		command(this.first, LeadershipCommand.StepDown.now());
+		this.cluster.pass(SETTINGS.drainTimeout());
+		assertThat(this.second.leads() ^ this.third.leads()).isTrue();
+	}
+
+	@Test
+	void shutdownClosesNoGateBeforeAllRolesArePreparedAndSpendsTheDrainTimeoutOnce() {
+		this.first.election.campaign("other");
+		CompletableFuture<Void> prepared = leadWithPreparation();
+		Lease permit = this.first.leadership().enter().orElseThrow();
+		this.first.election.quiesce();
+		this.cluster.pass(Duration.ofSeconds(3));
+		assertThat(this.first.leads()).isTrue();
+		assertThat(this.first.election.leadership("other").isLeader()).isTrue();
+		prepared.complete(null);
+		this.cluster.pass(Duration.ofSeconds(10));
+		assertThat(this.first.leads()).isFalse();
+		assertThat(this.first.election.leadership("other").isLeader()).isFalse();
+		this.first.election.stop();
+		this.cluster.pass(Duration.ofMillis(1900));
+		assertThat(permit.isHeld()).isTrue();
+		this.cluster.pass(Duration.ofMillis(200));
+		assertThat(permit.isHeld()).isFalse();
 	}
 
 	@Test
@@ -437,6 +490,13 @@ class HandOverTests {
 
 	private TestCandidate[] all() {
 		return new TestCandidate[] { this.first, this.second, this.third };
+	}
+
+	private CompletableFuture<Void> leadWithPreparation() {
+		CompletableFuture<Void> prepared = new CompletableFuture<>();
+		((QuorumLeaderElection) this.first.election).beforeStepDown(TestCandidate.ROLE, (term, timeout) -> prepared);
+		allCampaign();
+		return prepared;
 	}
 
 	private void allCampaign() {

@@ -22,6 +22,7 @@ import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -39,10 +40,14 @@ class ListenerConfiguration {
 	@Bean
 	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
 			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
-			ObjectProvider<LockSettings> settings, ApplicationContext context, TimeSource time) {
-		Function<String, Duration> drainTimeouts = (
-				role) -> settings.getObject().roles(inspection.getObject()::roles).apply(role).drainTimeout();
-		return new RoleContainers(election::getObject, drainTimeouts, (role) -> {
+			ObjectProvider<LockSettings> settings, ObjectProvider<LifecycleProperties> lifecycle,
+			ApplicationContext context, TimeSource time) {
+		Function<String, Duration> shutdownTimeouts = (role) -> {
+			Duration drain = settings.getObject().roles(inspection.getObject()::roles).apply(role).drainTimeout();
+			Duration phase = lifecycle.getIfAvailable(LifecycleProperties::new).getTimeoutPerShutdownPhase();
+			return (phase.compareTo(drain) < 0) ? phase : drain;
+		};
+		return new RoleContainers(election::getObject, shutdownTimeouts, (role) -> {
 			inspection.getObject().addRole(role);
 			campaigns.getObject().update();
 		}, context, time);

@@ -51,6 +51,10 @@ public enum ForeignField {
 	/** Whether a container returns its prefetched messages when it stops. */
 	RABBIT_FORCE_STOP("forceStop", "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),
 
+	/** How long a container that stops waits for its listener. */
+	RABBIT_SHUTDOWN_TIMEOUT("shutdownTimeout",
+			"org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),
+
 	/** Whether a container closes the channel of a listener that outlasts its stop. */
 	RABBIT_FORCE_CLOSE("forceCloseChannel",
 			"org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer"),

@@ -50,10 +50,15 @@ interface Broker {
 	}
 
 	/** Returns whether the listener's own code can acknowledge or reject a message. */
-	boolean acknowledgesManually(SmartLifecycle container);
+	boolean acknowledgesManually(SmartLifecycle container, LeaderListener listener);
 
 	/** See {@link Container#hasFailed}. */
 	default boolean hasFailed(SmartLifecycle container) {
+		return false;
+	}
+
+	/** See {@link Container#finishesFetched}. */
+	default boolean finishesFetched() {
 		return false;
 	}
 

@@ -20,6 +20,11 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 	}
 
 	@Override
+	public boolean finishesFetched() {
+		return this.broker.finishesFetched();
+	}
+
+	@Override
 	public boolean drains(HandOver handOver) {
 		return this.broker.drains(handOver);
 	}

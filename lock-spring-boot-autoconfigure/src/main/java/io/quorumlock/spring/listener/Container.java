@@ -23,6 +23,11 @@ interface Container {
 	 */
 	boolean autoStartup();
 
+	/** Returns whether the container {@link #drains} before a planned hand-over. */
+	default boolean finishesFetched() {
+		return false;
+	}
+
 	/**
 	 * Keeps the container from fetching more messages, if it should finish those that it
 	 * has before it stops. A planned hand-over repeats this call until it returns

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <li><em>Running</em>, with a work lease. It begins to stop when the role is being
  * handed over, when the work lease is lost, or when the application asks for it.</li>
  * <li><em>Draining</em>, only in a planned {@link HandOver}. It still runs, but only to
- * finish what it has fetched.</li>
+ * finish what it has fetched. The instance leads until that is done.</li>
  * <li><em>Stopping</em>, still with the work lease, until the {@link ContainerStop} finds
  * that the last message is done.</li>
  * </ul>
@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * This class takes the work lease before it starts the container, and releases it only
  * after the container has stopped. A planned hand-over waits for all work leases, up to
  * the drain timeout. The messages that arrive while the container is stopping therefore
- * still run on the leader, and none of them has to be refused.
+ * still run on the leader, and none of them has to be refused. RabbitMQ refuses them
+ * nevertheless, because a whole prefetch may be waiting.
  * <p>
  * A role that is lost cannot wait. The listener's thread then calls {@link #handsBack()},
  * which blocks until the container takes no more messages. Otherwise the broker would
@@ -45,7 +46,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The container's {@link ControlThread} makes all changes of state, so the fields that
  * are not volatile need no lock. The listener's threads call only {@link #enter()},
- * {@link #share()}, {@link #handOver()} and {@link #handsBack()}.
+ * {@link #share()}, {@link #handOver()}, {@link #refusesMessage()} and
+ * {@link #handsBack()}.
  */
 final class ContainerControl {
 
@@ -59,7 +61,7 @@ final class ContainerControl {
 
 	private final Supplier<Leadership> leadership;
 
-	private final Supplier<Duration> drainTimeout;
+	private final Supplier<Duration> shutdownTimeout;
 
 	private final Ticker ticker;
 
@@ -77,6 +79,15 @@ final class ContainerControl {
 
 	/** The planned hand-over that the container is part of, until it has stopped. */
 	private volatile @Nullable HandOver handOver;
+
+	/** Whether the registry is stopping the container. */
+	private volatile boolean stopExpected;
+
+	/** The term that is about to end, and in which the container must not start again. */
+	private @Nullable Long endingTerm;
+
+	/** Completes when the container no longer needs the instance to lead. */
+	private CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
 	private volatile @Nullable StoppedContainer stopped;
 
@@ -105,13 +116,15 @@ final class ContainerControl {
 
 	/**
 	 * Creates the control of a container.
+	 * @param shutdownTimeout supplies the time that the container has to drain at
+	 * shutdown
 	 * @param wakeUp asks for a call of {@link #follow()} on the control thread
 	 */
-	ContainerControl(Container container, Supplier<Leadership> leadership, Supplier<Duration> drainTimeout,
+	ContainerControl(Container container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
 			Ticker ticker, Runnable wakeUp) {
 		this.container = container;
 		this.leadership = leadership;
-		this.drainTimeout = drainTimeout;
+		this.shutdownTimeout = shutdownTimeout;
 		this.ticker = ticker;
 		this.wakeUp = wakeUp;
 		this.workLease = new ContainerWorkLease(leadership, wakeUp);
@@ -139,7 +152,17 @@ final class ContainerControl {
 	}
 
 	void follow() {
+		if (this.endingTerm != null && !leadsIn(this.endingTerm)) {
+			this.endingTerm = null;
+		}
 		correct();
+		HandOver present = this.handOver;
+		if (present == null || this.stopping != null) {
+			this.prepared.complete(null);
+		}
+		if (this.shutdown != null && present != null && present.hasTimedOut()) {
+			this.shutdown.complete(null);
+		}
 		boolean failed = (this.wanted || this.stoppedUnasked)
 				&& (this.startFailedAt != null || this.container.hasFailed());
 		this.stopped = (failed || this.stoppedUnasked) ? new StoppedContainer(this.container.name(), failed) : null;
@@ -182,28 +205,36 @@ final class ContainerControl {
 	 * planned hand-over.
 	 */
 	private boolean drains() {
-		return this.wanted && !this.closed && !this.handingBack && this.workLease.isHeld()
-				&& this.container.drains(beginHandOver());
+		HandOver present = this.handOver;
+		return present != null && this.wanted && !this.closed && !this.handingBack && this.workLease.isHeld()
+				&& this.container.drains(present);
 	}
 
-	private HandOver beginHandOver() {
+	private void beginHandOver(Duration timeout) {
 		HandOver present = this.handOver;
-		if (present == null) {
-			present = new HandOver(this.ticker, this.drainTimeout.get());
-			this.handOver = present;
+		if (present != null) {
+			present.limit(timeout);
 		}
-		return present;
+		else if (this.container.finishesFetched()) {
+			this.handOver = new HandOver(this.ticker, timeout);
+		}
 	}
 
 	/**
-	 * Follows the role, which this instance has begun to give up with the given drain
-	 * timeout.
+	 * Drains and stops the container for a term that is about to end, and completes the
+	 * future when the gate may close.
 	 */
-	void revoking(Duration timeout) {
-		if (!this.leadership.get().isLeader()) {
-			beginHandOver().setTimeout(timeout);
+	void prepareStepDown(long term, Duration timeout, CompletableFuture<Void> done) {
+		this.prepared = done;
+		if (leadsIn(term)) {
+			this.endingTerm = term;
+			beginHandOver(timeout);
 		}
 		follow();
+	}
+
+	private boolean leadsIn(long term) {
+		return this.leadership.get().term().filter((token) -> token.value() == term).isPresent();
 	}
 
 	/**
@@ -212,7 +243,17 @@ final class ContainerControl {
 	 */
 	void shutDown(CompletableFuture<Void> done) {
 		this.shutdown = done;
+		beginHandOver(this.shutdownTimeout.get());
 		follow();
+	}
+
+	/**
+	 * Announces that the registry is about to stop the container, which is then not
+	 * reported as stopped. Any thread may call this, and must call for {@link #setWanted}
+	 * afterwards.
+	 */
+	void expectStop() {
+		this.stopExpected = true;
 	}
 
 	/** Sets whether the application wants the container to run on the leader. */
@@ -221,6 +262,7 @@ final class ContainerControl {
 			noticeApplication();
 		}
 		this.stoppedUnasked = false;
+		this.stopExpected = false;
 		this.wanted = running;
 		follow();
 	}
@@ -251,7 +293,7 @@ final class ContainerControl {
 		boolean running = this.container.isRunning();
 		if (running != this.wasRunning && (running || this.container.registryRuns())) {
 			this.wanted = running;
-			this.stoppedUnasked = !running;
+			this.stoppedUnasked = !running && !this.stopExpected;
 			this.startFailedAt = null;
 			if (!running && this.leadership.get().isLeader()) {
 				logger.atWarn()
@@ -267,7 +309,7 @@ final class ContainerControl {
 
 	private boolean mayRun() {
 		return this.wanted && !this.closed && !this.handingBack && this.handOver == null && this.shutdown == null
-				&& this.leadership.get().isLeader() && this.workLease.keep();
+				&& this.endingTerm == null && this.leadership.get().isLeader() && this.workLease.keep();
 	}
 
 	private boolean isStartDue() {
@@ -332,6 +374,26 @@ final class ContainerControl {
 	@Nullable Lease enter() {
 		Lease share = share();
 		return (share == null && this.workLease.keep()) ? share() : share;
+	}
+
+	/**
+	 * Returns whether a new message must not begin, because the instance does not lead.
+	 * If so, {@link #handsBack()} returns {@code true} until the container has stopped.
+	 */
+	boolean refusesMessage() {
+		if (this.leadership.get().isLeader()) {
+			return false;
+		}
+		beginHandingBack();
+		return true;
+	}
+
+	/**
+	 * Makes all messages that fail from now on go back to the broker, and the container
+	 * stop.
+	 */
+	void beginHandingBack() {
+		this.handingBack = true;
 	}
 
 	/**

@@ -31,12 +31,12 @@ final class ControlThread {
 
 	private final ScheduledExecutorService executor;
 
-	ControlThread(Container container, Supplier<Leadership> leadership, Supplier<Duration> drainTimeout,
+	ControlThread(Container container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
 			Ticker ticker) {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-container-" + container.role() + "-");
 		threads.setDaemon(true);
 		this.executor = Executors.newSingleThreadScheduledExecutor(threads);
-		this.control = new ContainerControl(container, leadership, drainTimeout, ticker, this::wakeUp);
+		this.control = new ContainerControl(container, leadership, shutdownTimeout, ticker, this::wakeUp);
 	}
 
 	ContainerControl control() {
@@ -47,6 +47,13 @@ final class ControlThread {
 	void begin() {
 		Future<?> unused = this.executor.scheduleWithFixedDelay(() -> run(ContainerControl::follow), 0,
 				INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	/** See {@link ContainerControl#prepareStepDown}. */
+	CompletableFuture<Void> prepareStepDown(long term, Duration timeout) {
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		Future<?> unused = submit((control) -> control.prepareStepDown(term, timeout, done));
+		return this.executor.isShutdown() ? CompletableFuture.completedFuture(null) : done;
 	}
 
 	private void wakeUp() {

@@ -153,7 +153,7 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 						.addKeyValue("role", this.listener.role())
 						.log("The listener {} {}", this.listener.name(), warning));
 			suppressStart(container, this.broker);
-			if (this.broker.acknowledgesManually(container)) {
+			if (this.broker.acknowledgesManually(container, this.listener)) {
 				EndpointRegistrations.this.containers.addAcknowledging(this.listener.methods());
 			}
 			EndpointRegistrations.this.containers.add(thread(), this.listener.methods());

@@ -26,9 +26,9 @@ final class HandOver {
 		this.timeout = timeout;
 	}
 
-	/** Replaces the configured drain timeout with that of the command to step down. */
-	void setTimeout(Duration timeout) {
-		this.timeout = timeout;
+	/** Shortens the hand-over, so that it ends within the given time from now. */
+	void limit(Duration longest) {
+		this.timeout = this.timeout.minusNanos(Math.max(0, remainingNanos() - longest.toNanos()));
 	}
 
 	void recordMessage(long nanos) {
@@ -42,6 +42,19 @@ final class HandOver {
 	boolean hasTimeForMessage() {
 		long longest = this.longestMessageNanos.get();
 		return remainingNanos() > Math.max(this.timeout.toNanos() / 4, longest + longest / 4);
+	}
+
+	/**
+	 * Returns whether a call of the listener seems to hang. That is so if it has held up
+	 * the hand-over for the given time, and for twice as long as the slowest message. A
+	 * call that the hand-over itself has admitted must also end shortly before the
+	 * timeout.
+	 */
+	boolean isOverdue(long callBegunAt, Duration patience) {
+		boolean admitted = callBegunAt - this.begunAt > 0;
+		long waited = this.ticker.nanos() - (admitted ? callBegunAt : this.begunAt);
+		return waited >= Math.max(patience.toNanos(), 2 * this.longestMessageNanos.get())
+				|| (admitted && remainingNanos() < this.timeout.toNanos() / 16);
 	}
 
 	boolean hasTimedOut() {

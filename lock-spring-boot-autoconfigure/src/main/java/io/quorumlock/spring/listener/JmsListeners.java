@@ -2,8 +2,10 @@ package io.quorumlock.spring.listener;
 
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
+import jakarta.jms.Message;
 import jakarta.jms.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -74,10 +76,22 @@ public final class JmsListeners implements JmsListenerConfigurer {
 		}
 
 		@Override
-		public boolean acknowledgesManually(SmartLifecycle container) {
+		public boolean acknowledgesManually(SmartLifecycle container, LeaderListener listener) {
 			return container instanceof AbstractJmsListeningContainer jms && !jms.isSessionTransacted()
 					&& !Set.of(Session.SESSION_TRANSACTED, Session.AUTO_ACKNOWLEDGE, Session.DUPS_OK_ACKNOWLEDGE)
-						.contains(jms.getSessionAcknowledgeMode());
+						.contains(jms.getSessionAcknowledgeMode())
+					&& listener.methods()
+						.stream()
+						.flatMap((method) -> Stream.of(method.getParameterTypes()))
+						.anyMatch(Jms::canAcknowledge);
+		}
+
+		/**
+		 * Spring passes the JMS message itself to a parameter of the type {@code Object}.
+		 */
+		private static boolean canAcknowledge(Class<?> parameter) {
+			return Message.class.isAssignableFrom(parameter) || Session.class.isAssignableFrom(parameter)
+					|| parameter == Object.class;
 		}
 
 		@Override

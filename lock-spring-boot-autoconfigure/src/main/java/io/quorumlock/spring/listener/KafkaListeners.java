@@ -119,7 +119,7 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 		@Override
 		public void prepare(SmartLifecycle container, ContainerControl control) {
 			if (container instanceof AbstractMessageListenerContainer<?, ?> kafka) {
-				if (this.plain && !acknowledgesManually(kafka) && !commitsAutomatically(kafka)
+				if (this.plain && !hasManualAckMode(kafka) && !commitsAutomatically(kafka)
 						&& !KafkaErrorHandling.isTransactional(kafka.getContainerProperties())) {
 					KafkaEarlyCommits.prevent(kafka);
 				}
@@ -172,7 +172,11 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 		}
 
 		@Override
-		public boolean acknowledgesManually(SmartLifecycle container) {
+		public boolean acknowledgesManually(SmartLifecycle container, LeaderListener listener) {
+			return hasManualAckMode(container);
+		}
+
+		private boolean hasManualAckMode(SmartLifecycle container) {
 			return container instanceof AbstractMessageListenerContainer<?, ?> kafka
 					&& EnumSet.of(AckMode.MANUAL, AckMode.MANUAL_IMMEDIATE)
 						.contains(kafka.getContainerProperties().getAckMode());

@@ -1,9 +1,10 @@
 package io.quorumlock.spring.listener;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import com.rabbitmq.client.Channel;
@@ -44,7 +45,10 @@ final class RabbitDrain {
 
 	private final Map<Channel, RabbitChannel> channels = new ConcurrentHashMap<>();
 
-	private final AtomicInteger calls = new AtomicInteger();
+	private final Set<RabbitCall> calls = ConcurrentHashMap.newKeySet();
+
+	/** Whether the application has chosen to return the prefetched messages instead. */
+	private final boolean forceStop;
 
 	/**
 	 * How long the container waits for a message before it handles an incomplete batch.
@@ -62,6 +66,12 @@ final class RabbitDrain {
 	RabbitDrain(AbstractMessageListenerContainer container, ContainerControl control) {
 		this.container = container;
 		this.control = control;
+		this.forceStop = isSet(ForeignField.RABBIT_FORCE_STOP);
+		if (container instanceof SimpleMessageListenerContainer) {
+			// A stop by the application must not work through the prefetch. An idle
+			// direct container would notice a forced stop only at its timeout
+			container.setForceStop(true);
+		}
 		this.batchTime = batchTime(container);
 		this.lastActiveAt = now() - QUIET_TIME.plus(this.batchTime).toNanos();
 		if (!this.batchTime.isZero()) {
@@ -78,6 +88,10 @@ final class RabbitDrain {
 						? Duration.ofMillis(millis) : Duration.ZERO;
 	}
 
+	boolean isEnabled() {
+		return !this.forceStop;
+	}
+
 	RabbitChannel channel(Channel channel) {
 		RabbitChannel known = this.channels.get(channel);
 		if (known != null) {
@@ -88,18 +102,18 @@ final class RabbitDrain {
 	}
 
 	/**
-	 * Returns whether there is time for another message. If there is none, this method
-	 * first waits until the container stops, so that the other messages are not refused
-	 * one by one.
+	 * Returns whether the instance leads and has time for another message. If it has no
+	 * time, this method first waits until the container stops, so that the other messages
+	 * are not refused one by one.
 	 */
 	boolean admits(RabbitChannel channel) {
 		HandOver handOver = this.control.handOver();
 		if (handOver == null) {
-			return true;
+			return !this.control.refusesMessage();
 		}
 		channel.stopFetching();
 		if (handOver.hasTimeForMessage()) {
-			return true;
+			return !this.control.refusesMessage();
 		}
 		this.outOfTime = handOver;
 		while (this.container.isActive() && this.control.handOver() == handOver && !handOver.hasTimedOut()) {
@@ -109,34 +123,38 @@ final class RabbitDrain {
 	}
 
 	/** Calls the listener. The container is not idle in the meantime. */
-	@Nullable Object deliver(MethodInvocation delivery) throws Throwable {
-		long begunAt = now();
-		this.calls.incrementAndGet();
+	@Nullable Object deliver(MethodInvocation delivery, RabbitCall call) throws Throwable {
+		this.calls.add(call);
 		try {
 			return delivery.proceed();
 		}
 		finally {
 			long endedAt = now();
 			this.lastActiveAt = endedAt;
-			this.calls.decrementAndGet();
+			call.end();
+			this.calls.remove(call);
 			HandOver handOver = this.control.handOver();
 			if (handOver != null) {
-				handOver.recordMessage(endedAt - begunAt);
+				handOver.recordMessage(endedAt - call.begunAt());
 			}
 		}
 	}
 
 	/** See {@link Container#drains}. */
 	boolean drains(HandOver handOver) {
-		if (isSet(ForeignField.RABBIT_FORCE_STOP)) {
+		this.channels.values().forEach(RabbitChannel::stopFetching);
+		List<RabbitCall> overdue = this.calls.stream()
+			.filter((call) -> handOver.isOverdue(call.begunAt(), shutdownTimeout()))
+			.toList();
+		if (!overdue.isEmpty() && (mayInterrupt() || handOver.hasTimedOut())) {
+			giveUp(overdue);
 			return false;
 		}
-		this.channels.values().forEach(RabbitChannel::stopFetching);
 		boolean hasTime = handOver.hasTimeForMessage();
 		boolean refused = this.outOfTime == handOver;
 		boolean unsettled = this.channels.values().stream().anyMatch(RabbitChannel::awaitsSettlement);
 		Duration quietTime = hasTime ? QUIET_TIME.plus(this.batchTime) : QUIET_TIME;
-		boolean busy = this.calls.get() > 0 || (!refused && now() - this.lastActiveAt < quietTime.toNanos());
+		boolean busy = !this.calls.isEmpty() || (!refused && now() - this.lastActiveAt < quietTime.toNanos());
 		if ((busy && !handOver.hasTimedOut()) || (unsettled && hasTime)) {
 			return true;
 		}
@@ -147,14 +165,41 @@ final class RabbitDrain {
 				.addKeyValue("role", described.role())
 				.log("The drain timeout is too short for the messages that {} has fetched. The rest returns to the "
 						+ "queue, and counts toward the delivery limit of a quorum queue. Lower its prefetch, or raise "
-						+ "lock.leader.drain-timeout", described.name());
+						+ "lock.leader.drain-timeout and spring.lifecycle.timeout-per-shutdown-phase",
+						described.name());
 		}
 		return false;
 	}
 
+	private void giveUp(List<RabbitCall> overdue) {
+		Container described = this.control.container();
+		logger.atWarn()
+			.addKeyValue("role", described.role())
+			.log("The listener has not returned in time for the stop of {}, so its messages return to the queue. "
+					+ "Find out what blocks it. If it is only slow, raise the container's shutdownTimeout and "
+					+ "lock.leader.drain-timeout", described.name());
+		if (mayInterrupt()) {
+			this.control.beginHandingBack();
+			overdue.forEach(RabbitCall::abort);
+		}
+	}
+
 	/**
-	 * Stops the container without interrupting its listener, which is up to
-	 * {@code onLeaseLost}.
+	 * A listener with manual acknowledgement might give its message up after an
+	 * interrupt.
+	 */
+	private boolean mayInterrupt() {
+		return !this.container.getAcknowledgeMode().isManual();
+	}
+
+	private Duration shutdownTimeout() {
+		return Duration.ofMillis((ForeignField.RABBIT_SHUTDOWN_TIMEOUT.read(this.container) instanceof Long millis)
+				? millis : AbstractMessageListenerContainer.DEFAULT_SHUTDOWN_TIMEOUT);
+	}
+
+	/**
+	 * Stops the container. A listener that outlasts the shutdown timeout is interrupted
+	 * only if the container acknowledges for it.
 	 */
 	void stop(Runnable callback) {
 		boolean idle = this.drained;
@@ -167,29 +212,41 @@ final class RabbitDrain {
 			callback.run();
 			return;
 		}
-		// With this setting, the container would interrupt a listener that outlasts its
-		// shutdown timeout, and close the channel. Only the second step is wanted
+		// With this setting, the container would interrupt any listener that outlasts its
+		// shutdown timeout, and close the channel. The callback does that instead
 		boolean closes = isSet(ForeignField.RABBIT_FORCE_CLOSE);
 		simple.setForceCloseChannel(false);
+		long requestedAt = now();
 		Runnable stopped = () -> {
 			try {
 				simple.setForceCloseChannel(closes);
 				if (closes && simple.getActiveConsumerCount() > 0) {
 					this.channels.values().forEach(RabbitChannel::close);
 				}
+				// The callback runs at once if somebody else is stopping the container
+				if (mayInterrupt() && now() - requestedAt >= shutdownTimeout().toNanos()) {
+					this.calls.forEach(RabbitCall::abort);
+				}
 			}
 			finally {
 				callback.run();
 			}
 		};
-		if (idle) {
-			// Unlike the stop with a callback, this one handles a message that was still
-			// on its way
-			simple.stop();
-			stopped.run();
+		simple.setForceStop(this.forceStop);
+		try {
+			if (idle) {
+				// Unlike the stop with a callback, this one handles a message that was
+				// still
+				// on its way
+				simple.stop();
+				stopped.run();
+			}
+			else {
+				simple.stop(stopped);
+			}
 		}
-		else {
-			simple.stop(stopped);
+		finally {
+			simple.setForceStop(true);
 		}
 	}
 

@@ -117,7 +117,7 @@ public final class RabbitListeners
 		}
 
 		@Override
-		public boolean acknowledgesManually(SmartLifecycle container) {
+		public boolean acknowledgesManually(SmartLifecycle container, LeaderListener listener) {
 			return container instanceof AbstractMessageListenerContainer rabbit
 					&& rabbit.getAcknowledgeMode().isManual();
 		}
@@ -151,6 +151,12 @@ public final class RabbitListeners
 				this.failed = false;
 			}
 			return this.failed;
+		}
+
+		@Override
+		public boolean finishesFetched() {
+			RabbitDrain present = this.drain;
+			return present != null && present.isEnabled();
 		}
 
 		@Override

@@ -34,19 +34,20 @@ record RabbitRequeue(AbstractMessageListenerContainer container, ContainerContro
 		}
 		try (Lease workLease = this.drain.admits(channel) ? this.control.enter() : null) {
 			if (workLease != null) {
-				RabbitRetry.setWorkLease(delivery, workLease);
+				RabbitCall call = new RabbitCall(workLease, this.control.ticker().nanos());
+				RabbitRetry.setCall(delivery, call);
 				try {
 					if (isAsynchronous()) {
 						messages.forEach((message) -> channel.expectSettlement(message.getDeliveryTag()));
 					}
-					Object result = this.drain.deliver(delivery);
-					if (workLease.isHeld()) {
+					Object result = this.drain.deliver(delivery, call);
+					if (call.counts()) {
 						return result;
 					}
 				}
 				catch (Exception ex) {
 					messages.forEach((message) -> channel.settled(message.getDeliveryTag()));
-					if (workLease.isHeld()) {
+					if (call.counts()) {
 						throw ex;
 					}
 				}

@@ -3,7 +3,6 @@ package io.quorumlock.spring.listener;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 
-import io.quorumlock.Lease;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -13,13 +12,13 @@ import org.springframework.aop.ProxyMethodInvocation;
 
 /**
  * Keeps a retry interceptor from passing a message to its {@code MessageRecoverer}
- * because the role is gone. The interceptor recovers from every kind of exception, so
- * such an attempt has to look like a success to it. All other advice still sees the
- * exception, because a transaction must roll back.
+ * because the role is gone or the call was aborted. The interceptor recovers from every
+ * kind of exception, so such an attempt has to look like a success to it. All other
+ * advice still sees the exception, because a transaction must roll back.
  */
 record RabbitRetry(MethodInterceptor retry) implements MethodInterceptor {
 
-	private static final String WORK_LEASE = RabbitRetry.class.getName();
+	private static final String CALL = RabbitRetry.class.getName();
 
 	/**
 	 * Guards an advice if it retries. The classes of these interceptors differ between
@@ -34,31 +33,31 @@ record RabbitRetry(MethodInterceptor retry) implements MethodInterceptor {
 		return advice;
 	}
 
-	/** Sets the lease under which all attempts of a delivery run. */
-	static void setWorkLease(MethodInvocation delivery, Lease workLease) {
-		((ProxyMethodInvocation) delivery).setUserAttribute(WORK_LEASE, workLease);
+	/** Sets the call to which all attempts of a delivery belong. */
+	static void setCall(MethodInvocation delivery, RabbitCall call) {
+		((ProxyMethodInvocation) delivery).setUserAttribute(CALL, call);
 	}
 
 	@Override
-	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-		if (!(call instanceof ProxyMethodInvocation delivery)
-				|| !(delivery.getUserAttribute(WORK_LEASE) instanceof Lease workLease)) {
-			return this.retry.invoke(call);
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		if (!(invocation instanceof ProxyMethodInvocation delivery)
+				|| !(delivery.getUserAttribute(CALL) instanceof RabbitCall call)) {
+			return this.retry.invoke(invocation);
 		}
-		Object result = this.retry.invoke(new Attempt(delivery, workLease));
-		workLease.ensureHeld();
+		Object result = this.retry.invoke(new Attempt(delivery, call));
+		call.ensureCounts();
 		return result;
 	}
 
-	private record Attempt(ProxyMethodInvocation delivery, Lease workLease) implements ProxyMethodInvocation {
+	private record Attempt(ProxyMethodInvocation delivery, RabbitCall call) implements ProxyMethodInvocation {
 
 		@Override
 		public @Nullable Object proceed() throws Throwable {
 			try {
-				return this.workLease.isHeld() ? this.delivery.invocableClone().proceed() : null;
+				return this.call.counts() ? this.delivery.invocableClone().proceed() : null;
 			}
 			catch (Exception ex) {
-				if (this.workLease.isHeld()) {
+				if (this.call.counts()) {
 					throw ex;
 				}
 				return null;
@@ -72,7 +71,7 @@ record RabbitRetry(MethodInterceptor retry) implements MethodInterceptor {
 
 		@Override
 		public MethodInvocation invocableClone(@Nullable Object... arguments) {
-			return new Attempt((ProxyMethodInvocation) this.delivery.invocableClone(arguments), this.workLease);
+			return new Attempt((ProxyMethodInvocation) this.delivery.invocableClone(arguments), this.call);
 		}
 
 		@Override

@@ -67,6 +67,11 @@ public final class RegistryLifecycle<R extends SmartLifecycle> implements BeanPo
 				.whenComplete((done, failure) -> callback.run());
 			return null;
 		}
+		if (!starts) {
+			// The registry itself stops the containers, so that it waits for their
+			// listeners
+			threads.forEach((thread) -> thread.control().expectStop());
+		}
 		Object result = call.proceed();
 		RoleContainers.awaitBriefly(threads.stream().filter((thread) -> !starts || startsWithRegistry(thread)),
 				(thread) -> thread.submit((control) -> control.setWanted(starts)));

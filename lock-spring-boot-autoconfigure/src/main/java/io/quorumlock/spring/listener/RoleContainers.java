@@ -23,6 +23,7 @@ import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.time.Ticker;
@@ -62,9 +63,12 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	private final Set<Method> acknowledging = ConcurrentHashMap.newKeySet();
 
+	/** Completes with the context. The election of a parent context lives longer. */
+	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
+
 	private final Supplier<LeaderElection> election;
 
-	private final Function<String, Duration> drainTimeouts;
+	private final Function<String, Duration> shutdownTimeouts;
 
 	private final Consumer<String> campaign;
 
@@ -76,12 +80,14 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	/**
 	 * Creates an instance without containers.
+	 * @param shutdownTimeouts returns the time that the containers of a role have to
+	 * drain at shutdown
 	 * @param campaign makes the application campaign for a role once it is ready
 	 */
-	public RoleContainers(Supplier<LeaderElection> election, Function<String, Duration> drainTimeouts,
+	public RoleContainers(Supplier<LeaderElection> election, Function<String, Duration> shutdownTimeouts,
 			Consumer<String> campaign, ApplicationContext context, Ticker ticker) {
 		this.election = SingletonSupplier.of(election);
-		this.drainTimeouts = drainTimeouts;
+		this.shutdownTimeouts = shutdownTimeouts;
 		this.campaign = campaign;
 		this.context = context;
 		this.ticker = ticker;
@@ -103,7 +109,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	/** Creates the control of a container, which does nothing until it is added. */
 	ControlThread create(Container container) {
 		return new ControlThread(container, () -> this.election.get().leadership(container.role()),
-				() -> this.drainTimeouts.apply(container.role()), this.ticker);
+				() -> this.shutdownTimeouts.apply(container.role()), this.ticker);
 	}
 
 	synchronized void add(ControlThread thread, Collection<Method> listeners) {
@@ -113,7 +119,20 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		this.methods.addAll(listeners);
 		this.threads.add(thread);
 		if (this.refreshed) {
-			thread.begin();
+			begin(thread);
+		}
+	}
+
+	private void begin(ControlThread thread) {
+		CompletableFuture<Void> unused = thread.submit((control) -> drainBeforeStepDown(thread));
+		thread.begin();
+	}
+
+	private void drainBeforeStepDown(ControlThread thread) {
+		Container container = thread.control().container();
+		if (container.finishesFetched() && this.election.get() instanceof QuorumLeaderElection own) {
+			Runnable removal = own.beforeStepDown(container.role(), thread::prepareStepDown);
+			CompletableFuture<Void> unused = this.destroyed.thenRun(removal);
 		}
 	}
 
@@ -179,7 +198,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	synchronized void onRefreshed(ContextRefreshedEvent event) {
 		if (event.getApplicationContext().equals(this.context) && !this.refreshed) {
 			this.refreshed = true;
-			this.threads.forEach(ControlThread::begin);
+			this.threads.forEach(this::begin);
 		}
 	}
 
@@ -202,13 +221,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	@EventListener({ LeadershipRevoking.class, LeadershipRevoked.class })
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void onEnding(LeadershipEvent event) {
-		if (event instanceof LeadershipRevoking revoking) {
-			Duration timeout = Duration.between(revoking.timestamp(), revoking.deadline());
-			awaitBriefly(threadsOf(event.role()), (thread) -> thread.submit((control) -> control.revoking(timeout)));
-		}
-		else {
-			follow(event);
-		}
+		follow(event);
 	}
 
 	@EventListener
@@ -222,6 +235,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	@Override
 	public void destroy() {
+		this.destroyed.complete(null);
 		awaitBriefly(this.threads.stream(), ControlThread::close);
 	}
 

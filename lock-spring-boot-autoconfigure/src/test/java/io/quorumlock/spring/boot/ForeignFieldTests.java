@@ -32,7 +32,7 @@ class ForeignFieldTests {
 			case RABBIT_ERROR_HANDLER -> "RabbitListenerErrorHandler";
 			case RABBIT_FORCE_STOP, RABBIT_FORCE_CLOSE -> "boolean";
 			case RABBIT_BATCH_SIZE -> "int";
-			case RABBIT_RECEIVE_TIMEOUT -> "long";
+			case RABBIT_RECEIVE_TIMEOUT, RABBIT_SHUTDOWN_TIMEOUT -> "long";
 			case RABBIT_ADVICE_CHAIN -> "Advice[]";
 			case JMS_TRANSACTION_MANAGER -> "PlatformTransactionManager";
 			case MONGO_CLIENT -> "Object";

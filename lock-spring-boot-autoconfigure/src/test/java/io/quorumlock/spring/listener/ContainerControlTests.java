@@ -2,6 +2,7 @@ package io.quorumlock.spring.listener;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.Lease;
 import io.quorumlock.spring.fake.FakeLeaderElection;
@@ -32,6 +33,8 @@ class ContainerControlTests {
 	private Duration quietTime = Duration.ZERO;
 
 	private int wakeUps;
+
+	private final CompletableFuture<Void> prepared = new CompletableFuture<>();
 
 	private boolean hasFetched;
 
@@ -284,12 +287,49 @@ class ContainerControlTests {
 	@Test
 	void containerThatHasBegunToDrainStopsAfterwardsEvenIfTheInstanceLeadsAgain() {
 		beginDrain();
+		closeGate();
 		lead();
 		this.hasFetched = false;
 		this.control.follow();
 		finishStop();
 		assertThat(this.container.starts).hasValue(2);
 		assertThat(this.control.handOver()).isNull();
+	}
+
+	@Test
+	void drainedContainerLetsTheGateCloseAndStaysStoppedInThatTerm() {
+		beginDrain();
+		assertThat(this.prepared).isNotDone();
+		this.hasFetched = false;
+		this.control.follow();
+		assertThat(this.prepared).isDone();
+		finishStop();
+		assertThat(this.container.starts).hasValue(1);
+		assertThat(this.election.permits).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "60, 30", "15, 15" })
+	void shutdownShortensADrainButNeverExtendsIt(int commanded, int end) {
+		beginDrain(Duration.ofSeconds(commanded));
+		pass(Duration.ofSeconds(10));
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		this.control.shutDown(done);
+		pass(Duration.ofSeconds(end - 11));
+		assertThat(done).isNotDone();
+		pass(Duration.ofSeconds(1));
+		assertThat(done).isDone();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-9, 0, 4, false", "-9, 0, 5, true", "3, 0, 7, false", "3, 0, 8, true", "3, 6, 14, false",
+			"3, 6, 15, true", "10, 6, 18, false", "10, 6, 19, true" })
+	void callThatHoldsUpTheDrainIsOverdue(int begun, int slowest, int elapsed, boolean overdue) {
+		beginDrain();
+		long begunAt = this.control.ticker().nanos() + Duration.ofSeconds(begun).toNanos();
+		this.control.handOver().recordMessage(Duration.ofSeconds(slowest).toNanos());
+		pass(Duration.ofSeconds(elapsed));
+		assertThat(this.control.handOver().isOverdue(begunAt, Duration.ofSeconds(5))).isEqualTo(overdue);
 	}
 
 	@Test
@@ -311,10 +351,7 @@ class ContainerControlTests {
 	@CsvSource({ ", 0, 14, true", ", 0, 15, false", ", 8, 9, true", ", 8, 10, false", "4, 0, 2, true", "4, 0, 3, false",
 			"60, 0, 44, true" })
 	void drainLeavesTimeForTheLastMessage(Integer commanded, int slowest, int elapsed, boolean hasTime) {
-		beginDrain();
-		if (commanded != null) {
-			this.control.revoking(Duration.ofSeconds(commanded));
-		}
+		beginDrain(Duration.ofSeconds((commanded != null) ? commanded : 20));
 		this.control.handOver().recordMessage(Duration.ofSeconds(slowest).toNanos());
 		pass(Duration.ofSeconds(elapsed));
 		assertThat(this.control.handOver().hasTimeForMessage()).isEqualTo(hasTime);
@@ -343,9 +380,13 @@ class ContainerControlTests {
 	}
 
 	private void beginDrain() {
+		beginDrain(Duration.ofSeconds(20));
+	}
+
+	private void beginDrain(Duration timeout) {
 		this.hasFetched = true;
 		lead();
-		closeGate();
+		this.control.prepareStepDown(1, timeout, this.prepared);
 		assertThat(this.container.isRunning()).isTrue();
 	}
 
@@ -382,6 +423,7 @@ class ContainerControlTests {
 		given(inbox.autoStartup()).willReturn(autoStartup);
 		given(inbox.isRunning()).will((call) -> this.container.isRunning());
 		given(inbox.registryRuns()).will((call) -> this.registryRuns);
+		given(inbox.finishesFetched()).willReturn(true);
 		given(inbox.drains(any())).will((call) -> this.hasFetched);
 		given(inbox.quietTime()).will((call) -> this.quietTime);
 		willAnswer((call) -> {

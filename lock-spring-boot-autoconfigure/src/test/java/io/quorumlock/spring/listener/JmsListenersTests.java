@@ -7,6 +7,9 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.testkit.ActiveMqBroker;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,10 +84,18 @@ class JmsListenersTests extends AbstractBrokerTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void listenerIsInterruptedOnlyIfItCannotAcknowledge(boolean transacted) {
-		assertThat(isInterruptedByALoss(
-				application(Orders.class).withPropertyValues("spring.jms.listener.session.transacted=" + transacted,
-						"spring.jms.listener.session.acknowledge-mode=client")))
+		assertThat(isInterruptedByALoss(application(WithSession.class).withPropertyValues(
+				"spring.jms.listener.session.transacted=" + transacted,
+				"spring.jms.listener.session.acknowledge-mode=client")))
 			.isEqualTo(transacted);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Orders.class, WithMessage.class })
+	void listenerThatSeesOnlyThePayloadCannotAcknowledge(Class<?> listener) {
+		assertThat(isInterruptedByALoss(application(listener).withPropertyValues(
+				"spring.jms.listener.session.transacted=false", "spring.jms.listener.session.acknowledge-mode=client")))
+			.isEqualTo(listener == Orders.class);
 	}
 
 	@Test
@@ -192,6 +203,38 @@ class JmsListenersTests extends AbstractBrokerTests {
 
 		@JmsListener(id = "everywhere", destination = "${queue}")
 		void everywhere(String message) {
+		}
+
+	}
+
+	static class WithSession {
+
+		private final Inbox inbox;
+
+		WithSession(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+		@LeaderOnly("orders")
+		@JmsListener(destination = "${queue}")
+		void on(String message, Session session) {
+			this.inbox.handle(message);
+		}
+
+	}
+
+	static class WithMessage {
+
+		private final Inbox inbox;
+
+		WithMessage(Inbox inbox) {
+			this.inbox = inbox;
+		}
+
+		@LeaderOnly("orders")
+		@JmsListener(destination = "${queue}")
+		void on(TextMessage message) throws JMSException {
+			this.inbox.handle(message.getText());
 		}
 
 	}

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -13,7 +14,15 @@ import java.util.stream.Stream;
 import com.rabbitmq.client.Channel;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnLeaseLost;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.Leadership;
+import io.quorumlock.election.LeadershipCommand;
+import io.quorumlock.election.PauseReason;
 import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
@@ -42,6 +51,8 @@ import org.springframework.amqp.rabbit.retry.MessageRecoverer;
 import org.springframework.amqp.support.AmqpHeaders;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -106,7 +117,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		follow(context);
 	}
 
-	/** RabbitMQ's containers leave their other messages only if they are set to do so. */
+	/** RabbitMQ's containers can be set to leave their other messages. */
 	@Test
 	@Override
 	void handOverWaitsForThePresentMessageAndLeavesTheOthers() {
@@ -120,7 +131,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		this.declared = QueueBuilder.durable(this.queue).quorum().deliveryLimit(0).build();
 		application(type, listener).run((context) -> {
 			fetchAndHold(context);
-			this.election.led.clear();
+			prepareStepDown(context, Patience.LIMIT);
 			follow(context);
 			// A quorum queue still counts a cancelled consumer, so ask over the same
 			// channel
@@ -129,7 +140,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
 			assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
-			lead();
+			beginNextTerm(context);
 			awaitHandled("later");
 		});
 	}
@@ -154,6 +165,108 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		assertThat(this.inbox.handled).doesNotHaveDuplicates();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void instanceLeadsAllOfItsRolesUntilThePrefetchIsFinished(boolean shutdown) {
+		withBroker(new ApplicationContextRunner())
+			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
+					StoreChoiceAutoConfiguration.class, JdbcLockAutoConfiguration.class))
+			.withPropertyValues("queue=" + this.queue, "spring.application.name=shop",
+					"lock.jdbc.url=jdbc:h2:mem:" + this.queue, "lock.restart-guard=0")
+			.withInitializer(new Unhurried())
+			.withBean(Inbox.class, () -> this.inbox)
+			.withBean(Orders.class)
+			.run((context) -> {
+				LeaderElection real = context.getBean(LeaderElection.class);
+				Leadership orders = real.leadership("orders");
+				Leadership other = real.campaign("other");
+				Await.until("the other role is led", other::isLeader);
+				fetchAndHold(context, () -> real.campaign("orders"));
+				this.inbox.during = (message) -> {
+					assertThat(orders.term()).isPresent();
+					assertThat(other.term()).isPresent();
+				};
+				ContainerControl control = thread(context).control();
+				CompletableFuture<?> asked = shutdown ? CompletableFuture.runAsync(context::close)
+						: orders.command(new LeadershipCommand.Pause(PauseReason.OPERATOR)).toCompletableFuture();
+				Await.until("the hand-over begins", () -> control.handOver() != null);
+				this.released.complete(null);
+				asked.join();
+				Await.until("the term ends", () -> !orders.isLeader());
+				assertThat(this.inbox.handled).containsExactly(FETCHED);
+			});
+	}
+
+	@Test
+	void noMessageBeginsOnceTheInstanceNoLongerLeads() {
+		application(Orders.class).run((context) -> {
+			fetchAndHold(context);
+			prepareStepDown(context, Patience.LIMIT);
+			this.election.led.clear();
+			this.released.complete(null);
+			Await.until("the role is free", this.election.permits::isEmpty);
+			assertThat(this.inbox.handled).containsExactly("1");
+			beginNextTerm(context);
+			awaitHandled(FETCHED);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void stopByTheApplicationWaitsOnlyForThePresentMessage(boolean byRegistry) {
+		application(Manual.class).run((context) -> {
+			fetchAndHold(context);
+			SmartLifecycle target = byRegistry ? registry(context) : container(context);
+			Thread stop = new Thread(target::stop);
+			stop.start();
+			Await.until("the stop waits for the listener", () -> stop.getState() == Thread.State.TIMED_WAITING);
+			follow(context);
+			assertThat(context.getBean(RoleContainers.class).stopped("orders")).hasSize(byRegistry ? 0 : 1);
+			this.released.complete(null);
+			stop.join();
+			assertThat(this.inbox.handled).containsExactly("1");
+			target.start();
+			awaitHandled(FETCHED);
+		});
+	}
+
+	@Test
+	void listenerThatHangsInAHandOverIsInterruptedAndItsMessageIsRequeued() {
+		withRetries(this::giveUp).run((context) -> {
+			fetchAndHold(context);
+			((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(1);
+			try (Warnings warnings = new Warnings(RabbitDrain.class)) {
+				prepareStepDown(context, Duration.ofDays(1));
+				Await.until("the role is free", this.election.permits::isEmpty);
+				assertThat(warnings.messages()).singleElement()
+					.asString()
+					.contains("has not returned")
+					.doesNotContain("prefetch");
+			}
+			assertThat(this.inbox.handled).isEmpty();
+			this.released.complete(null);
+			beginNextTerm(context);
+			awaitHandled(FETCHED);
+			assertThat(this.inbox.givenUp).isEmpty();
+		});
+	}
+
+	@Test
+	void drainAtShutdownEndsWithTheShutdownPhase() {
+		LifecycleProperties lifecycle = new LifecycleProperties();
+		lifecycle.setTimeoutPerShutdownPhase(Duration.ZERO);
+		application(Orders.class)
+			.withInitializer((context) -> context.getBeanFactory().registerSingleton("lifecycle", lifecycle))
+			.run((context) -> {
+				fetchAndHold(context);
+				CompletableFuture<Void> done = new CompletableFuture<>();
+				thread(context).submit((control) -> control.shutDown(done)).join();
+				this.released.complete(null);
+				Await.until("the role is free", this.election.permits::isEmpty);
+				assertThat(this.inbox.handled).containsExactly("1");
+			});
+	}
+
 	static Stream<Arguments> listeners() {
 		return Stream.concat(Stream.of(Arguments.of("simple", Batches.class)),
 				Stream.of("simple", "direct")
@@ -168,10 +281,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		application(type, Orders.class).run((context) -> {
 			fetchAndHold(context);
 			try (Warnings warnings = new Warnings(RabbitDrain.class)) {
-				this.election.led.clear();
-				context.getBean(RoleContainers.class)
-					.threadsOf("orders")
-					.forEach((thread) -> thread.submit((control) -> control.revoking(Duration.ZERO)));
+				prepareStepDown(context, Duration.ZERO);
 				Await.until("the container stops",
 						() -> !((AbstractMessageListenerContainer) container(context)).isActive());
 				this.released.complete(null);
@@ -179,7 +289,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				assertThat(warnings.messages()).singleElement().asString().contains("Lower its prefetch");
 			}
 			assertThat(this.inbox.handled).containsExactly("1");
-			lead();
+			beginNextTerm(context);
 			awaitHandled(FETCHED);
 		});
 	}
@@ -244,13 +354,12 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	void registryThatIsStoppedDuringAHandOverStaysStopped() {
 		application(Orders.class).run((context) -> {
 			fetchAndHold(context);
-			this.election.led.clear();
-			follow(context);
+			prepareStepDown(context, Patience.LIMIT);
 			registry(context).stop(() -> {
 			});
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			lead();
+			beginNextTerm(context);
 			follow(context);
 			assertThat(container(context).isRunning()).isFalse();
 		});
@@ -344,6 +453,25 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			.contains("Orders.on(String) loses its prefetched messages");
 	}
 
+	/**
+	 * Begins a planned hand-over as the election does, while the instance still leads.
+	 */
+	private static void prepareStepDown(ApplicationContext context, Duration timeout) {
+		ControlThread thread = thread(context);
+		CompletableFuture<Void> prepared = thread.prepareStepDown(1, timeout);
+		Await.until("the hand-over begins", () -> thread.control().handOver() != null || prepared.isDone());
+	}
+
+	private static ControlThread thread(ApplicationContext context) {
+		return context.getBean(RoleContainers.class).threadsOf("orders").findAny().orElseThrow();
+	}
+
+	private void beginNextTerm(ApplicationContext context) {
+		this.election.led.clear();
+		follow(context);
+		lead();
+	}
+
 	private void giveUp(Message message, Throwable cause) {
 		this.inbox.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
 	}
@@ -352,15 +480,25 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	 * Lets the container fetch all messages, while its listener stays in the first one.
 	 */
 	private void fetchAndHold(ApplicationContext context) {
+		fetchAndHold(context, this::lead);
+	}
+
+	private void fetchAndHold(ApplicationContext context, Runnable lead) {
+		((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(Patience.MILLIS);
 		AtomicBoolean begun = new AtomicBoolean();
 		this.inbox.during = (message) -> {
 			begun.set(true);
-			this.released.join();
+			try {
+				this.released.get();
+			}
+			catch (InterruptedException | ExecutionException ex) {
+				throw new IllegalStateException(ex);
+			}
 		};
 		send(context, FETCHED);
 		LongSupplier waiting = () -> context.getBean(AmqpAdmin.class).getQueueInfo(this.queue).getMessageCount();
 		Await.sparinglyUntil("the messages are in the queue", () -> waiting.getAsLong() == FETCHED.length);
-		lead();
+		lead.run();
 		Await.sparinglyUntil("the messages are fetched", () -> begun.get() && waiting.getAsLong() == 0);
 	}
 
