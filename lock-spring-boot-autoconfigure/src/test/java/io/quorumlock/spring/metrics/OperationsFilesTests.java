@@ -109,7 +109,7 @@ class OperationsFilesTests {
 			.results()
 			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
 			.toList();
-		assertThat(lines).hasSize(15);
+		assertThat(lines).hasSize(16);
 		assertThat(Files.readString(PAGE)).contains(lines);
 	}
 
