@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * a hand-over and influence who wins it, so losing one is harmless.
  * <p>
  * All state changes on the engine's thread, which is why there are no locks. The methods
- * {@code start}, {@code prepareShutdown}, {@code quiesce}, {@code quiesceAfter},
+ * {@code start}, {@code prepareStepDown}, {@code quiesce}, {@code quiesceAfter},
  * {@code stop} and {@code abandon} may be called from any thread, and pass their work to
  * the engine's thread. Any thread may read the volatile fields.
  */
@@ -197,14 +197,16 @@ final class Campaign {
 		CompletableFuture<Void> unused = prepared.thenRun(this::quiesce);
 	}
 
-	/** Lets a leader finish what it has to do before a shutdown closes any gate. */
-	CompletableFuture<Void> prepareShutdown() {
+	/** Lets a leader finish what it has to do before the gate of any role closes. */
+	CompletableFuture<Void> prepareStepDown(boolean isShutdown) {
 		CompletableFuture<Void> prepared = new CompletableFuture<>();
 		Runnable done = () -> prepared.complete(null);
 		Runnable prepare = () -> {
-			retire();
+			if (isShutdown) {
+				retire();
+			}
 			if (this.term != null) {
-				this.term.prepareShutdown(done);
+				this.term.prepareStepDown(done);
 			}
 			else {
 				done.run();

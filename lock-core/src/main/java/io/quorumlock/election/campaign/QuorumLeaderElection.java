@@ -91,12 +91,27 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	@Override
 	public void quiesce() {
 		this.stopped = true;
-		// The preparation of one role may call the work of another
-		CompletableFuture<Void> prepared = CompletableFuture.allOf(this.campaigns.values()
-			.stream()
-			.map((each) -> each.campaign.prepareShutdown())
-			.toArray(CompletableFuture<?>[]::new));
+		CompletableFuture<Void> prepared = prepareAll(true);
 		this.campaigns.values().forEach((each) -> each.campaign.quiesceAfter(prepared));
+	}
+
+	/**
+	 * Runs the preparations of all roles, which the caller must pause afterwards.
+	 * Internal: may change in any version.
+	 * @return a future that completes when the roles may be paused
+	 */
+	public CompletableFuture<Void> prepareToPauseAll() {
+		return prepareAll(false);
+	}
+
+	/**
+	 * Closes no gate, because the preparation of one role may call the work of another.
+	 */
+	private CompletableFuture<Void> prepareAll(boolean isShutdown) {
+		return CompletableFuture.allOf(this.campaigns.values()
+			.stream()
+			.map((each) -> each.campaign.prepareStepDown(isShutdown))
+			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/**

@@ -177,10 +177,10 @@ public final class TermLifecycle {
 	}
 
 	/**
-	 * Prepares the step-down of a shutdown, but leaves the gate open.
+	 * Prepares a step-down from all roles, but leaves the gate open.
 	 * @param next runs when the gate may close
 	 */
-	public void prepareShutdown(Runnable next) {
+	public void prepareStepDown(Runnable next) {
 		this.preparation.prepare(this.context.settings().drainTimeout(), next);
 	}
 

@@ -1,10 +1,12 @@
 package io.quorumlock.spring.leader;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +41,12 @@ public final class ReadinessWatch
 
 	// Distinguishes a timer that was cancelled too late from the current one
 	private int generation;
+
+	/**
+	 * Completes when the last command has been given, so that no resume overtakes its
+	 * pause.
+	 */
+	private CompletableFuture<Void> commanded = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Creates a watch that reacts once a change of readiness has lasted for the timeout.
@@ -82,7 +90,10 @@ public final class ReadinessWatch
 		}
 		LeadershipCommand command = pause ? new LeadershipCommand.Pause(PauseReason.UNHEALTHY)
 				: new LeadershipCommand.Resume(PauseReason.UNHEALTHY);
-		this.election.roles().forEach((role) -> this.election.leadership(role).command(command));
+		this.commanded = this.commanded.exceptionally((failure) -> null)
+			.thenCompose((former) -> (pause && this.election instanceof QuorumLeaderElection own)
+					? own.prepareToPauseAll() : CompletableFuture.<Void>completedFuture(null))
+			.thenRun(() -> this.election.roles().forEach((role) -> this.election.leadership(role).command(command)));
 	}
 
 	private void cancel() {

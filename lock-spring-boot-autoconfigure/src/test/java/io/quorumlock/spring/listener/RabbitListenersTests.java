@@ -53,6 +53,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -166,9 +168,9 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void instanceLeadsAllOfItsRolesUntilThePrefetchIsFinished(boolean shutdown) {
-		withBroker(new ApplicationContextRunner())
+	@ValueSource(strings = { "shutdown", "pause", "unready" })
+	void instanceLeadsAllOfItsRolesUntilThePrefetchIsFinished(String cause) {
+		withBroker(new ApplicationContextRunner()).withPropertyValues("lock.leader.step-down-when-unready=1s")
 			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
 					StoreChoiceAutoConfiguration.class, JdbcLockAutoConfiguration.class))
 			.withPropertyValues("queue=" + this.queue, "spring.application.name=shop",
@@ -187,8 +189,13 @@ class RabbitListenersTests extends AbstractBrokerTests {
 					assertThat(other.term()).isPresent();
 				};
 				ContainerControl control = thread(context).control();
-				CompletableFuture<?> asked = shutdown ? CompletableFuture.runAsync(context::close)
-						: orders.command(new LeadershipCommand.Pause(PauseReason.OPERATOR)).toCompletableFuture();
+				CompletableFuture<?> asked = switch (cause) {
+					case "shutdown" -> CompletableFuture.runAsync(context::close);
+					case "pause" ->
+						orders.command(new LeadershipCommand.Pause(PauseReason.OPERATOR)).toCompletableFuture();
+					default -> CompletableFuture
+						.runAsync(() -> AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC));
+				};
 				Await.until("the hand-over begins", () -> control.handOver() != null);
 				this.released.complete(null);
 				asked.join();
