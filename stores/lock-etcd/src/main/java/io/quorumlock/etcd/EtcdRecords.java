@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps records as keys of an etcd cluster. The version of a record is the revision of
  * its last change. Each read and each write is one linearizable transaction.
  * <p>
- * It uses no leases of etcd, because they count whole seconds, and because a stalled
- * leader can revoke them early. Internal: may change in any version.
+ * Each write of a record with a lifetime attaches a new lease of etcd, which is never
+ * kept alive. A stalled leader can revoke a lease early only by missing a keep-alive
+ * (https://github.com/etcd-io/etcd/issues/15247), so no such lease ends before its time.
+ * An election starts the time of all leases again. Internal: may change in any version.
  */
 public final class EtcdRecords implements RecordStore {
 
@@ -84,19 +86,43 @@ public final class EtcdRecords implements RecordStore {
 	 */
 	@Override
 	public Written write(List<Write> writes, List<String> thenRead) {
+		Map<Long, String> leases = grantLeases(writes);
 		if (writes.size() == 1) {
-			return writeOne(writes.get(0), thenRead);
+			return writeOne(writes.get(0), leases, thenRead);
 		}
-		Optional<Written> all = (this.isContended || writes.isEmpty()) ? Optional.empty() : writeAll(writes, thenRead);
-		Written written = all.orElseGet(() -> writeEach(writes, thenRead));
+		Optional<Written> all = (this.isContended || writes.isEmpty()) ? Optional.empty()
+				: writeAll(writes, leases, thenRead);
+		Written written = all.orElseGet(() -> writeEach(writes, leases, thenRead));
 		this.isContended = written.versions().size() < writes.size();
 		return written;
 	}
 
-	private Written writeOne(Write write, List<String> thenRead) {
+	/** Returns the IDs of new leases, one for each lifetime among the writes. */
+	private Map<Long, String> grantLeases(List<Write> writes) {
+		Map<Long, String> leases = new HashMap<>();
+		for (Write write : writes) {
+			if (write.lifetimeMillis() > 0) {
+				leases.computeIfAbsent(write.lifetimeMillis(), this::grantLease);
+			}
+		}
+		return leases;
+	}
+
+	private String grantLease(long millis) {
+		// The revision in this answer may be out of date, so it is not recorded
+		return call("lease/grant", Requests.lease((millis + 999) / 1000), (answer) -> {
+			String id = answer.body().get("ID").text();
+			if (id.isEmpty()) {
+				throw new IllegalArgumentException("The answer names no lease");
+			}
+			return id;
+		});
+	}
+
+	private Written writeOne(Write write, Map<Long, String> leases, List<String> thenRead) {
 		List<String> elseRead = thenRead.isEmpty() ? thenRead
 				: Stream.concat(Stream.of(write.key()), thenRead.stream()).toList();
-		return call("kv/txn", this.requests.writeAll(List.of(write), thenRead, elseRead), (answer) -> {
+		return call("kv/txn", this.requests.writeAll(List.of(write), leases, thenRead, elseRead), (answer) -> {
 			boolean isMade = answer.body().get("succeeded").isTrue();
 			List<Json> responses = responses(answer, isMade ? 1 + thenRead.size() : elseRead.size());
 			return written(answer, isMade ? List.of(write) : List.of(), thenRead, responses);
@@ -106,8 +132,8 @@ public final class EtcdRecords implements RecordStore {
 	/**
 	 * Returns an empty result, and changes nothing, if any of the records has changed.
 	 */
-	private Optional<Written> writeAll(List<Write> writes, List<String> thenRead) {
-		return call("kv/txn", this.requests.writeAll(writes, thenRead, List.of()), (answer) -> {
+	private Optional<Written> writeAll(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
+		return call("kv/txn", this.requests.writeAll(writes, leases, thenRead, List.of()), (answer) -> {
 			if (!answer.body().get("succeeded").isTrue()) {
 				this.revisions.record(answer.revision(), false, false);
 				return Optional.empty();
@@ -116,8 +142,8 @@ public final class EtcdRecords implements RecordStore {
 		});
 	}
 
-	private Written writeEach(List<Write> writes, List<String> thenRead) {
-		return call("kv/txn", this.requests.writeEach(writes, thenRead), (answer) -> {
+	private Written writeEach(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
+		return call("kv/txn", this.requests.writeEach(writes, leases, thenRead), (answer) -> {
 			List<Json> outer = responses(answer, writes.size() + thenRead.size());
 			List<Write> made = new ArrayList<>();
 			List<Json> responses = new ArrayList<>();
@@ -179,6 +205,11 @@ public final class EtcdRecords implements RecordStore {
 	@Override
 	public int maxKeys() {
 		return MAX_KEYS;
+	}
+
+	@Override
+	public boolean keepsLifetimes() {
+		return true;
 	}
 
 	/** Returns whether a message was ever published, whose key is not a record. */

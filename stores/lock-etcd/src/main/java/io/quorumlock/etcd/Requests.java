@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,14 +45,20 @@ final class Requests {
 		return "{\"success\":[" + join(ranges(keys)) + "]}";
 	}
 
+	/** Returns a request for a new lease. */
+	static String lease(long seconds) {
+		return "{\"TTL\":" + seconds + "}";
+	}
+
 	/**
 	 * Returns a transaction that makes either all writes or none.
+	 * @param leases the IDs of the leases, by the lifetimes of the writes
 	 * @param thenRead the keys that are read after the writes
 	 * @param elseRead the keys that are read if no write is made
 	 */
-	String writeAll(List<Write> writes, List<String> thenRead, List<String> elseRead) {
+	String writeAll(List<Write> writes, Map<Long, String> leases, List<String> thenRead, List<String> elseRead) {
 		return "{\"compare\":[" + join(writes.stream().map(this::unchanged)) + "],\"success\":["
-				+ join(Stream.concat(writes.stream().map(this::change), ranges(thenRead))) + "],\"failure\":["
+				+ join(Stream.concat(writes.stream().map((write) -> change(write, leases)), ranges(thenRead))) + "],\"failure\":["
 				+ join(ranges(elseRead)) + "]}";
 	}
 
@@ -59,9 +66,9 @@ final class Requests {
 	 * Returns a transaction that makes writes, and then reads keys. Each write is a
 	 * nested transaction, so that it fails alone.
 	 */
-	String writeEach(List<Write> writes, List<String> thenRead) {
+	String writeEach(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
 		Stream<String> nested = writes.stream()
-			.map((write) -> writeAll(List.of(write), List.of(), thenRead.isEmpty() ? List.of() : List.of(write.key())))
+			.map((write) -> writeAll(List.of(write), leases, List.of(), thenRead.isEmpty() ? List.of() : List.of(write.key())))
 			.map((transaction) -> "{\"request_txn\":" + transaction + "}");
 		return asWrite(join(Stream.concat(nested, ranges(thenRead))));
 	}
@@ -86,9 +93,13 @@ final class Requests {
 		return "{\"key\":" + key(write.key()) + ",\"target\":\"MOD\",\"mod_revision\":" + version + "}";
 	}
 
-	private String change(Write write) {
-		return (write.text() != null) ? "{\"request_put\":" + put(write.key(), write.text()) + "}"
-				: "{\"request_delete_range\":{\"key\":" + key(write.key()) + "}}";
+	private String change(Write write, Map<Long, String> leases) {
+		if (write.text() == null) {
+			return "{\"request_delete_range\":{\"key\":" + key(write.key()) + "}}";
+		}
+		String lease = leases.get(write.lifetimeMillis());
+		return "{\"request_put\":{" + pair(write.key(), write.text())
+				+ ((lease != null) ? ",\"lease\":" + Json.quote(lease) : "") + "}}";
 	}
 
 	private Stream<String> ranges(List<String> keys) {
@@ -100,7 +111,11 @@ final class Requests {
 	}
 
 	String put(String key, String text) {
-		return "{\"key\":" + key(key) + ",\"value\":" + encode(text) + "}";
+		return "{" + pair(key, text) + "}";
+	}
+
+	private String pair(String key, String text) {
+		return "\"key\":" + key(key) + ",\"value\":" + encode(text);
 	}
 
 	/** Returns a range request for the keys with a beginning that follow a key. */

@@ -16,7 +16,12 @@ final class Keys {
 
 	static final String NAMES = "n";
 
+	/** The record that names the latest {@link QuarantineTimer}. */
+	static final String QUARANTINE = "q";
+
 	static final String SESSIONS = "s";
+
+	static final String TIMERS = "t";
 
 	/** The longest name that is used as it is. Stores limit the size of a request. */
 	private static final int MAX_PLAIN_LENGTH = 300;

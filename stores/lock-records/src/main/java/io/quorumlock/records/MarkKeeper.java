@@ -35,9 +35,6 @@ final class MarkKeeper {
 	 */
 	static final Duration FRESH = Duration.ofMillis(50);
 
-	/** A quarantine that has ended this long ago by another clock is over. */
-	private static final Duration LONG_AGO = Duration.ofHours(1);
-
 	/** How far a clock may be behind the mark before it counts as set back. */
 	private static final long CLOCK_SET_MICROS = 1_000_000;
 
@@ -50,6 +47,8 @@ final class MarkKeeper {
 	private final Consumer<Duration> pause;
 
 	private final Consumer<Message> messages;
+
+	private final QuarantineTimer timer;
 
 	/** The last valid mark, or {@code null} if this instance has never seen one. */
 	private @Nullable Epoch last;
@@ -70,6 +69,7 @@ final class MarkKeeper {
 		this.stopwatch = stopwatch;
 		this.pause = pause;
 		this.messages = messages;
+		this.timer = new QuarantineTimer(store);
 	}
 
 	/**
@@ -99,8 +99,8 @@ final class MarkKeeper {
 		}
 		Epoch epoch = new Epoch(mark, stored.version(), clock, now(mark, clock));
 		String origin = reading.origin().isEmpty() ? mark.origin() : reading.origin();
-		StoredMark complete = new StoredMark(present, mark.notes(), origin, mark.clock(),
-				present.votes(epoch.nowMicros()));
+		boolean isOpen = present.votes(epoch.nowMicros()) || hasRunOut(present, epoch);
+		StoredMark complete = new StoredMark(present, mark.notes(), origin, mark.clock(), isOpen);
 		if (!complete.equals(mark) || reading.origin().isEmpty()) {
 			write(stored.version(), complete);
 			return null;
@@ -110,6 +110,15 @@ final class MarkKeeper {
 		this.askedAtNanos = askedAt;
 		this.answeredAtNanos = this.stopwatch.nanos();
 		return epoch;
+	}
+
+	/** Asks the timer, and tells the instances that expect a longer quarantine. */
+	private boolean hasRunOut(Incarnation present, Epoch epoch) {
+		boolean hasRunOut = this.timer.hasRunOut(present, epoch.nowMicros());
+		if (hasRunOut) {
+			this.messages.accept(new Message(Incarnation.CHANNEL, Incarnation.BORN));
+		}
+		return hasRunOut;
 	}
 
 	private static StoredMark read(Stored stored) {
@@ -198,7 +207,7 @@ final class MarkKeeper {
 		if (!mark.isOpen() && mark.clock().equals(clock.name())) {
 			return clock.micros();
 		}
-		long atLeast = (mark.isOpen() || this.stopwatch.isLongPast(end, clock, LONG_AGO)) ? end
+		long atLeast = (mark.isOpen() || this.stopwatch.isSurelyOver(start, end, clock)) ? end
 				: start + this.stopwatch.microsUnchanged(RecordStore.MARK, Long.toString(start));
 		return (atLeast >= end) ? Math.max(clock.micros(), end) : atLeast;
 	}

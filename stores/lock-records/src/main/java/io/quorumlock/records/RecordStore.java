@@ -68,6 +68,15 @@ public interface RecordStore extends AutoCloseable {
 	int maxKeys();
 
 	/**
+	 * Returns whether the store deletes records at the end of their
+	 * {@linkplain Write#lifetimeMillis() lifetimes}. Such a store must read several
+	 * records as one snapshot.
+	 */
+	default boolean keepsLifetimes() {
+		return false;
+	}
+
+	/**
 	 * Returns whether something outside the records shows that they have been used. It is
 	 * asked when the mark is missing, to tell an emptied store from a new store. The
 	 * evidence may be left by {@link #publish} or {@link #listen}, which are called only
@@ -123,8 +132,14 @@ public interface RecordStore extends AutoCloseable {
 	 * @param name identifies the clock. It is empty for a rough time, which only keeps
 	 * the instances from using a clock that is far off
 	 * @param micros the time in microseconds since the epoch
+	 * @param aloneMicros for how long at least no other clock has told the time of this
+	 * store, as after the restart of a single server. It is zero if that is not known
 	 */
-	record Clock(String name, long micros) {
+	record Clock(String name, long micros, long aloneMicros) {
+
+		public Clock(String name, long micros) {
+			this(name, micros, 0);
+		}
 
 		/** Returns a time that may be seconds off, or come from any of the servers. */
 		public static Clock rough(long micros) {
@@ -140,8 +155,21 @@ public interface RecordStore extends AutoCloseable {
 	 * must not exist
 	 * @param text the new text, or {@code null} to delete the record, which requires a
 	 * version
+	 * @param lifetimeMillis after how long the store may delete the record unless it was
+	 * written again, counted from the call. It is zero if the record has to stay
 	 */
-	record Write(String key, @Nullable String version, @Nullable String text) {
+	record Write(String key, @Nullable String version, @Nullable String text, long lifetimeMillis) {
+
+		/** Creates a write of a record that has to stay, or a deletion. */
+		public Write(String key, @Nullable String version, @Nullable String text) {
+			this(key, version, text, 0);
+		}
+
+		/** Returns this write with another lifetime. */
+		public Write lasting(long millis) {
+			return new Write(this.key, this.version, this.text, millis);
+		}
+
 	}
 
 	/**

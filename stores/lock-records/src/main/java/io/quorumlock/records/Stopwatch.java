@@ -1,6 +1,5 @@
 package io.quorumlock.records;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +18,9 @@ final class Stopwatch {
 
 	/** How far this instance's clock may be from a rough time before it is replaced. */
 	private static final long TOLERANCE_MICROS = TimeUnit.SECONDS.toMicros(3);
+
+	/** How far the clocks of a store's servers may differ, as the manual requires. */
+	private static final long AGREEMENT_MICROS = TimeUnit.HOURS.toMicros(1);
 
 	private final Map<String, Seen> seen = new HashMap<>();
 
@@ -64,12 +66,21 @@ final class Stopwatch {
 	}
 
 	/**
-	 * Returns whether a time of another clock has passed by such a margin that the
-	 * difference between the clocks of the store's servers cannot explain it. Without
-	 * this, processes that all end within a lease time would wait for ever.
+	 * Returns whether a period that another clock has begun is over, although this
+	 * instance has not seen it pass. Without this, processes that all end within a lease
+	 * time would wait for ever.
+	 * <p>
+	 * The period is over if its end lies further back than the clocks of the servers may
+	 * differ. It is also over if the present clock has been the store's only clock for
+	 * the whole period. The other clock has then stopped before, or it is the clock of an
+	 * instance, which follows the present clock within the tolerance.
+	 * @param startMicros the start of the period, by the other clock
+	 * @param endMicros the end of the period, by the other clock
 	 */
-	boolean isLongPast(long micros, Clock clock, Duration margin) {
-		return this.followsStore && clock.micros() - micros > TimeUnit.MILLISECONDS.toMicros(margin.toMillis());
+	boolean isSurelyOver(long startMicros, long endMicros, Clock clock) {
+		long past = clock.micros() - endMicros;
+		boolean hasOutlastedIt = clock.aloneMicros() - (endMicros - startMicros) > TOLERANCE_MICROS;
+		return this.followsStore && past > (hasOutlastedIt ? TOLERANCE_MICROS : AGREEMENT_MICROS);
 	}
 
 	/** Returns what a clock shows now at least, given what it showed earlier. */

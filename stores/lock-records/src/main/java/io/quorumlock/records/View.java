@@ -1,6 +1,5 @@
 package io.quorumlock.records;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * name that mentions it.
  */
 final class View implements NodeState {
-
-	/** A session that has expired this long ago by another clock has ended. */
-	private static final Duration LONG_AGO = Duration.ofDays(1);
 
 	private final Records records;
 
@@ -178,10 +174,11 @@ final class View implements NodeState {
 	private SessionRecord convert(String key, Stored record) {
 		StoredSession session = StoredSession.of(record.text());
 		Clock clock = this.laterClocks.getOrDefault(key, this.epoch.clock());
-		if (this.records.stopwatch().isLongPast(session.record().expiresAt() * 1000, clock, LONG_AGO)) {
+		long end = session.record().expiresAt();
+		if (this.records.stopwatch().isSurelyOver((end - session.millis()) * 1000, end * 1000, clock)) {
 			return until(session.record(), nowMillis());
 		}
-		long left = session.clock().equals(clock.name()) ? session.record().expiresAt() - clock.micros() / 1000
+		long left = session.clock().equals(clock.name()) ? end - clock.micros() / 1000
 				: session.millis() - this.records.stopwatch().microsUnchanged(key, record.version()) / 1000;
 		return until(session.record(), nowMillis() + left);
 	}
@@ -258,8 +255,8 @@ final class View implements NodeState {
 		for (SessionId id : this.changedSessions) {
 			SessionRecord session = Objects.requireNonNull(this.sessions.get(id));
 			long left = session.expiresAt() - nowMillis();
-			writes.add(write(Keys.of(id), (left <= 0) ? null
-					: new StoredSession(until(session, clock.micros() / 1000 + left), clock.name(), left).text()));
+			StoredSession next = new StoredSession(until(session, clock.micros() / 1000 + left), clock.name(), left);
+			writes.add((left <= 0) ? write(Keys.of(id), null) : write(Keys.of(id), next.text()).lasting(left));
 		}
 		return writes;
 	}

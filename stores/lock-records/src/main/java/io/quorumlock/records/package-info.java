@@ -26,9 +26,14 @@
  * unchanged only because the store was emptied or restored ({@code Round}).</li>
  * <li><b>Compare a time only with the clock that wrote it.</b> Sessions and the mark name
  * their clock. An instance with another clock waits until it has seen the record
- * unchanged for its whole duration. No clock ends a grant; only the end of its session
- * does ({@code View}, {@code MarkKeeper}).</li>
+ * unchanged for its whole duration, unless that duration is surely over. No clock ends a
+ * grant; only the end of its session does ({@code View}, {@code MarkKeeper},
+ * {@code Stopwatch}).</li>
  * </ol>
+ * <p>
+ * A store without an exact clock counts these durations itself, so that they also pass
+ * while no instance is running. It deletes a session at the end of its lifetime, which
+ * satisfies the first rule, and it runs a {@code QuarantineTimer}.
  * <p>
  * Because of the fourth rule, a write needs no read before it. The instance decides on
  * the records that it remembers ({@code Memory}), and guesses that an unknown name does
