@@ -1,5 +1,6 @@
 package io.quorumlock.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,6 +36,15 @@ public interface LeaseNode {
 	 */
 	default Optional<String> losesTextsIn() {
 		return Optional.empty();
+	}
+
+	/**
+	 * Returns for how long the store may confirm nothing while it replaces a failed
+	 * server by itself, or zero if that is brief. The engine renews often enough that
+	 * leases outlast this time, as far as their lease time allows.
+	 */
+	default Duration longestElection() {
+		return Duration.ZERO;
 	}
 
 	/**

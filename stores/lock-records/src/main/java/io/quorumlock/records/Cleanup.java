@@ -26,8 +26,9 @@ final class Cleanup {
 	 * Looks at all sessions, and deletes those that have expired. An instance with
 	 * another clock needs this look: it would otherwise see a dead holder for the first
 	 * time when it wants the lock, and would have to take it for alive.
+	 * @return the incarnation of the store
 	 */
-	void sweep() {
+	long sweep() {
 		View view = this.records.read(List.of());
 		Set<String> keys = view.readAllSessions();
 		this.records.stopwatch().keepOnly(keys);
@@ -35,6 +36,7 @@ final class Cleanup {
 		if (!view.isOutdated() && !this.records.write(view.deletionsOfExpiredSessions()).isEmpty()) {
 			this.records.messages().add(new Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED));
 		}
+		return view.incarnation().startedAt();
 	}
 
 	/**

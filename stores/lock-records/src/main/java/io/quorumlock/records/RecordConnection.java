@@ -12,7 +12,6 @@ import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
-import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -25,8 +24,8 @@ final class RecordConnection implements WorkerConnection {
 	/** The voter rules out late writes itself, so all connections have one number. */
 	private static final long NUMBER = 1;
 
-	/** The guard registers twice before the first operation of a connection runs. */
-	private static final int REGISTRATIONS_TO_CONNECT = 2;
+	/** The guard asks three times before the first operation of a connection runs. */
+	private static final int MEETINGS_TO_CONNECT = 3;
 
 	private static final Set<NodeProblem.Kind> REFUSALS = Set.of(NodeProblem.Kind.PERMISSION, NodeProblem.Kind.REFUSED);
 
@@ -40,21 +39,24 @@ final class RecordConnection implements WorkerConnection {
 
 	private final Runnable onMessages;
 
+	/** Whether the registration of a former connection still stands. */
+	private final boolean isRegistered;
+
 	private boolean hasFailed;
 
-	private long registrations;
+	private long meetings;
 
 	/**
 	 * Opens the store.
 	 * @param onMessages asks for {@link #publish()} to be called soon
 	 */
-	RecordConnection(RecordStore store, RecordVoter voter, Ticker ticker, FailureLog failures, Runnable onMessages) {
+	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, FailureLog failures, Runnable onMessages) {
 		this.store = store;
 		this.voter = voter;
-		this.instances = new RecordInstances(store, ticker);
+		this.instances = instances;
 		this.failures = failures;
 		this.onMessages = onMessages;
-		use(voter::open);
+		this.isRegistered = instances.resume(ask(voter::open));
 	}
 
 	@Override
@@ -69,12 +71,15 @@ final class RecordConnection implements WorkerConnection {
 
 	@Override
 	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) {
-		boolean isConnecting = own != null && this.registrations++ < REGISTRATIONS_TO_CONNECT;
-		return ask(() -> this.instances.meet(self, identity, own, isConnecting));
+		boolean isConnecting = this.meetings++ < MEETINGS_TO_CONNECT;
+		// Renewals are waiting for a store that has just come back
+		RegisteredPeers known = (isConnecting && this.isRegistered) ? this.instances.recall(own) : null;
+		return (known != null) ? known : ask(() -> this.instances.meet(self, identity, own, isConnecting));
 	}
 
 	@Override
 	public void withdraw(Member self) {
+		this.instances.forget();
 		if (isAlive()) {
 			// The instance may be shutting down, and its last messages hand over its
 			// locks

@@ -32,6 +32,12 @@ public final class RecordInstances {
 
 	private final Ticker ticker;
 
+	/** The incarnation of the store when it was last opened. */
+	private long incarnation;
+
+	/** The last registration of an instance that keeps its locks in this store. */
+	private @Nullable Meeting last;
+
 	/** Creates the registry in a store, which the caller opens and closes. */
 	public RecordInstances(RecordStore store, Ticker ticker) {
 		this.store = store;
@@ -69,8 +75,8 @@ public final class RecordInstances {
 	 * Finds the other instances for an instance that keeps its locks in this store.
 	 * @param proposal the identity that the store gets if it has none
 	 * @param own the node set to register first, or {@code null} to register nothing
-	 * @param isInAHurry whether to leave a recent entry as it is, because renewals may be
-	 * waiting for a store that has just come back
+	 * @param isInAHurry whether to leave a recent entry as it is, because operations may
+	 * be waiting for the connection
 	 */
 	RegisteredPeers meet(Member self, String proposal, @Nullable PeerNodeSet own, boolean isInAHurry) {
 		for (int i = 0; i < MAX_TRIES; i++) {
@@ -79,13 +85,52 @@ public final class RecordInstances {
 			if (identity == null) {
 				write(new Write(Keys.IDENTITY, null, Fields.join(List.of(proposal))));
 			}
-			else if (own == null || (isInAHurry && hasRecentEntry(self, own, reading))
-					|| register(self, own, false, reading)) {
-				return new RegisteredPeers(identity, RegistryRules.RESIDENT.peers(self, registered(self, reading)));
+			else if (own == null || (isInAHurry && hasRecentEntry(self, own, reading))) {
+				return peers(self, identity, reading);
+			}
+			else {
+				// The rest of the entry's life leaves time for the next registration
+				long validUntil = this.ticker.nanos() + self.lifetime().toNanos() / 2;
+				if (register(self, own, false, reading)) {
+					RegisteredPeers peers = peers(self, identity, reading);
+					this.last = new Meeting(own, peers, validUntil);
+					return peers;
+				}
 			}
 		}
 		throw new RecordStoreException(NodeProblem.Kind.OTHER,
 				"this instance could not register; check that nothing else deletes or changes the records", null);
+	}
+
+	private RegisteredPeers peers(Member self, String identity, Reading reading) {
+		return new RegisteredPeers(identity, RegistryRules.RESIDENT.peers(self, registered(self, reading)));
+	}
+
+	/**
+	 * Notes that the store was opened, and returns whether the last registration still
+	 * stands. It does if it is recent, and if the store has lost no records since.
+	 */
+	boolean resume(long presentIncarnation) {
+		if (presentIncarnation != this.incarnation
+				|| (this.last != null && this.ticker.nanos() - this.last.validUntil() >= 0)) {
+			forget();
+		}
+		this.incarnation = presentIncarnation;
+		return this.last != null;
+	}
+
+	/**
+	 * Returns what the last registration has found, without a request.
+	 * @param own the node set that must have been registered, or {@code null} for any
+	 * @return the other instances, or {@code null} if the store has to be asked
+	 */
+	@Nullable RegisteredPeers recall(@Nullable PeerNodeSet own) {
+		return (this.last != null && (own == null || own.equals(this.last.own()))) ? this.last.peers() : null;
+	}
+
+	/** Forgets the last registration, because the entry may no longer match it. */
+	void forget() {
+		this.last = null;
 	}
 
 	/** Deletes the entries of all namespaces that have expired. */
@@ -122,6 +167,9 @@ public final class RecordInstances {
 	}
 
 	private boolean register(Member self, PeerNodeSet own, boolean isElsewhere, Reading reading) {
+		if (recall(own) == null) {
+			forget();
+		}
 		Stored former = reading.records().get(key(self));
 		// The format of a node set concerns only Redis
 		Entry entry = new Entry(nowMillis(reading) + self.lifetime().toMillis(), isElsewhere,
@@ -160,6 +208,14 @@ public final class RecordInstances {
 
 	private static String key(Member member) {
 		return prefix(member) + member.id();
+	}
+
+	/**
+	 * A registration, with the instances that it has found.
+	 *
+	 * @param validUntil until when it can be recalled, on the monotonic clock
+	 */
+	private record Meeting(PeerNodeSet own, RegisteredPeers peers, long validUntil) {
 	}
 
 	/**

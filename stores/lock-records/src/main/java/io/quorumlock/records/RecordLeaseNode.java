@@ -30,7 +30,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	private final RecordVoter voter;
 
-	private final Ticker ticker;
+	private final RecordInstances instances;
 
 	private final Timers thread;
 
@@ -52,7 +52,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 		this.store = store;
 		this.voter = new RecordVoter(store, new NodeRules(settings.maxClockSkew(), settings.fenceRetention()), ticker,
 				Entropy.system(), RecordLeaseNode::pause);
-		this.ticker = ticker;
+		this.instances = new RecordInstances(store, ticker);
 		this.thread = timers;
 		this.inbox = new Inbox(store, timers, failures(), this::connected,
 				() -> onWorker("checking for lost data", this::checkMark));
@@ -78,7 +78,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	@Override
 	protected RecordConnection open() {
 		// Messages are published after the answers have been handed over
-		return new RecordConnection(this.store, this.voter, this.ticker, failures(),
+		return new RecordConnection(this.store, this.voter, this.instances, failures(),
 				() -> onWorker("publishing messages", RecordConnection::publish));
 	}
 
@@ -108,6 +108,11 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 				lost(activity, ex);
 			}
 		});
+	}
+
+	@Override
+	public Duration longestElection() {
+		return this.store.longestElection();
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.quorumlock.records;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -66,6 +67,14 @@ public interface RecordStore extends AutoCloseable {
 
 	/** Returns how many keys one request may have. It is at least 16. */
 	int maxKeys();
+
+	/**
+	 * See {@link io.quorumlock.node.LeaseNode#longestElection()}. Any thread may call
+	 * this method.
+	 */
+	default Duration longestElection() {
+		return Duration.ZERO;
+	}
 
 	/**
 	 * Returns whether the store deletes records at the end of their

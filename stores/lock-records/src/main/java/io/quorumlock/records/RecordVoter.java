@@ -29,6 +29,8 @@ public final class RecordVoter {
 
 	private final Cleanup cleanup;
 
+	private boolean wasOpen;
+
 	/**
 	 * Creates a voter that knows nothing about the store yet.
 	 * @param pause lets the calling thread wait
@@ -39,12 +41,18 @@ public final class RecordVoter {
 		this.cleanup = new Cleanup(this.records);
 	}
 
-	/** Opens the store, at the start and after each failure, and checks its mark. */
-	public void open() {
+	/**
+	 * Opens the store, at the start and after each failure, and checks its mark. Only the
+	 * first time does it look at all sessions, because renewals may be waiting later.
+	 * @return the incarnation of the store
+	 */
+	public long open() {
 		this.records.marks().distrust();
 		this.records.memory().clear();
 		this.records.store().open();
-		this.cleanup.sweep();
+		long incarnation = this.wasOpen ? checkMark() : this.cleanup.sweep();
+		this.wasOpen = true;
+		return incarnation;
 	}
 
 	/**
@@ -54,7 +62,9 @@ public final class RecordVoter {
 	 * can always pass the same number, because the voter itself rules out late writes
 	 */
 	public void run(List<Request> requests, long connection) {
-		this.names.settle();
+		if (requests.stream().anyMatch((request) -> request.operation().name() != null)) {
+			this.names.settle();
+		}
 		if (requests.isEmpty()) {
 			// The engine asks whether the store answers
 			checkMark();

@@ -19,7 +19,7 @@
  * <li><b>Read the owner's session after the name.</b> A session that is missing then has
  * ended, whereas a session that was missing earlier may not have begun yet
  * ({@code View}).</li>
- * <li><b>After a write without an answer, rewrite those names before anything else.</b>
+ * <li><b>After a write without an answer, rewrite those names before any other name.</b>
  * Otherwise a late acquire could land behind its own release, and nobody would ever
  * release it ({@code NameWrites}).</li>
  * <li><b>After writing a name, confirm the mark.</b> The name may have been missing or
