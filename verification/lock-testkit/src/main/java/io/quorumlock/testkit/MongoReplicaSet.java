@@ -17,12 +17,18 @@ import org.bson.Document;
  */
 public final class MongoReplicaSet implements AutoCloseable {
 
-	private static final String NAME = "locks";
+	private final String name;
 
 	private final List<MongoServer> members;
 
-	private MongoReplicaSet(List<MongoServer> members) {
-		this.members = members;
+	/** Launches the members, and does not wait for them. */
+	MongoReplicaSet(String name, int size, String... options) {
+		String[] all = Stream.concat(Stream.of("--replSet=" + name, "--oplogSize=100"), Stream.of(options))
+			.toArray(String[]::new);
+		this.name = name;
+		this.members = IntStream.range(0, size)
+			.mapToObj((i) -> new MongoServer(UnaryOperator.identity(), all))
+			.toList();
 	}
 
 	/**
@@ -46,12 +52,10 @@ public final class MongoReplicaSet implements AutoCloseable {
 	 * @return the replica set
 	 */
 	public static MongoReplicaSet start(int size, Duration electionTimeout, String... options) {
-		String[] all = Stream.concat(Stream.of("--replSet=" + NAME, "--oplogSize=100"), Stream.of(options))
-			.toArray(String[]::new);
-		MongoReplicaSet set = new MongoReplicaSet(
-				IntStream.range(0, size).mapToObj((i) -> new MongoServer(UnaryOperator.identity(), all)).toList());
+		MongoReplicaSet set = new MongoReplicaSet("locks", size, options);
 		try {
 			set.initiate(electionTimeout.toMillis());
+			set.awaitAllMembers();
 			return set;
 		}
 		catch (RuntimeException | AssertionError ex) {
@@ -60,7 +64,8 @@ public final class MongoReplicaSet implements AutoCloseable {
 		}
 	}
 
-	private void initiate(long electionMillis) {
+	/** Tells the members of each other, and does not wait for the election. */
+	void initiate(long electionMillis) {
 		this.members.forEach(MongoServer::awaitListening);
 		String hosts = IntStream.range(0, this.members.size())
 			.mapToObj((i) -> "{_id: %d, host: '%s'}".formatted(i, this.members.get(i).address()))
@@ -68,9 +73,8 @@ public final class MongoReplicaSet implements AutoCloseable {
 		MongoServer first = this.members.get(0);
 		first.admin("""
 				{replSetInitiate: {_id: '%s', members: [%s],
-				settings: {electionTimeoutMillis: %d, heartbeatIntervalMillis: %d}}}""".formatted(NAME, hosts,
+				settings: {electionTimeoutMillis: %d, heartbeatIntervalMillis: %d}}}""".formatted(this.name, hosts,
 				electionMillis, electionMillis / 5));
-		awaitAllMembers();
 	}
 
 	/** Returns a URI with all members, which names no database. */
@@ -82,7 +86,17 @@ public final class MongoReplicaSet implements AutoCloseable {
 	public String uri(String database) {
 		return this.members.stream()
 			.map(MongoServer::address)
-			.collect(Collectors.joining(",", "mongodb://", "/" + database + "?replicaSet=" + NAME));
+			.collect(Collectors.joining(",", "mongodb://", "/" + database + "?replicaSet=" + this.name));
+	}
+
+	/** Returns the name and the members, as a sharded cluster refers to a replica set. */
+	String seedList() {
+		return this.members.stream().map(MongoServer::address).collect(Collectors.joining(",", this.name + "/", ""));
+	}
+
+	/** Returns the name of the replica set, which is also its name as a shard. */
+	public String name() {
+		return this.name;
 	}
 
 	public List<MongoServer> members() {

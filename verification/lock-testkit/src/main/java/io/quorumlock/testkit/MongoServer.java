@@ -35,15 +35,22 @@ public final class MongoServer implements AutoCloseable {
 
 	/** Launches a server, and does not wait for it. */
 	MongoServer(UnaryOperator<List<String>> wrapper, String... options) {
+		this("mongod", wrapper, options);
+	}
+
+	private MongoServer(String name, UnaryOperator<List<String>> wrapper, String... options) {
 		try {
 			this.directory = Files.createTempDirectory("mongodb");
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		List<String> program = new ArrayList<>(List.of(Programs.find("mongod").orElseThrow().toString(),
-				"--dbpath=" + this.directory, "--port=" + this.port, "--bind_ip=127.0.0.1", "--nounixsocket", "--quiet",
-				"--wiredTigerCacheSizeGB=0.25", "--setParameter=diagnosticDataCollectionEnabled=false"));
+		List<String> program = new ArrayList<>(
+				List.of(Programs.find(name).orElseThrow().toString(), "--port=" + this.port, "--bind_ip=127.0.0.1",
+						"--nounixsocket", "--quiet", "--setParameter=diagnosticDataCollectionEnabled=false"));
+		if (name.equals("mongod")) {
+			program.addAll(List.of("--dbpath=" + this.directory, "--wiredTigerCacheSizeGB=0.25"));
+		}
 		program.addAll(List.of(options));
 		this.command = wrapper.apply(program);
 		this.process = launch();
@@ -67,6 +74,11 @@ public final class MongoServer implements AutoCloseable {
 		return new MongoServer(clock::inMongoDb).awaitListening();
 	}
 
+	/** Launches a router for a config server, and does not wait for it. */
+	static MongoServer router(MongoReplicaSet config) {
+		return new MongoServer("mongos", UnaryOperator.identity(), "--configdb=" + config.seedList());
+	}
+
 	private Process launch() {
 		try {
 			return new ProcessBuilder(Lifeline.tie(this.command)).redirectErrorStream(true)
@@ -83,13 +95,13 @@ public final class MongoServer implements AutoCloseable {
 	}
 
 	MongoServer awaitListening() {
-		Await.sparinglyUntil("mongod listens", this::listens);
+		Await.sparinglyUntil("MongoDB listens", this::listens);
 		return this;
 	}
 
 	private boolean listens() {
 		if (!this.process.isAlive()) {
-			throw new IllegalStateException("mongod ended with " + this.process.exitValue() + ", see " + log());
+			throw new IllegalStateException("MongoDB ended with " + this.process.exitValue() + ", see " + log());
 		}
 		try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), this.port)) {
 			return socket.isConnected();
