@@ -212,6 +212,12 @@ public final class EtcdRecords implements RecordStore {
 		return true;
 	}
 
+	@Override
+	public String locate(String key) {
+		return "the key '%s%s%s' in etcd, whose prefix lock.etcd.prefix names".formatted(this.settings.prefix(),
+				Requests.SEPARATOR, key);
+	}
+
 	/** Returns whether a message was ever published, whose key is not a record. */
 	@Override
 	public boolean wasUsed() {

@@ -11,6 +11,7 @@ import javax.net.ssl.SSLHandshakeException;
 
 import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCommandException;
 import com.mongodb.MongoConfigurationException;
 import com.mongodb.MongoConnectionPoolClearedException;
 import com.mongodb.MongoIncompatibleDriverException;
@@ -20,12 +21,14 @@ import com.mongodb.MongoServerUnavailableException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoSocketOpenException;
 import com.mongodb.MongoTimeoutException;
+import com.mongodb.ServerAddress;
 import com.mongodb.bulk.WriteConcernError;
 import com.mongodb.connection.ClusterDescription;
 import com.mongodb.connection.ServerDescription;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordStoreException;
+import org.bson.BsonDocument;
 
 /**
  * Explains why MongoDB cannot be used. It never shows a message of the driver or the
@@ -38,9 +41,9 @@ final class MongoFailures {
 	static final NodeProblem TOO_OLD = new NodeProblem(Kind.UNSUPPORTED,
 			"this version of MongoDB is too old for locks or for the driver; locks need MongoDB 4.4 or later");
 
-	static final NodeProblem SHARDED = new NodeProblem(Kind.UNSUPPORTED,
-			"MongoDB is a sharded cluster or behind a load balancer, where locks have not been tested; "
-					+ "keep the locks on a replica set or a single server");
+	static final NodeProblem LOAD_BALANCED = new NodeProblem(Kind.UNSUPPORTED,
+			"MongoDB is behind a load balancer ('loadBalanced=true'), where locks have not been tested; "
+					+ "list the routers themselves in a URI in lock.nodes");
 
 	static final NodeProblem SECONDARY = new NodeProblem(Kind.REPLICA,
 			"the MongoDB server is not the primary; name all members of the replica set in the URI, "
@@ -77,6 +80,24 @@ final class MongoFailures {
 
 	static RecordStoreException exception(NodeProblem problem) {
 		return new RecordStoreException(problem.kind(), problem.reason(), null);
+	}
+
+	static NodeProblem unfitCollection(String name, String fault) {
+		return new NodeProblem(Kind.REFUSED,
+				"the collection '" + name + "' " + fault + "; set lock.mongodb.collection to another name");
+	}
+
+	/**
+	 * Throws the error that the answer to a write command reports, if there is one. An
+	 * unconfirmed write comes first, because its outcome is unknown.
+	 */
+	static void requireWritten(BsonDocument answer) {
+		if (answer.isDocument("writeConcernError")) {
+			throw new MongoCommandException(answer.getDocument("writeConcernError"), new ServerAddress());
+		}
+		if (answer.isArray("writeErrors")) {
+			throw new MongoCommandException(answer.getArray("writeErrors").get(0).asDocument(), new ServerAddress());
+		}
 	}
 
 	/**

@@ -9,12 +9,13 @@ import java.util.function.Function;
 
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoNamespace;
+import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps records in a collection of a single MongoDB server or a replica set. It manages
+ * Keeps records in an unsharded collection of MongoDB. It manages
  * the life of an {@link OwnClient}, and hands the requests to {@link RecordCollection}
  * and {@link MongoMessages}.
  */
@@ -23,7 +24,14 @@ public final class MongoRecords implements RecordStore {
 	/** The default name of the collection. */
 	public static final String DEFAULT_COLLECTION = "lock_records";
 
-	private static final int MAX_KEYS = 500;
+	/** Room for the names of a whole group of operations, their sessions and the mark. */
+	private static final int MAX_KEYS = WorkerNode.MAX_OPERATIONS + 64;
+
+	/**
+	 * After its primary has frozen, a replica set with the default settings confirms no
+	 * write for up to 23 seconds. The rest is the time to reconnect and to renew.
+	 */
+	private static final Duration LONGEST_ELECTION = Duration.ofSeconds(27);
 
 	/**
 	 * How long a client may fail before it is replaced. The driver never accepts a
@@ -40,6 +48,8 @@ public final class MongoRecords implements RecordStore {
 	private volatile @Nullable Link link;
 
 	private volatile boolean closed;
+
+	private volatile boolean hasElections;
 
 	/** The session of the last {@link #open()}, or {@code null} if that has failed. */
 	private @Nullable RecordCollection records;
@@ -98,9 +108,10 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	private RecordCollection begin(OwnClient client) {
-		boolean isReplicaSet = client.checkServer();
+		Deployment deployment = client.checkServer();
+		this.hasElections = deployment.hasElections();
 		RecordCollection opened = new RecordCollection(client, this.namespace.getCollectionName(),
-				OwnClientSettings.millis(this.timeout), isReplicaSet);
+				OwnClientSettings.millis(this.timeout), deployment);
 		try {
 			opened.begin();
 			return opened;
@@ -147,6 +158,11 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	@Override
+	public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+		return withRecords((collection) -> collection.writeAndConfirm(writes, thenRead, mark));
+	}
+
+	@Override
 	public Page list(String prefix, String after) {
 		return withRecords((collection) -> collection.list(prefix, after));
 	}
@@ -154,6 +170,17 @@ public final class MongoRecords implements RecordStore {
 	@Override
 	public int maxKeys() {
 		return MAX_KEYS;
+	}
+
+	@Override
+	public Duration longestElection() {
+		return this.hasElections ? LONGEST_ELECTION : Duration.ZERO;
+	}
+
+	@Override
+	public String locate(String key) {
+		return "the document '%s' in the collection '%s', which lock.mongodb.collection names".formatted(key,
+				this.namespace.getCollectionName());
 	}
 
 	@Override

@@ -13,12 +13,12 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.connection.ClusterConnectionMode;
 import com.mongodb.connection.ClusterDescription;
-import com.mongodb.connection.ClusterType;
 import com.mongodb.connection.ServerDescription;
 import com.mongodb.connection.TopologyVersion;
 import com.mongodb.event.ClusterDescriptionChangedEvent;
 import com.mongodb.event.ClusterListener;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.time.Daemons;
 import org.bson.BsonDocument;
@@ -32,6 +32,9 @@ final class OwnClient {
 
 	/** The wire version of MongoDB 4.4, whose {@code find} can return the time. */
 	private static final int OLDEST_WIRE_VERSION = 9;
+
+	/** The wire version of MongoDB 6.0, whose writes can name a collection's UUID. */
+	private static final int UUID_WIRE_VERSION = 17;
 
 	private static final long CLOSE_MILLIS = 1000;
 
@@ -103,19 +106,13 @@ final class OwnClient {
 		return !servers.isEmpty() && servers.stream().allMatch((server) -> server.getException() != null);
 	}
 
-	/**
-	 * Waits for a primary, logs in, and checks that the server is fit for locks.
-	 * @return whether the server belongs to a replica set
-	 */
-	boolean checkServer() {
+	/** Waits for a primary or a router, logs in, and checks that it is fit for locks. */
+	Deployment checkServer() {
 		if (this.client.getClusterDescription().getConnectionMode() == ClusterConnectionMode.LOAD_BALANCED) {
-			throw MongoFailures.exception(MongoFailures.SHARDED);
+			throw MongoFailures.exception(MongoFailures.LOAD_BALANCED);
 		}
 		this.database.runCommand(new BsonDocument("ping", new BsonInt32(1)));
 		ClusterDescription cluster = this.client.getClusterDescription();
-		if (cluster.getType() == ClusterType.SHARDED) {
-			throw MongoFailures.exception(MongoFailures.SHARDED);
-		}
 		List<ServerDescription> servers = cluster.getServerDescriptions();
 		ServerDescription primary = servers.stream().filter(ServerDescription::isPrimary).findFirst().orElse(null);
 		if (primary == null) {
@@ -125,12 +122,27 @@ final class OwnClient {
 		if (primary.getMaxWireVersion() < OLDEST_WIRE_VERSION) {
 			throw MongoFailures.exception(MongoFailures.TOO_OLD);
 		}
-		return primary.isReplicaSetMember();
+		if (primary.isShardRouter()) {
+			return Deployment.SHARDED_CLUSTER;
+		}
+		return primary.isReplicaSetMember() ? Deployment.REPLICA_SET : Deployment.SINGLE_SERVER;
+	}
+
+	/** Returns whether the primary, or each router, is MongoDB 6.0 or later. */
+	boolean checksCollectionUuid() {
+		return this.client.getClusterDescription()
+			.getServerDescriptions()
+			.stream()
+			.filter(ServerDescription::isPrimary)
+			.mapToInt(ServerDescription::getMaxWireVersion)
+			.min()
+			.orElse(0) >= UUID_WIRE_VERSION;
 	}
 
 	/**
 	 * Returns the ID of a server's process, which is the same under each of its addresses
-	 * and changes with a restart. It is empty if the server is not known as the primary.
+	 * and changes with a restart. It is empty if the server is not known as the primary
+	 * or as a router.
 	 */
 	String processOfPrimary(ServerAddress address) {
 		for (ServerDescription server : this.client.getClusterDescription().getServerDescriptions()) {
@@ -140,6 +152,13 @@ final class OwnClient {
 			}
 		}
 		return "";
+	}
+
+	/** Asks any of the routers for its time, which is named after its process. */
+	Clock clockOfRouter() {
+		BsonDocument hello = this.database.runCommand(new BsonDocument("hello", new BsonInt32(1)), BsonDocument.class);
+		return new Clock(hello.getDocument("topologyVersion").getObjectId("processId").getValue().toHexString(),
+				hello.getDateTime("localTime").getValue() * 1000);
 	}
 
 	/**

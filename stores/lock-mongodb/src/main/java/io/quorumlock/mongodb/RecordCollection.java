@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import com.mongodb.ClientSessionOptions;
 import com.mongodb.MongoBulkWriteException;
+import com.mongodb.MongoCommandException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ServerAddress;
 import com.mongodb.WriteConcern;
@@ -30,6 +31,7 @@ import com.mongodb.client.model.WriteModel;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.ExpectedMark;
 import io.quorumlock.records.RecordStore.Page;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
@@ -38,19 +40,19 @@ import io.quorumlock.records.RecordStore.Written;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonArray;
-import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.conversions.Bson;
+import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The collection of the records, as one causally consistent session sees it. A document
- * has the key in {@code _id}, the version in {@code v} and the text in {@code t}.
+ * The collection of the records, as one causally consistent session sees it.
  * <p>
  * In a replica set, reads and writes ask for a majority, so an election takes nothing
  * back. A former primary may not know yet that it was replaced. It cannot confirm a
  * write, and the session keeps it from showing less than this client has already seen.
+ * The same holds behind routers, each of which tells the time of its own clock.
  * <p>
  * An instance lasts until a request fails. Not thread-safe.
  */
@@ -68,7 +70,15 @@ final class RecordCollection {
 	/** A query is no snapshot, so it must come to the mark last. */
 	private static final Bson MARK_LAST = BsonDocument.parse("{_id: -1}");
 
-	private static final BsonDocument ABSENT = new BsonDocument("$exists", BsonBoolean.FALSE);
+	private static final Bson WITHOUT_TIME = BsonDocument.parse("{v: 1, t: 1}");
+
+	private static final int COLLECTION_UUID_MISMATCH = 361;
+
+	/**
+	 * FailedToParse, InvalidOptions and IDLUnknownField, with which a server refuses to
+	 * compare the UUID. It does while its feature compatibility version is below 6.0.
+	 */
+	private static final Set<Integer> UNKNOWN_OPTION = Set.of(9, 72, 40415);
 
 	private final String writer = Entropy.system().id();
 
@@ -76,9 +86,13 @@ final class RecordCollection {
 
 	private final boolean isReplicaSet;
 
+	private final boolean isBehindRouters;
+
 	private final MongoCollection<BsonDocument> records;
 
 	private final ClientSession session;
+
+	private final CollectionCheck check;
 
 	/** The limit for the server, which can thus answer before the client gives up. */
 	private final long serverMillis;
@@ -90,22 +104,27 @@ final class RecordCollection {
 
 	private long writes;
 
+	private boolean confirmsInOneCommand;
+
 	private String origin = "";
 
 	private long originAskedAt;
 
-	RecordCollection(OwnClient client, String name, int timeoutMillis, boolean isReplicaSet) {
+	RecordCollection(OwnClient client, String name, int timeoutMillis, Deployment deployment) {
 		this.client = client;
-		this.isReplicaSet = isReplicaSet;
+		this.isReplicaSet = deployment.hasElections();
+		this.isBehindRouters = deployment == Deployment.SHARDED_CLUSTER;
+		this.confirmsInOneCommand = client.checksCollectionUuid();
 		this.serverMillis = timeoutMillis * 9L / 10;
 		// If it is asked for a majority, a single server of MongoDB 8.0 confirms a write
 		// before its journal has it
-		WriteConcern members = isReplicaSet ? WriteConcern.MAJORITY : WriteConcern.W1;
+		WriteConcern members = this.isReplicaSet ? WriteConcern.MAJORITY : WriteConcern.W1;
 		this.records = client.database()
 			.getCollection(name, BsonDocument.class)
 			.withReadConcern(ReadConcern.MAJORITY)
 			.withWriteConcern(members.withJournal(true).withWTimeout(this.serverMillis, TimeUnit.MILLISECONDS));
 		this.session = client.driver().startSession(ClientSessionOptions.builder().causallyConsistent(true).build());
+		this.check = new CollectionCheck(client.database(), this.records, this.session, this.isBehindRouters);
 	}
 
 	/**
@@ -144,8 +163,8 @@ final class RecordCollection {
 			String process = this.client.processOfPrimary(cursor.getServerAddress());
 			while (cursor.hasNext()) {
 				BsonDocument document = cursor.next();
-				found.put(key(document), stored(document));
-				clock = new Clock(process, document.getDateTime("now").getValue() * 1000);
+				found.put(Documents.key(document), Documents.stored(document));
+				clock = clock(process, document.getDateTime("now").getValue() * 1000);
 			}
 		}
 		if (!found.containsKey(RecordStore.MARK)) {
@@ -154,37 +173,64 @@ final class RecordCollection {
 		else if (this.origin.isEmpty() || Ticker.system().nanos() - this.originAskedAt > ORIGIN_NANOS) {
 			askForOrigin();
 		}
-		return new Reading(found, this.origin, clock);
+		// Behind a router, the query has told the time of a server that nobody names
+		return new Reading(found, this.origin, this.isBehindRouters ? this.client.clockOfRouter() : clock);
 	}
 
-	/** Reads the UUID of the collection, which a restore from a dump changes. */
+	/** The ID of a process has the second at which the process was started. */
+	private Clock clock(String process, long micros) {
+		if (this.isReplicaSet || process.isEmpty() || !process.equals(this.processAtStart)) {
+			return new Clock(process, micros);
+		}
+		long started = TimeUnit.MILLISECONDS.toMicros(new ObjectId(process).getDate().getTime() + 1000);
+		return new Clock(process, micros, Math.max(0, micros - started));
+	}
+
 	private void askForOrigin() {
-		String name = this.records.getNamespace().getCollectionName();
 		this.originAskedAt = Ticker.system().nanos();
-		BsonDocument found = this.client.database()
-			.listCollections(this.session, BsonDocument.class)
-			.filter(Filters.eq("name", name))
-			.first();
-		if (found == null) {
+		this.origin = this.check.uuid();
+	}
+
+	/** Writes names, and confirms the mark in the same command if the server can. */
+	Written writeAndConfirm(List<Write> all, List<String> thenRead, ExpectedMark mark) {
+		if (!this.confirmsInOneCommand || mark.origin().isEmpty()) {
+			return write(all, thenRead);
+		}
+		String version = nextVersion();
+		ConfirmingUpdate update = new ConfirmingUpdate(all, version);
+		BsonDocument answer;
+		try {
+			answer = this.client.database()
+				.runCommand(this.session, update.command(this.records.getNamespace().getCollectionName(), mark,
+						this.records.getWriteConcern()), BsonDocument.class);
+			MongoFailures.requireWritten(answer);
+		}
+		catch (MongoCommandException ex) {
+			if (UNKNOWN_OPTION.contains(ex.getErrorCode())) {
+				// The server has refused the option before the first statement
+				this.confirmsInOneCommand = false;
+				return write(all, thenRead);
+			}
+			if (ex.getErrorCode() != COLLECTION_UUID_MISMATCH) {
+				throw ex;
+			}
 			this.origin = "";
-			return;
+			return findOutWhich(all, version, new HashMap<>(), thenRead);
 		}
-		BsonDocument options = found.getDocument("options");
-		// A collation can make different keys equal, and a cap deletes records
-		if (!"collection".equals(found.getString("type").getValue()) || options.containsKey("collation")
-				|| options.getBoolean("capped", BsonBoolean.FALSE).getValue()) {
-			throw MongoFailures.exception(new NodeProblem(NodeProblem.Kind.REFUSED, "the collection '" + name
-					+ "' is capped, has a collation or is a view; drop it, or choose another collection for locks"));
-		}
-		this.origin = found.getDocument("info").getBinary("uuid").asUuid().toString();
+		Map<String, String> versions = update.versions(answer);
+		return (update.confirmsMark(answer) && versions.size() == all.size()) ? new Written(versions, null, true)
+				: findOutWhich(all, version, versions, thenRead);
 	}
 
 	Written write(List<Write> all, List<String> thenRead) {
-		checkSameProcess();
-		String version = this.writer + ++this.writes;
+		if (all.stream().anyMatch((each) -> each.version() == null && each.key().equals(RecordStore.MARK))) {
+			// The mark is the first record, and makes the collection that of the locks
+			this.check.requireOwn();
+		}
+		String version = nextVersion();
 		// Inserts and replacements are different commands, each with its own wait for
 		// the journal. An insert can join the replacements as an upsert
-		boolean asUpsert = all.stream().anyMatch(RecordCollection::replaces);
+		boolean asUpsert = all.stream().anyMatch(Documents::isReplacedBy);
 		Set<Integer> duplicates = Set.of();
 		BulkWriteResult result;
 		try {
@@ -202,12 +248,12 @@ final class RecordCollection {
 			duplicates = ex.getWriteErrors().stream().map(BulkWriteError::getIndex).collect(Collectors.toSet());
 		}
 		// The answer names the failed inserts, but only counts the other writes
-		boolean allReplaced = result.getMatchedCount() == all.stream().filter(RecordCollection::replaces).count();
+		boolean allReplaced = result.getMatchedCount() == all.stream().filter(Documents::isReplacedBy).count();
 		boolean allDeleted = result.getDeletedCount() == all.stream().filter((each) -> each.text() == null).count();
 		Map<String, String> versions = new HashMap<>();
 		for (int i = 0; i < all.size(); i++) {
 			Write write = all.get(i);
-			if ((write.text() == null) ? allDeleted : (replaces(write) ? allReplaced : !duplicates.contains(i))) {
+			if ((write.text() == null) ? allDeleted : (Documents.isReplacedBy(write) ? allReplaced : !duplicates.contains(i))) {
 				versions.put(write.key(), (write.text() != null) ? version : "");
 			}
 			if (write.key().equals(RecordStore.MARK)) {
@@ -216,6 +262,11 @@ final class RecordCollection {
 		}
 		return (allReplaced || result.getMatchedCount() == 0) ? new Written(versions, null)
 				: findOutWhich(all, version, versions, thenRead);
+	}
+
+	private String nextVersion() {
+		checkSameProcess();
+		return this.writer + ++this.writes;
 	}
 
 	/**
@@ -242,21 +293,16 @@ final class RecordCollection {
 		return new Written(versions, thenRead.isEmpty() ? null : reading);
 	}
 
-	private static boolean replaces(Write write) {
-		return write.version() != null && write.text() != null;
-	}
-
 	private static WriteModel<BsonDocument> model(Write write, String newVersion, boolean asUpsert) {
-		BsonString key = new BsonString(write.key());
 		String version = write.version();
 		String text = write.text();
-		BsonDocument unchanged = new BsonDocument("_id", key).append("v",
-				(version != null) ? new BsonString(version) : ABSENT);
+		// No document has the new version, so an insert cannot replace any document
+		BsonDocument unchanged = Documents.unchanged(write.key(), (version != null) ? version : newVersion);
 		if (text == null) {
 			return new DeleteOneModel<>(unchanged);
 		}
-		BsonDocument document = new BsonDocument("_id", key).append("v", new BsonString(newVersion))
-			.append("t", new BsonString(text));
+		BsonDocument document = Documents.id(write.key());
+		document.putAll(Documents.fields(newVersion, text));
 		if (version != null) {
 			// An upsert would bring a deleted session back to life
 			return new ReplaceOneModel<>(unchanged, document);
@@ -272,19 +318,12 @@ final class RecordCollection {
 		this.records
 			.find(this.session,
 					Filters.and(Filters.gte("_id", prefix), Filters.gt("_id", after), Filters.lt("_id", end)))
+			.projection(WITHOUT_TIME)
 			.sort(ASCENDING)
 			.limit(PAGE)
 			.batchSize(PAGE + 1)
-			.forEach((document) -> found.put(key(document), stored(document)));
+			.forEach((document) -> found.put(Documents.key(document), Documents.stored(document)));
 		return new Page(found, found.size() == PAGE);
-	}
-
-	private static String key(BsonDocument document) {
-		return document.getString("_id").getValue();
-	}
-
-	private static Stored stored(BsonDocument document) {
-		return new Stored(document.getString("v").getValue(), document.getString("t").getValue());
 	}
 
 	/** Returns the session to the driver, which takes no request. */

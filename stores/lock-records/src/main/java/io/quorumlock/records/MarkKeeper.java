@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
@@ -121,12 +120,12 @@ final class MarkKeeper {
 		return hasRunOut;
 	}
 
-	private static StoredMark read(Stored stored) {
+	private StoredMark read(Stored stored) {
 		try {
 			return StoredMark.of(stored.text());
 		}
 		catch (UnreadableRecordException ex) {
-			throw new RecordStoreException(NodeProblem.Kind.OTHER, ex.reason(), null);
+			throw ex.asFailureOf(this.store, RecordStore.MARK);
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.node.NameRecord;
+import io.quorumlock.records.RecordStore.ExpectedMark;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
 
@@ -37,7 +38,8 @@ final class NameWrites {
 	Written write(Map<String, Write> writes, View view, List<String> thenRead) {
 		List<Write> all = List.copyOf(writes.values());
 		try {
-			Written written = this.records.store().write(all, thenRead);
+			ExpectedMark mark = new ExpectedMark(view.epoch().version(), view.epoch().mark().origin());
+			Written written = this.records.store().writeAndConfirm(all, thenRead, mark);
 			this.records.note(all, written);
 			return written;
 		}

@@ -148,13 +148,13 @@ public final class RecordInstances {
 		return this.store.read(List.of(Keys.IDENTITY, key(self), RecordStore.MARK));
 	}
 
-	private static @Nullable String identityIn(Reading reading) {
+	private @Nullable String identityIn(Reading reading) {
 		Stored stored = reading.records().get(Keys.IDENTITY);
 		try {
 			return (stored != null) ? Fields.read(stored.text(), "the store's identity", Fields::string) : null;
 		}
 		catch (UnreadableRecordException ex) {
-			throw new RecordStoreException(NodeProblem.Kind.OTHER, ex.reason(), null);
+			throw ex.asFailureOf(this.store, Keys.IDENTITY);
 		}
 	}
 

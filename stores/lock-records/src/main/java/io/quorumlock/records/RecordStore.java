@@ -58,6 +58,16 @@ public interface RecordStore extends AutoCloseable {
 	Written write(List<Write> writes, List<String> thenRead);
 
 	/**
+	 * Writes like {@link #write}. A store that cannot read in the same request may check
+	 * there, after the writes, that the mark is still as expected.
+	 * @param writes writes that delete nothing, and that leave the mark alone
+	 * @see Written#isMarkConfirmed()
+	 */
+	default Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+		return write(writes, thenRead);
+	}
+
+	/**
 	 * Returns the first records whose keys begin with a prefix and are greater than a
 	 * key, in the order of their keys. The store decides how many fit on a page.
 	 * @param prefix a prefix that ends with an ASCII letter, digit or slash
@@ -83,6 +93,14 @@ public interface RecordStore extends AutoCloseable {
 	 */
 	default boolean keepsLifetimes() {
 		return false;
+	}
+
+	/**
+	 * Returns a phrase that tells a user where a record is stored, and which property
+	 * chooses that place.
+	 */
+	default String locate(String key) {
+		return "the record '" + key + "'";
 	}
 
 	/**
@@ -190,8 +208,22 @@ public interface RecordStore extends AutoCloseable {
 	 * @param after the records of the refused writes and the records that the caller
 	 * wanted to read next, as they were during or after the writes. It is {@code null} if
 	 * the caller wanted none, or if reading them would have cost another request
+	 * @param isMarkConfirmed whether the mark was found as expected after the writes
 	 */
-	record Written(Map<String, String> versions, @Nullable Reading after) {
+	record Written(Map<String, String> versions, @Nullable Reading after, boolean isMarkConfirmed) {
+
+		public Written(Map<String, String> versions, @Nullable Reading after) {
+			this(versions, after, false);
+		}
+
+	}
+
+	/**
+	 * The mark under which writes were decided.
+	 *
+	 * @param origin the {@linkplain Reading#origin() origin} that was read with it
+	 */
+	record ExpectedMark(String version, String origin) {
 	}
 
 	/**

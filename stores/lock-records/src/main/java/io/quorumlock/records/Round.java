@@ -263,7 +263,8 @@ final class Round {
 		if (written.after() != null) {
 			after = this.records.viewOf(keys, written.after(), askedAt);
 		}
-		if (after == null && (needsConfirmation(view, fitting) || keys.stream().anyMatch(Round::isName))) {
+		boolean isUnconfirmed = !written.isMarkConfirmed() && needsConfirmation(view, fitting);
+		if (after == null && (isUnconfirmed || keys.stream().anyMatch(Round::isName))) {
 			after = this.records.read(keys);
 		}
 		if (after == null || after.epoch().hasIncarnationOf(view.epoch())) {

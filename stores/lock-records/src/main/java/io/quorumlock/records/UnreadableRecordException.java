@@ -2,6 +2,8 @@ package io.quorumlock.records;
 
 import java.io.Serial;
 
+import io.quorumlock.node.NodeProblem;
+
 /**
  * Thrown when a record is damaged or has a newer format. Such a record is never changed.
  * The message is a phrase that says what to do, and does not quote the record.
@@ -17,6 +19,12 @@ final class UnreadableRecordException extends RuntimeException {
 
 	String reason() {
 		return String.valueOf(getMessage());
+	}
+
+	/** Returns the failure of a store that cannot be used without this record. */
+	RecordStoreException asFailureOf(RecordStore store, String key) {
+		return new RecordStoreException(NodeProblem.Kind.OTHER, reason() + ". The record is " + store.locate(key)
+				+ ". If it belongs to something else, leave it alone and change that property", null);
 	}
 
 }

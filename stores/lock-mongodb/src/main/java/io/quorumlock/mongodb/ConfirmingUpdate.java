@@ -1,0 +1,92 @@
+package io.quorumlock.mongodb;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+import com.mongodb.WriteConcern;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.Write;
+import org.bson.BsonArray;
+import org.bson.BsonBinary;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+
+/**
+ * One {@code update} command that writes names and then confirms the mark. It needs
+ * MongoDB 6.0.
+ * <p>
+ * The server compares the UUID of the collection for each statement, and the last
+ * statement matches the mark without changing it. The statements run in order. None of
+ * them fails if its record has changed, so a conflict does not hold up the others.
+ */
+final class ConfirmingUpdate {
+
+	private final List<Write> writes;
+
+	private final String version;
+
+	/**
+	 * Creates the update.
+	 * @param writes writes that delete nothing
+	 * @param version the version that the records get
+	 */
+	ConfirmingUpdate(List<Write> writes, String version) {
+		this.writes = writes;
+		this.version = version;
+	}
+
+	BsonDocument command(String collection, ExpectedMark mark, WriteConcern concern) {
+		BsonArray statements = new BsonArray(this.writes.size() + 1);
+		this.writes.forEach((write) -> statements.add(statement(write)));
+		statements.add(new BsonDocument("q", Documents.unchanged(RecordStore.MARK, mark.version())).append("u",
+				new BsonDocument("$setOnInsert", Documents.fields("", ""))));
+		return new BsonDocument("update", new BsonString(collection)).append("updates", statements)
+			.append("ordered", BsonBoolean.TRUE)
+			.append("collectionUUID", new BsonBinary(UUID.fromString(mark.origin())))
+			.append("writeConcern", concern.asDocument());
+	}
+
+	private BsonDocument statement(Write write) {
+		BsonDocument fields = Documents.fields(this.version, Objects.requireNonNull(write.text()));
+		String former = write.version();
+		if (former != null) {
+			return new BsonDocument("q", Documents.unchanged(write.key(), former)).append("u", fields);
+		}
+		return new BsonDocument("q", Documents.id(write.key())).append("u", new BsonDocument("$setOnInsert", fields))
+			.append("upsert", BsonBoolean.TRUE);
+	}
+
+	/**
+	 * Returns the new versions of the records that an answer shows to have been written.
+	 * It names the inserts, but only counts the replacements.
+	 */
+	Map<String, String> versions(BsonDocument answer) {
+		Map<String, String> versions = new HashMap<>();
+		for (BsonValue inserted : answer.getArray("upserted", new BsonArray())) {
+			versions.put(this.writes.get(inserted.asDocument().getNumber("index").intValue()).key(), this.version);
+		}
+		List<Write> replacements = this.writes.stream().filter(Documents::isReplacedBy).toList();
+		if (replaced(answer) == replacements.size()) {
+			replacements.forEach((write) -> versions.put(write.key(), this.version));
+		}
+		return versions;
+	}
+
+	/** Returns whether an answer shows that the mark was as expected. */
+	boolean confirmsMark(BsonDocument answer) {
+		// An insert is counted whether it was made or has found its record
+		long inserts = this.writes.stream().filter((write) -> write.version() == null).count();
+		return answer.getNumber("n").intValue() == inserts + replaced(answer) + 1;
+	}
+
+	private static int replaced(BsonDocument answer) {
+		return answer.getNumber("nModified").intValue();
+	}
+
+}

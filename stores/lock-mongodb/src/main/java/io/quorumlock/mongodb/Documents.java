@@ -1,0 +1,51 @@
+package io.quorumlock.mongodb;
+
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+
+/**
+ * The document of a record, which has the key in {@code _id}, the version in {@code v}
+ * and the text in {@code t}.
+ */
+final class Documents {
+
+	/** Matches the documents that are not records. */
+	static final BsonDocument FOREIGN = BsonDocument
+		.parse("{$nor: [{_id: {$type: 'string'}, v: {$type: 'string'}, t: {$type: 'string'}}]}");
+
+	/** Stands for a document of the application. Nobody changes an unreadable record. */
+	private static final Stored UNREADABLE = new Stored("", "");
+
+	private Documents() {
+	}
+
+	static BsonDocument id(String key) {
+		return new BsonDocument("_id", new BsonString(key));
+	}
+
+	/** Returns the filter for a record that has a version. */
+	static BsonDocument unchanged(String key, String version) {
+		return id(key).append("v", new BsonString(version));
+	}
+
+	static BsonDocument fields(String version, String text) {
+		return new BsonDocument("v", new BsonString(version)).append("t", new BsonString(text));
+	}
+
+	static String key(BsonDocument document) {
+		return document.getString("_id").getValue();
+	}
+
+	static Stored stored(BsonDocument document) {
+		return (document.isString("v") && document.isString("t"))
+				? new Stored(document.getString("v").getValue(), document.getString("t").getValue()) : UNREADABLE;
+	}
+
+	/** Returns whether a write replaces an existing document. */
+	static boolean isReplacedBy(Write write) {
+		return write.version() != null && write.text() != null;
+	}
+
+}
