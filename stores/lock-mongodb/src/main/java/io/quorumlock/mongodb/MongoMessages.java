@@ -4,21 +4,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import com.mongodb.CursorType;
-import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
-import com.mongodb.client.model.CreateCollectionOptions;
 import com.mongodb.client.model.Filters;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.time.Ticker;
-import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonObjectId;
-import org.bson.BsonString;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the messages between instances through a capped collection. Unlike a change
@@ -26,10 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MongoMessages {
 
-	private static final int NAMESPACE_EXISTS = 48;
-
-	/** Room for 32 of the largest messages, or for thousands of the usual messages. */
-	private static final long BYTES = 1024 * 1024;
+	/** How long a collection of the application is left without another look. */
+	private static final long FOREIGN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/** How long the server waits for a message, and so how late a close is noticed. */
 	private static final long LONGEST_AWAIT_MILLIS = 500;
@@ -42,14 +35,20 @@ final class MongoMessages {
 
 	private final MongoCollection<BsonDocument> records;
 
+	private final MessageCollection collection;
+
 	private final long awaitMillis;
 
 	private volatile boolean created;
+
+	/** Until when the collection counts as the application's, on the monotonic clock. */
+	private volatile long foreignUntil = Ticker.system().nanos();
 
 	MongoMessages(OwnClient client, String recordCollection, int timeoutMillis) {
 		this.client = client;
 		this.messages = collection(client, recordCollection + "_messages");
 		this.records = collection(client, recordCollection);
+		this.collection = new MessageCollection(client.database(), this.messages);
 		this.awaitMillis = Math.min(LONGEST_AWAIT_MILLIS, timeoutMillis / 2);
 	}
 
@@ -60,46 +59,32 @@ final class MongoMessages {
 			.withWriteConcern(WriteConcern.W1.withJournal(false));
 	}
 
-	/** Returns whether any instance has ever published or listened here. */
+	/**
+	 * Returns whether any instance may have published or listened here. A collection of
+	 * the application counts too, because it has kept the instances from leaving a trace.
+	 */
 	boolean exists() {
-		return describe() != null;
-	}
-
-	private String name() {
-		return this.messages.getNamespace().getCollectionName();
-	}
-
-	private @Nullable BsonDocument describe() {
-		return this.client.database().listCollections(BsonDocument.class).filter(Filters.eq("name", name())).first();
+		return this.collection.exists();
 	}
 
 	private void create() {
-		BsonDocument found = describe();
-		if (found != null && !found.getDocument("options").getBoolean("capped", BsonBoolean.FALSE).getValue()) {
-			// A message was published just after a drop, which has created an ordinary
-			// collection
-			this.messages.drop();
-			found = null;
-		}
-		if (found == null) {
-			try {
-				this.client.database()
-					.createCollection(name(), new CreateCollectionOptions().capped(true).sizeInBytes(BYTES));
+		boolean isDue = Ticker.system().nanos() - this.foreignUntil >= 0;
+		boolean isOwn = isDue && this.collection.provide();
+		this.created = isOwn;
+		if (!isOwn) {
+			if (isDue) {
+				this.foreignUntil = Ticker.system().nanos() + FOREIGN_NANOS;
 			}
-			catch (MongoCommandException ex) {
-				if (ex.getErrorCode() != NAMESPACE_EXISTS) {
-					throw ex;
-				}
-			}
+			throw MongoFailures.exception(MongoFailures.unfitCollection(this.collection.name(),
+					"was not created by the lock library, and is left as it is"));
 		}
-		this.created = true;
 	}
 
 	void publish(String text) {
 		if (!this.created) {
 			create();
 		}
-		this.messages.insertOne(new BsonDocument("t", new BsonString(text)));
+		this.messages.insertOne(MessageCollection.message(text));
 	}
 
 	/**
@@ -113,7 +98,7 @@ final class MongoMessages {
 		// This document separates old messages from new ones. It also keeps the cursor
 		// alive, which the server would close at once on an empty collection
 		BsonObjectId beginning = new BsonObjectId();
-		this.messages.insertOne(new BsonDocument("_id", beginning));
+		this.messages.insertOne(MessageCollection.document(beginning));
 		MongoCursor<BsonDocument> cursor = this.messages.find()
 			.cursorType(CursorType.TailableAwait)
 			.maxAwaitTime(this.awaitMillis, TimeUnit.MILLISECONDS)

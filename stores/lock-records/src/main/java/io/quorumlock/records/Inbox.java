@@ -32,6 +32,8 @@ final class Inbox {
 
 	private final FailureLog failures;
 
+	private final MessageRefusals refusals;
+
 	private final MessageLoop loop;
 
 	private final Runnable onGap;
@@ -40,10 +42,11 @@ final class Inbox {
 	 * Creates an inbox that does not listen yet.
 	 * @param onGap runs when listening begins and when it ends, on any thread
 	 */
-	Inbox(RecordStore store, Timers thread, FailureLog failures, BooleanSupplier isConnected, Runnable onGap) {
+	Inbox(RecordStore store, Timers thread, FailureLog failures, MessageRefusals refusals, BooleanSupplier isConnected, Runnable onGap) {
 		this.store = store;
 		this.thread = thread;
 		this.failures = failures;
+		this.refusals = refusals;
 		this.onGap = onGap;
 		this.loop = new MessageLoop(thread, failures, isConnected, this::listen);
 	}
@@ -75,11 +78,11 @@ final class Inbox {
 			return MessageLoop.ENDED;
 		}
 		catch (RecordStoreException ex) {
-			// Waiting callers ask again by themselves, so only a missing right is news
+			// Waiting callers ask again by themselves, so only a refusal is news
 			NodeProblem problem = ex.problem();
 			logger.debug("Listening for messages has ended: {}", problem.reason());
-			this.failures.failed((problem.kind() == NodeProblem.Kind.PERMISSION) ? Level.WARN : Level.DEBUG,
-					MessageLoop.ACTIVITY, ex);
+			this.refusals.note(problem);
+			this.failures.failed(Level.DEBUG, MessageLoop.ACTIVITY, ex);
 			return problem;
 		}
 		finally {

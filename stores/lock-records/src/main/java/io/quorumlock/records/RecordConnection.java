@@ -1,11 +1,8 @@
 package io.quorumlock.records;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
-import io.quorumlock.node.NodeProblem;
-import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
@@ -13,7 +10,6 @@ import io.quorumlock.node.worker.Request;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * The time in which a store is open, which ends with its first failure. The store and the
@@ -27,15 +23,13 @@ final class RecordConnection implements WorkerConnection {
 	/** The guard asks three times before the first operation of a connection runs. */
 	private static final int MEETINGS_TO_CONNECT = 3;
 
-	private static final Set<NodeProblem.Kind> REFUSALS = Set.of(NodeProblem.Kind.PERMISSION, NodeProblem.Kind.REFUSED);
-
 	private final RecordStore store;
 
 	private final RecordVoter voter;
 
 	private final RecordInstances instances;
 
-	private final FailureLog failures;
+	private final MessageRefusals refusals;
 
 	private final Runnable onMessages;
 
@@ -50,11 +44,11 @@ final class RecordConnection implements WorkerConnection {
 	 * Opens the store.
 	 * @param onMessages asks for {@link #publish()} to be called soon
 	 */
-	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, FailureLog failures, Runnable onMessages) {
+	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, MessageRefusals refusals, Runnable onMessages) {
 		this.store = store;
 		this.voter = voter;
 		this.instances = instances;
-		this.failures = failures;
+		this.refusals = refusals;
 		this.onMessages = onMessages;
 		this.isRegistered = instances.resume(ask(voter::open));
 	}
@@ -112,16 +106,14 @@ final class RecordConnection implements WorkerConnection {
 		use(() -> MessageTexts.pack(this.voter.takeMessages()).forEach(this::publish));
 	}
 
-	/** Locks work without messages, so a store that refuses them stays in use. */
 	private void publish(String text) {
 		try {
 			this.store.publish(text);
 		}
 		catch (RecordStoreException ex) {
-			if (!REFUSALS.contains(ex.problem().kind())) {
+			if (!this.refusals.note(ex.problem())) {
 				throw ex;
 			}
-			this.failures.failed(Level.WARN, "publishing messages", ex);
 		}
 	}
 

@@ -34,6 +34,8 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	private final Timers thread;
 
+	private final MessageRefusals refusals;
+
 	private final Inbox inbox;
 
 	private Timers.@Nullable Timer sweep;
@@ -54,7 +56,8 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 				Entropy.system(), RecordLeaseNode::pause);
 		this.instances = new RecordInstances(store, ticker);
 		this.thread = timers;
-		this.inbox = new Inbox(store, timers, failures(), this::connected,
+		this.refusals = new MessageRefusals(name);
+		this.inbox = new Inbox(store, timers, failures(), this.refusals, this::connected,
 				() -> onWorker("checking for lost data", this::checkMark));
 	}
 
@@ -78,7 +81,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	@Override
 	protected RecordConnection open() {
 		// Messages are published after the answers have been handed over
-		return new RecordConnection(this.store, this.voter, this.instances, failures(),
+		return new RecordConnection(this.store, this.voter, this.instances, this.refusals,
 				() -> onWorker("publishing messages", RecordConnection::publish));
 	}
 
