@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 
 import javax.net.ssl.SSLHandshakeException;
 
@@ -14,6 +14,7 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoConfigurationException;
 import com.mongodb.MongoConnectionPoolClearedException;
+import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoIncompatibleDriverException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoServerException;
@@ -36,8 +37,6 @@ import org.bson.BsonDocument;
  */
 final class MongoFailures {
 
-	static final int DUPLICATE_KEY = 11000;
-
 	static final NodeProblem TOO_OLD = new NodeProblem(Kind.UNSUPPORTED,
 			"this version of MongoDB is too old for locks or for the driver; locks need MongoDB 4.4 or later");
 
@@ -51,29 +50,19 @@ final class MongoFailures {
 
 	static final NodeProblem CLOSED = NodeProblem.unreachable("the connection to MongoDB is closed");
 
-	private static final NodeProblem NO_PRIMARY = NodeProblem
-		.unreachable("the replica set has no primary that can be reached; an election may be under way, "
-				+ "or a majority of the members may be down");
-
 	private static final int UNAUTHORIZED = 13;
 
 	/** The code of all errors of the free and shared clusters of Atlas. */
 	private static final int ATLAS_ERROR = 8000;
 
-	/** MaxTimeMSExpired and WriteConcernTimeout. */
-	private static final Set<Integer> UNCONFIRMED = Set.of(50, 64);
-
-	/** ShutdownInProgress and InterruptedAtShutdown. */
-	private static final Set<Integer> STOPPING = Set.of(91, 11600);
-
-	/** The codes of a server that has ceased to be the primary. */
-	private static final Set<Integer> STEPPED_DOWN = Set.of(189, 10107, 11602, 13435, 13436);
-
 	private final MongoClientSettings settings;
 
 	private final String database;
 
-	MongoFailures(MongoClientSettings settings, String database) {
+	private final OtherSets otherSets;
+
+	MongoFailures(MongoClientSettings settings, String database, OtherSets otherSets) {
+		this.otherSets = otherSets;
 		this.settings = settings;
 		this.database = database;
 	}
@@ -125,6 +114,9 @@ final class MongoFailures {
 		if (failure instanceof MongoServerException answer) {
 			return ofAnswer(answer);
 		}
+		if (failure instanceof MongoExecutionTimeoutException timeout) {
+			return ErrorCodes.problem(timeout.getCode(), null);
+		}
 		return new NodeProblem(Kind.OTHER,
 				"an unexpected " + failure.getClass().getSimpleName() + " in the lock library or the MongoDB driver");
 	}
@@ -135,11 +127,12 @@ final class MongoFailures {
 		if (cluster.getSrvResolutionException() != null) {
 			return NodeProblem.unreachable("the SRV record of the host in the 'mongodb+srv' URI cannot be resolved");
 		}
-		if (servers.isEmpty()) {
-			return otherReplicaSet();
-		}
 		if (servers.stream().anyMatch(ServerDescription::isOk)) {
-			return NO_PRIMARY;
+			return ErrorCodes.NO_PRIMARY;
+		}
+		Optional<NodeProblem> otherSet = this.otherSets.problem();
+		if (otherSet.isPresent() || servers.isEmpty()) {
+			return otherSet.orElseGet(MongoFailures::otherReplicaSet);
 		}
 		return servers.stream()
 			.map(ServerDescription::getException)
@@ -200,19 +193,11 @@ final class MongoFailures {
 			return new NodeProblem(Kind.PERMISSION, "the MongoDB user may not use the collections for locks; "
 					+ "grant it the role 'readWrite' on the database '" + this.database + "'");
 		}
-		if (UNCONFIRMED.contains(code)) {
-			return NodeProblem.silent("a majority of the replica set did not confirm a request in time; "
-					+ "check that the secondaries are running and keep up");
+		if (code == ATLAS_ERROR && String.valueOf(answer.getMessage()).contains("space quota")) {
+			return new NodeProblem(Kind.REFUSED,
+					"the cluster has used up its space quota in Atlas; delete data, or choose a larger tier");
 		}
-		if (STOPPING.contains(code)) {
-			return NodeProblem.unreachable("MongoDB is stopping");
-		}
-		if (STEPPED_DOWN.contains(code)) {
-			return NO_PRIMARY;
-		}
-		String name = answer.getErrorCodeName();
-		return new NodeProblem(Kind.REFUSED, "MongoDB answered with error " + code
-				+ ((name != null && name.matches("\\w+")) ? " (" + name + ")" : ""));
+		return ErrorCodes.problem(code, answer.getErrorCodeName());
 	}
 
 	static boolean isForbidden(MongoServerException answer) {
@@ -227,9 +212,9 @@ final class MongoFailures {
 			return bulk.getWriteErrors()
 				.stream()
 				.map((error) -> error.getCode())
-				.filter((code) -> code != DUPLICATE_KEY)
+				.filter((code) -> code != ErrorCodes.DUPLICATE_KEY)
 				.findFirst()
-				.orElse((unconfirmed != null) ? unconfirmed.getCode() : DUPLICATE_KEY);
+				.orElse((unconfirmed != null) ? unconfirmed.getCode() : ErrorCodes.DUPLICATE_KEY);
 		}
 		return answer.getCode();
 	}

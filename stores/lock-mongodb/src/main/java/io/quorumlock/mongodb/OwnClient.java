@@ -45,16 +45,20 @@ final class OwnClient {
 
 	private final MongoDatabase database;
 
+	private final OtherSets otherSets;
+
 	private final MongoFailures failures;
 
 	private volatile boolean closed;
 
 	OwnClient(MongoClientSettings settings, String database) {
+		this.otherSets = new OtherSets(settings.getClusterSettings(), this.firstContact::countDown);
 		this.client = MongoClients.create(MongoClientSettings.builder(settings)
+			.applyToServerSettings((server) -> server.addServerListener(this.otherSets))
 			.applyToClusterSettings((cluster) -> cluster.addClusterListener(new FirstContact(this.firstContact)))
 			.build());
 		this.database = this.client.getDatabase(database);
-		this.failures = new MongoFailures(settings, database);
+		this.failures = new MongoFailures(settings, database, this.otherSets);
 	}
 
 	MongoClient driver() {
@@ -91,7 +95,7 @@ final class OwnClient {
 	void awaitFirstContact(Duration timeout) {
 		try {
 			if (!this.firstContact.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
-					|| allHaveFailed(this.client.getClusterDescription())) {
+					|| this.otherSets.includesAll() || allHaveFailed(this.client.getClusterDescription())) {
 				throw MongoFailures.exception(this.failures.withoutPrimary(this.client.getClusterDescription()));
 			}
 		}

@@ -241,7 +241,7 @@ final class RecordCollection {
 		catch (MongoBulkWriteException ex) {
 			if (ex.getWriteConcernError() != null || ex.getWriteErrors()
 				.stream()
-				.anyMatch((error) -> error.getCode() != MongoFailures.DUPLICATE_KEY)) {
+				.anyMatch((error) -> error.getCode() != ErrorCodes.DUPLICATE_KEY)) {
 				throw ex;
 			}
 			result = ex.getWriteResult();

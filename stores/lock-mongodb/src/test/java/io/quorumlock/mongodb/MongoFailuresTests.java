@@ -6,7 +6,9 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
+import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoIncompatibleDriverException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
@@ -40,6 +42,11 @@ class MongoFailuresTests {
 				Arguments.of(answer(8000, "user is not allowed"), Kind.PERMISSION,
 						"'readWrite' on the database 'shop'"),
 				Arguments.of(answer(8000, "over quota"), Kind.REFUSED, "error 8000 (Name)"),
+				Arguments.of(answer(8000, "you are over your space quota"), Kind.REFUSED, "choose a larger tier"),
+				Arguments.of(answer(14031, ""), Kind.REFUSED, "error 14031 (Name): the disk of the server is full"),
+				Arguments.of(answer(133, ""), Kind.UNREACHABLE, "cannot reach a shard"),
+				Arguments.of(answer(319, ""), Kind.UNREACHABLE, "has interrupted a request with error 319"),
+				Arguments.of(new MongoExecutionTimeoutException(50, PRIVATE), Kind.SILENT, "a majority"),
 				Arguments.of(socket(new SocketTimeoutException(PRIVATE)), Kind.SILENT, "did not answer"),
 				Arguments.of(socket(new UnknownHostException(PRIVATE)), Kind.UNREACHABLE, "host name"),
 				Arguments.of(socket(new EOFException(PRIVATE)), Kind.UNREACHABLE, "'tls=true'"),
@@ -61,8 +68,10 @@ class MongoFailuresTests {
 	@ParameterizedTest
 	@MethodSource("failures")
 	void failureIsExplainedWithoutItsMessage(RuntimeException failure, Kind kind, String reason) {
-		NodeProblem problem = new MongoFailures(Stores.settings("mongodb://db.invalid"), "shop").problem(failure,
-				NO_SERVERS);
+		MongoClientSettings settings = Stores.settings("mongodb://db.invalid");
+		OtherSets none = new OtherSets(settings.getClusterSettings(), () -> {
+		});
+		NodeProblem problem = new MongoFailures(settings, "shop", none).problem(failure, NO_SERVERS);
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain(PRIVATE);
 	}

@@ -116,8 +116,9 @@ final class MongoStoreType implements StoreType {
 			case TLS -> "Write 'tls=true' in the URI if MongoDB uses TLS. Its certificate must name its host, and the "
 					+ "SSL bundle of the application's MongoDB, or else the JVM, must trust it";
 			case REPLICA -> "Name all members of the replica set in the URI, and remove 'directConnection'";
-			case UNSUPPORTED -> "Keep the locks on a replica set or a single server of MongoDB 4.4 or later, whose "
-					+ "URI you can list in 'lock.nodes', or choose another store";
+			case UNSUPPORTED -> "Keep the locks in MongoDB 4.4 or later without a load balancer, whose URI you can "
+					+ "list in 'lock.nodes', or choose another store";
+			case REFUSED -> "Change what the reason names, in MongoDB, in its URI or under 'lock.mongodb'";
 			default -> null;
 		};
 	}
