@@ -58,8 +58,8 @@ final class Requests {
 	 */
 	String writeAll(List<Write> writes, Map<Long, String> leases, List<String> thenRead, List<String> elseRead) {
 		return "{\"compare\":[" + join(writes.stream().map(this::unchanged)) + "],\"success\":["
-				+ join(Stream.concat(writes.stream().map((write) -> change(write, leases)), ranges(thenRead))) + "],\"failure\":["
-				+ join(ranges(elseRead)) + "]}";
+				+ join(Stream.concat(writes.stream().map((write) -> change(write, leases)), ranges(thenRead)))
+				+ "],\"failure\":[" + join(ranges(elseRead)) + "]}";
 	}
 
 	/**
@@ -68,7 +68,8 @@ final class Requests {
 	 */
 	String writeEach(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
 		Stream<String> nested = writes.stream()
-			.map((write) -> writeAll(List.of(write), leases, List.of(), thenRead.isEmpty() ? List.of() : List.of(write.key())))
+			.map((write) -> writeAll(List.of(write), leases, List.of(),
+					thenRead.isEmpty() ? List.of() : List.of(write.key())))
 			.map((transaction) -> "{\"request_txn\":" + transaction + "}");
 		return asWrite(join(Stream.concat(nested, ranges(thenRead))));
 	}

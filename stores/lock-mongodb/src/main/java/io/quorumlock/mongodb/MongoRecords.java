@@ -15,9 +15,9 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps records in an unsharded collection of MongoDB. It manages
- * the life of an {@link OwnClient}, and hands the requests to {@link RecordCollection}
- * and {@link MongoMessages}.
+ * Keeps records in an unsharded collection of MongoDB. It manages the life of an
+ * {@link OwnClient}, and hands the requests to {@link RecordCollection} and
+ * {@link MongoMessages}.
  */
 public final class MongoRecords implements RecordStore {
 

@@ -94,8 +94,8 @@ final class OwnClient {
 	 */
 	void awaitFirstContact(Duration timeout) {
 		try {
-			if (!this.firstContact.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
-					|| this.otherSets.includesAll() || allHaveFailed(this.client.getClusterDescription())) {
+			if (!this.firstContact.await(timeout.toMillis(), TimeUnit.MILLISECONDS) || this.otherSets.includesAll()
+					|| allHaveFailed(this.client.getClusterDescription())) {
 				throw MongoFailures.exception(this.failures.withoutPrimary(this.client.getClusterDescription()));
 			}
 		}

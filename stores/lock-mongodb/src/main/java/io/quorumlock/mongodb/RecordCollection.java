@@ -239,9 +239,8 @@ final class RecordCollection {
 					new BulkWriteOptions().ordered(false));
 		}
 		catch (MongoBulkWriteException ex) {
-			if (ex.getWriteConcernError() != null || ex.getWriteErrors()
-				.stream()
-				.anyMatch((error) -> error.getCode() != ErrorCodes.DUPLICATE_KEY)) {
+			if (ex.getWriteConcernError() != null
+					|| ex.getWriteErrors().stream().anyMatch((error) -> error.getCode() != ErrorCodes.DUPLICATE_KEY)) {
 				throw ex;
 			}
 			result = ex.getWriteResult();
@@ -253,7 +252,8 @@ final class RecordCollection {
 		Map<String, String> versions = new HashMap<>();
 		for (int i = 0; i < all.size(); i++) {
 			Write write = all.get(i);
-			if ((write.text() == null) ? allDeleted : (Documents.isReplacedBy(write) ? allReplaced : !duplicates.contains(i))) {
+			if ((write.text() == null) ? allDeleted
+					: (Documents.isReplacedBy(write) ? allReplaced : !duplicates.contains(i))) {
 				versions.put(write.key(), (write.text() != null) ? version : "");
 			}
 			if (write.key().equals(RecordStore.MARK)) {

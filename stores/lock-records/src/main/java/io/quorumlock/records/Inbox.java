@@ -42,7 +42,8 @@ final class Inbox {
 	 * Creates an inbox that does not listen yet.
 	 * @param onGap runs when listening begins and when it ends, on any thread
 	 */
-	Inbox(RecordStore store, Timers thread, FailureLog failures, MessageRefusals refusals, BooleanSupplier isConnected, Runnable onGap) {
+	Inbox(RecordStore store, Timers thread, FailureLog failures, MessageRefusals refusals, BooleanSupplier isConnected,
+			Runnable onGap) {
 		this.store = store;
 		this.thread = thread;
 		this.failures = failures;

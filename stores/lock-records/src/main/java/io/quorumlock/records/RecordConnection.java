@@ -44,7 +44,8 @@ final class RecordConnection implements WorkerConnection {
 	 * Opens the store.
 	 * @param onMessages asks for {@link #publish()} to be called soon
 	 */
-	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, MessageRefusals refusals, Runnable onMessages) {
+	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, MessageRefusals refusals,
+			Runnable onMessages) {
 		this.store = store;
 		this.voter = voter;
 		this.instances = instances;
