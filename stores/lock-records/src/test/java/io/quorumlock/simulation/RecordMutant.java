@@ -5,11 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.ExpectedMark;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
@@ -127,6 +129,50 @@ enum RecordMutant {
 		}
 	}),
 
+	/** A write confirms any mark, or none, in a store that has kept its origin. */
+	CONFIRMED_WITHOUT_THE_VERSION(0,
+			(store) -> confirming(store, (expected, found) -> expected.origin().equals(found.origin()))),
+
+	/** A write confirms a restored copy of the mark. */
+	CONFIRMED_WITHOUT_THE_ORIGIN(301,
+			(store) -> confirming(store,
+					(expected, found) -> !found.records().isEmpty()
+							&& expected.version().equals(found.records().get(RecordStore.MARK).version()))),
+
+	/** The store deletes a session before its time. */
+	SESSION_LIFETIME_TOO_SHORT(1, (store) -> shortening(store, "s")),
+
+	/** The timer of a quarantine runs out before its time. */
+	TIMER_LIFETIME_TOO_SHORT(1, (store) -> shortening(store, "t")),
+
+	/** A timer that is missing has run out, even if no record names it. */
+	TIMER_NOT_NAMED(1, (store) -> new ForwardingStore(store) {
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			Map<String, Stored> records = new HashMap<>(found.records());
+			if (keys.get(0).equals("q")) {
+				records.put("q", new Stored("any", "v1 " + keys.get(1)));
+			}
+			return new Reading(records, found.origin(), found.clock());
+		}
+	}),
+
+	/** A clock that is ahead takes the other clocks for stopped while they run. */
+	OTHER_CLOCKS_TAKEN_FOR_STOPPED(0, (store) -> new ForwardingStore(store) {
+		private long offsetMicros = -1;
+
+		@Override
+		public Reading read(List<String> keys) {
+			Reading found = super.read(keys);
+			if (this.offsetMicros < 0) {
+				this.offsetMicros = found.clock().micros() % 9_973 * 1000;
+			}
+			return new Reading(found.records(), found.origin(), new Clock("router " + this.offsetMicros,
+					found.clock().micros() + this.offsetMicros, Long.MAX_VALUE));
+		}
+	}),
+
 	/** A write of a name needs no record that is unchanged. */
 	VERSION_NOT_COMPARED(0, (store) -> new ForwardingStore(store) {
 		@Override
@@ -150,12 +196,36 @@ enum RecordMutant {
 		this.mutation = mutation;
 	}
 
+	private static RecordStore confirming(RecordStore store, BiPredicate<ExpectedMark, Reading> isConfirmed) {
+		return new ForwardingStore(store) {
+			@Override
+			public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+				return new Written(write(writes, thenRead).versions(), null,
+						isConfirmed.test(mark, read(List.of(MARK))));
+			}
+		};
+	}
+
+	private static RecordStore shortening(RecordStore store, String prefix) {
+		return new ForwardingStore(store) {
+			@Override
+			public Written write(List<Write> writes, List<String> thenRead) {
+				return super.write(writes.stream()
+					.map((write) -> write.key().startsWith(prefix) ? write.lasting(write.lifetimeMillis() / 4) : write)
+					.toList(), thenRead);
+			}
+		};
+	}
+
 	/** Narrows a plan to the faults that expose this mutant, if these are rare. */
 	Plan focus(Plan plan) {
 		return switch (this) {
 			case EXPIRED_SESSION_NOT_DELETED -> plan.focused(1, 30, Fault.PAUSE).fightOver(4);
 			case LATE_WRITE_NOT_RULED_OUT -> plan.focused(1, 100, Fault.RESET, Fault.DELAY);
-			case MARK_NOT_CONFIRMED -> plan.focused(1, 4, Fault.OLDER_DATA, Fault.DEAFNESS);
+			case MARK_NOT_CONFIRMED, CONFIRMED_WITHOUT_THE_ORIGIN ->
+				plan.focused(1, 4, Fault.OLDER_DATA, Fault.DEAFNESS);
+			case CONFIRMED_WITHOUT_THE_VERSION, TIMER_LIFETIME_TOO_SHORT, TIMER_NOT_NAMED ->
+				plan.focused(1, 8, Fault.FLUSH, Fault.DEAFNESS, Fault.CUT);
 			default -> plan;
 		};
 	}

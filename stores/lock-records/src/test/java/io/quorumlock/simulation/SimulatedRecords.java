@@ -22,6 +22,7 @@ import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
 import io.quorumlock.records.testing.ForwardingStore;
+import io.quorumlock.records.testing.Lifetimes;
 import io.quorumlock.records.testing.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,8 @@ final class SimulatedRecords extends SimulatedNode {
 
 	private final Map<SimulatedProcess, SteppedVoter> voters = new HashMap<>();
 
+	private final Lifetimes lifetimes;
+
 	private final boolean isLikeMongoDb;
 
 	private final UnaryOperator<RecordStore> mutation;
@@ -54,14 +57,19 @@ final class SimulatedRecords extends SimulatedNode {
 
 	private int elections;
 
+	private long electedAt;
+
 	/**
 	 * Creates an empty store.
-	 * @param isLikeMongoDb whether the store has an exact clock. If not, it is like etcd:
-	 * it has a rough clock, and can read in the same request as it writes
+	 * @param isLikeMongoDb whether the store has an exact clock, and can confirm the mark
+	 * in a write. If not, it is like etcd: it has a rough clock, keeps lifetimes, and can
+	 * read in the same request as it writes
 	 * @param mutation changes the store as one instance sees it
 	 */
 	SimulatedRecords(SimulatedClock clock, boolean isLikeMongoDb, UnaryOperator<RecordStore> mutation) {
 		super(clock);
+		this.lifetimes = new Lifetimes(this.records, clock);
+		this.electedAt = clock.nanos();
 		this.isLikeMongoDb = isLikeMongoDb;
 		this.mutation = mutation;
 	}
@@ -84,6 +92,8 @@ final class SimulatedRecords extends SimulatedNode {
 	@Override
 	public void restart() {
 		this.elections++;
+		this.electedAt = clock().nanos();
+		this.lifetimes.restart();
 	}
 
 	@Override
@@ -125,8 +135,17 @@ final class SimulatedRecords extends SimulatedNode {
 		return (this.voting != null) ? 0 : nowMicros() + 2 * leaseTime.toNanos() / 1000;
 	}
 
+	/**
+	 * Each second primary knows that the former one has stopped, like a single server.
+	 */
 	private Clock exactClock() {
-		return new Clock("primary " + this.elections, nowMicros());
+		return new Clock("primary " + this.elections, nowMicros(),
+				(this.elections % 2 == 1) ? (clock().nanos() - this.electedAt) / 1000 : 0);
+	}
+
+	private void expire() {
+		this.lifetimes.expire().forEach((key) -> mirror(new Write(key, "", null), null));
+		settle();
 	}
 
 	private void mirror(Write write, Store writer) {
@@ -144,7 +163,7 @@ final class SimulatedRecords extends SimulatedNode {
 			store(new SessionId(key.substring(1)), (write.text() != null)
 					? RecordAccess.session(write.text(), exactClock()) : new SessionRecord("", "", 0, 0, 0));
 		}
-		else if (write.text() != null) {
+		else if (key.startsWith("n") && write.text() != null) {
 			Map.Entry<String, NameRecord> name = RecordAccess.name(key, write.text());
 			requireFormerOwnerGone(name.getKey(), name(name.getKey()).grant(), name.getValue().grant(), writer);
 			store(name.getKey(), name.getValue());
@@ -168,6 +187,7 @@ final class SimulatedRecords extends SimulatedNode {
 
 		@Override
 		public Reading read(List<String> keys) {
+			expire();
 			Reading found = super.read(keys);
 			return new Reading(found.records(), found.origin(), SimulatedRecords.this.isLikeMongoDb ? exactClock()
 					: Clock.rough(nowMicros() / 1_000_000 * 1_000_000));
@@ -175,7 +195,11 @@ final class SimulatedRecords extends SimulatedNode {
 
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
+			expire();
 			Map<String, String> made = super.write(writes, thenRead).versions();
+			if (keepsLifetimes()) {
+				SimulatedRecords.this.lifetimes.note(writes, made);
+			}
 			List<String> keys = new ArrayList<>();
 			for (Write write : writes) {
 				if (made.containsKey(write.key())) {
@@ -188,6 +212,21 @@ final class SimulatedRecords extends SimulatedNode {
 			settle();
 			keys.addAll(thenRead);
 			return new Written(made, (SimulatedRecords.this.isLikeMongoDb || thenRead.isEmpty()) ? null : read(keys));
+		}
+
+		@Override
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+			Written written = write(writes, thenRead);
+			Reading after = super.read(List.of(MARK));
+			Stored found = after.records().get(MARK);
+			boolean isAsExpected = found != null && mark.equals(new ExpectedMark(found.version(), after.origin()));
+			return new Written(written.versions(), written.after(),
+					SimulatedRecords.this.isLikeMongoDb && isAsExpected);
+		}
+
+		@Override
+		public boolean keepsLifetimes() {
+			return !SimulatedRecords.this.isLikeMongoDb;
 		}
 
 		@Override

@@ -218,8 +218,11 @@ final class SteppedVoter {
 
 	private final class Steps extends ForwardingStore {
 
+		private final RecordStore store;
+
 		Steps(RecordStore store) {
 			super(store);
+			this.store = store;
 		}
 
 		@Override
@@ -229,12 +232,15 @@ final class SteppedVoter {
 
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
+			return SteppedVoter.this.run.send(() -> super.write(writes, thenRead));
+		}
+
+		@Override
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
 			Run sender = SteppedVoter.this.run;
 			return sender.send(() -> {
-				if (!thenRead.isEmpty()) {
-					sender.hasWrittenAfterLoss = SteppedVoter.this.node.isAfterLoss();
-				}
-				return super.write(writes, thenRead);
+				sender.hasWrittenAfterLoss = SteppedVoter.this.node.isAfterLoss();
+				return this.store.writeAndConfirm(writes, thenRead, mark);
 			});
 		}
 

@@ -10,6 +10,7 @@ import io.quorumlock.records.RecordStore;
 
 /**
  * A store that passes all calls on. Tests override the calls that they want to change.
+ * All writes go through {@link #write}, so it confirms no mark unless a test adds that.
  */
 public class ForwardingStore implements RecordStore {
 
@@ -34,7 +35,7 @@ public class ForwardingStore implements RecordStore {
 
 	/** Deletes all records of a store, beginning with the mark. */
 	public static void empty(RecordStore store) {
-		for (String prefix : List.of(MARK, "d", "i", "n", "s")) {
+		for (String prefix : List.of(MARK, "d", "i", "n", "q", "s", "t")) {
 			List<Write> writes = new ArrayList<>();
 			all(store, prefix).forEach((key, stored) -> writes.add(new Write(key, stored.version(), null)));
 			for (int from = 0; from < writes.size(); from += store.maxKeys()) {
@@ -66,6 +67,11 @@ public class ForwardingStore implements RecordStore {
 	@Override
 	public int maxKeys() {
 		return this.store.maxKeys();
+	}
+
+	@Override
+	public boolean keepsLifetimes() {
+		return this.store.keepsLifetimes();
 	}
 
 	@Override

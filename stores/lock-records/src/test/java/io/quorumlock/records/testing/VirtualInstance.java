@@ -101,10 +101,13 @@ public final class VirtualInstance {
 
 	private final class Watched extends ForwardingStore {
 
+		private final RecordStore store;
+
 		private final IntSupplier restores;
 
 		Watched(RecordStore store, IntSupplier restores) {
 			super(store);
+			this.store = store;
 			this.restores = restores;
 		}
 
@@ -125,19 +128,46 @@ public final class VirtualInstance {
 		}
 
 		private Reading inVirtualTime(Reading found) {
-			return new Reading(found.records(), found.origin() + this.restores.getAsInt(), null);
+			return new Reading(found.records(), found.origin() + copy(), null);
+		}
+
+		private String copy() {
+			return "#" + this.restores.getAsInt();
+		}
+
+		/** The store would count lifetimes in real time. */
+		@Override
+		public boolean keepsLifetimes() {
+			return false;
 		}
 
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
+			stepIn(writes);
+			Written written = super.write(writes.stream().map((write) -> write.lasting(0)).toList(), thenRead);
+			return inVirtualTime(written, false);
+		}
+
+		@Override
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+			stepIn(writes);
+			String origin = mark.origin().substring(0, mark.origin().lastIndexOf('#'));
+			Written written = this.store.writeAndConfirm(writes, thenRead, new ExpectedMark(mark.version(), origin));
+			return inVirtualTime(written, written.isMarkConfirmed() && mark.origin().endsWith(copy()));
+		}
+
+		private void stepIn(List<Write> writes) {
 			VirtualInstance.this.requests++;
 			Consumer<List<Write>> step = VirtualInstance.this.beforeWrite;
 			VirtualInstance.this.beforeWrite = null;
 			if (step != null) {
 				step.accept(writes);
 			}
-			Written written = super.write(writes, thenRead);
-			return new Written(written.versions(), (written.after() != null) ? inVirtualTime(written.after()) : null);
+		}
+
+		private Written inVirtualTime(Written written, boolean isMarkConfirmed) {
+			return new Written(written.versions(), (written.after() != null) ? inVirtualTime(written.after()) : null,
+					isMarkConfirmed);
 		}
 
 	}
