@@ -13,11 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.EtcdServer;
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for what {@link EtcdRecords} offers beyond the contracts. */
 @Installed("etcd")
@@ -103,6 +109,21 @@ class EtcdRecordsTests {
 		Clients.create(inner, "session");
 		assertThat(inner.list("s", "").records()).containsOnlyKeys("session");
 		assertThat(outer.list("s", "").records()).isEmpty();
+	}
+
+	@Test
+	void keyOfSomebodyElseIsNamedAndLeftAlone() {
+		EtcdRecords store = this.clients.open(this.settings);
+		String version = Clients.create(store, RecordStore.MARK);
+		try (QuorumLockManager manager = EtcdLocks.connect(PatientSettings.of("shop", "ann", 1), this.settings,
+				RecordNodeSettings.defaults())) {
+			assertThatExceptionOfType(QuorumUnavailableException.class)
+				.isThrownBy(() -> manager.tryAcquire(LeaseRequest.of("job")))
+				.withMessageContaining("the key '" + this.clients.prefix() + "~a'")
+				.withMessageContaining("lock.etcd.prefix");
+		}
+		assertThat(store.read(List.of("d", RecordStore.MARK)).records())
+			.isEqualTo(Map.of(RecordStore.MARK, new Stored(version, "text")));
 	}
 
 	@Test

@@ -1,15 +1,20 @@
 package io.quorumlock.mongodb;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import com.mongodb.client.MongoCollection;
+import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.junit.Installed;
 import org.bson.Document;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,29 +26,36 @@ class MongoJournalTests {
 
 	private static final String PAUSE = "pauseJournalFlusherBeforeFlush";
 
-	@Test
-	void writeToASingleServerWaitsForTheJournal() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void writeToASingleServerWaitsForTheJournal(boolean confirmsMark) {
 		try (MongoServer server = MongoServer.start(FAIL_POINTS)) {
-			requireWaitForJournal(server);
+			requireWaitForJournal(server, confirmsMark);
 		}
 	}
 
-	@Test
-	void writeToAReplicaSetWaitsForTheJournal() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void writeToAReplicaSetWaitsForTheJournal(boolean confirmsMark) {
 		try (MongoReplicaSet set = MongoReplicaSet.start(1, FAIL_POINTS)) {
-			requireWaitForJournal(set.primary());
+			requireWaitForJournal(set.primary(), confirmsMark);
 		}
 	}
 
-	private static void requireWaitForJournal(MongoServer server) {
+	private static void requireWaitForJournal(MongoServer server, boolean confirmsMark) {
 		MongoCollection<Document> records = server.client()
 			.getDatabase("shop")
 			.getCollection(MongoRecords.DEFAULT_COLLECTION);
 		try (MongoRecords store = Stores.opened(server.uri(), "shop")) {
-			Stores.create(store, "first");
+			List<String> onlyMark = List.of(RecordStore.MARK);
+			ExpectedMark mark = new ExpectedMark(Stores.create(store, RecordStore.MARK), store.read(onlyMark).origin());
 			server.admin("{configureFailPoint: '%s', mode: 'alwaysOn'}".formatted(PAUSE));
 			server.admin("{waitForFailPoint: '%s', timesEntered: 1, maxTimeMS: %d}".formatted(PAUSE, Patience.MILLIS));
-			CompletableFuture<String> version = CompletableFuture.supplyAsync(() -> Stores.create(store, "second"));
+			CompletableFuture<String> version = CompletableFuture.supplyAsync(() -> confirmsMark
+					? store.writeAndConfirm(List.of(new Write("second", null, "text")), onlyMark, mark)
+						.versions()
+						.get("second")
+					: Stores.create(store, "second"));
 			Await.until("the server has made the write", records::countDocuments, (seen) -> seen == 2);
 			// An early answer would arrive long before these later ones
 			for (int i = 0; i < 100; i++) {

@@ -8,7 +8,6 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SessionId;
 import io.quorumlock.node.worker.Request;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
@@ -108,28 +107,6 @@ class MarkKeeperTests {
 		running.clock = new Clock("primary", this.time.wallMicros() + TimeUnit.MINUTES.toMicros(5));
 		this.records.wipe();
 		assertThat(running.status().incarnation()).isEqualTo(running.clock.micros());
-	}
-
-	@Test
-	void shortProcessesFindAnOldQuarantineAndAnOldSessionOver() {
-		Instance dead = running();
-		this.records.wipe();
-		SessionId session = new SessionId("dead");
-		dead.status();
-		dead.run(new Operation.Open(session, LEASE.toMillis(), "dead", "replies"));
-		dead.run(new Operation.Regrant(session, 1, "n", 5, 5));
-		assertThat(startAfter(Duration.ofMinutes(59)).status().voting()).isFalse();
-		assertThat(startAfter(Duration.ofMinutes(2)).status().voting()).isTrue();
-		Operation query = new Operation.QueryOwner("n");
-		assertThat(startAfter(Duration.ofHours(22)).run(query)).isInstanceOf(Answer.Taken.class);
-		assertThat(startAfter(Duration.ofHours(1)).run(query)).isInstanceOf(Answer.Free.class);
-	}
-
-	private Instance startAfter(Duration pause) {
-		this.time.advance(pause);
-		Instance instance = new Instance();
-		instance.clock = Clock.rough(this.time.wallMicros());
-		return instance;
 	}
 
 	@Test

@@ -63,6 +63,20 @@ class RecordInstancesTests {
 	}
 
 	@Test
+	void registrationStandsForHalfItsLifeUnlessTheStoreHasLostRecords() {
+		assertThat(this.instances.resume(7)).as("before any registration").isFalse();
+		RegisteredPeers seen = this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
+		this.time.advance(Duration.ofSeconds(89));
+		assertThat(this.instances.resume(7)).isTrue();
+		assertThat(this.instances.recall(nodes("ann", "abc"))).isEqualTo(seen);
+		assertThat(this.instances.recall(nodes("ann", "def"))).as("for another node set").isNull();
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(this.instances.resume(7)).isFalse();
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
+		assertThat(this.instances.resume(8)).as("in another incarnation").isFalse();
+	}
+
+	@Test
 	void storeWithoutLocksIsLeftAlone() {
 		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).isEmpty();
 		this.instances.leave(BOB);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedText;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.fail;
 
 /** What a call costs, and what happens at the limits of a record. */
 class RecordVoterTests {
@@ -53,6 +56,20 @@ class RecordVoterTests {
 		this.a.takeRequests();
 		this.a.run(1, List.of(new Operation.QueryStatus(LEASE.toMillis()), new Operation.Renew(A, LEASE.toMillis())));
 		assertThat(this.a.takeRequests()).isEqualTo(2);
+	}
+
+	@Test
+	void renewalAfterAFailureWaitsForOneReadOnly() {
+		this.a.voter().open();
+		this.a.beforeWrite((writes) -> {
+			throw new RecordStoreException(NodeProblem.Kind.SILENT, "no answer", null);
+		});
+		assertThatExceptionOfType(RecordStoreException.class).isThrownBy(() -> this.a.acquire(A, 5));
+		this.a.takeRequests();
+		this.a.beforeList(() -> fail("The sessions were listed"));
+		this.a.voter().open();
+		assertThat(this.a.run(new Operation.Renew(A, LEASE.toMillis()))).isEqualTo(new Answer.Ok());
+		assertThat(this.a.takeRequests()).as("the mark, and the two requests of the renewal").isEqualTo(3);
 	}
 
 	@Test

@@ -75,8 +75,8 @@ public final class MongoServer implements AutoCloseable {
 	}
 
 	/** Launches a router for a config server, and does not wait for it. */
-	static MongoServer router(MongoReplicaSet config) {
-		return new MongoServer("mongos", UnaryOperator.identity(), "--configdb=" + config.seedList());
+	static MongoServer router(MongoReplicaSet config, UnaryOperator<List<String>> wrapper) {
+		return new MongoServer("mongos", wrapper, "--configdb=" + config.seedList());
 	}
 
 	private Process launch() {

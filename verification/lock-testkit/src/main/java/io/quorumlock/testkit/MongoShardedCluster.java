@@ -2,6 +2,7 @@ package io.quorumlock.testkit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,8 +61,8 @@ public final class MongoShardedCluster implements AutoCloseable {
 		this.shards.forEach((shard) -> shard.initiate(ELECTION_MILLIS));
 		// A router that finds no primary waits for seconds before it looks again
 		this.config.awaitAllMembers();
-		this.routers.add(MongoServer.router(this.config));
-		this.routers.add(MongoServer.router(this.config));
+		this.routers.add(MongoServer.router(this.config, UnaryOperator.identity()));
+		this.routers.add(MongoServer.router(this.config, UnaryOperator.identity()));
 		this.shards.forEach(MongoReplicaSet::awaitAllMembers);
 		this.routers.forEach(MongoServer::awaitListening);
 		admin("{balancerStop: 1}");
@@ -83,6 +84,15 @@ public final class MongoShardedCluster implements AutoCloseable {
 	/** Returns the routers. Each has a URI, and can be frozen, killed and restarted. */
 	public List<MongoServer> routers() {
 		return List.copyOf(this.routers);
+	}
+
+	/**
+	 * Starts a further router with a clock of its own. Needs a C compiler.
+	 * @param clock the clock
+	 * @return the router, which the caller closes
+	 */
+	public MongoServer startRouter(ServerClock clock) {
+		return MongoServer.router(this.config, clock::inMongoDb).awaitListening();
 	}
 
 	public List<MongoReplicaSet> shards() {
