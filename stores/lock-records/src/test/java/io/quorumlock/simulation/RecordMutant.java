@@ -130,7 +130,7 @@ enum RecordMutant {
 	}),
 
 	/** A write confirms any mark, or none, in a store that has kept its origin. */
-	CONFIRMED_WITHOUT_THE_VERSION(0,
+	CONFIRMED_WITHOUT_THE_VERSION(12,
 			(store) -> confirming(store, (expected, found) -> expected.origin().equals(found.origin()))),
 
 	/** A write confirms a restored copy of the mark. */
@@ -143,7 +143,7 @@ enum RecordMutant {
 	SESSION_LIFETIME_TOO_SHORT(1, (store) -> shortening(store, "s")),
 
 	/** The timer of a quarantine runs out before its time. */
-	TIMER_LIFETIME_TOO_SHORT(1, (store) -> shortening(store, "t")),
+	TIMER_LIFETIME_TOO_SHORT(25, (store) -> shortening(store, "t")),
 
 	/** A timer that is missing has run out, even if no record names it. */
 	TIMER_NOT_NAMED(1, (store) -> new ForwardingStore(store) {
@@ -159,19 +159,7 @@ enum RecordMutant {
 	}),
 
 	/** A clock that is ahead takes the other clocks for stopped while they run. */
-	OTHER_CLOCKS_TAKEN_FOR_STOPPED(0, (store) -> new ForwardingStore(store) {
-		private long offsetMicros = -1;
-
-		@Override
-		public Reading read(List<String> keys) {
-			Reading found = super.read(keys);
-			if (this.offsetMicros < 0) {
-				this.offsetMicros = found.clock().micros() % 9_973 * 1000;
-			}
-			return new Reading(found.records(), found.origin(), new Clock("router " + this.offsetMicros,
-					found.clock().micros() + this.offsetMicros, Long.MAX_VALUE));
-		}
-	}),
+	OTHER_CLOCKS_TAKEN_FOR_STOPPED(0, (store) -> new BehindRouters(store, Long.MAX_VALUE)),
 
 	/** A write of a name needs no record that is unchanged. */
 	VERSION_NOT_COMPARED(0, (store) -> new ForwardingStore(store) {
@@ -226,6 +214,7 @@ enum RecordMutant {
 				plan.focused(1, 4, Fault.OLDER_DATA, Fault.DEAFNESS);
 			case CONFIRMED_WITHOUT_THE_VERSION, TIMER_LIFETIME_TOO_SHORT, TIMER_NOT_NAMED ->
 				plan.focused(1, 8, Fault.FLUSH, Fault.DEAFNESS, Fault.CUT);
+			case OTHER_CLOCKS_TAKEN_FOR_STOPPED -> BehindRouters.fit(plan);
 			default -> plan;
 		};
 	}
