@@ -7,7 +7,6 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonBoolean;

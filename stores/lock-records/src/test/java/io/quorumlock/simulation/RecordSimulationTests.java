@@ -44,8 +44,9 @@ class RecordSimulationTests {
 	@Test
 	@Tag("slow")
 	void historiesBehindRoutersBreakNothing() {
-		Simulation simulation = Simulation.run(new OnRecords((store) -> new BehindRouters(store, 0), BehindRouters::fit),
-				Cases.seed(), Math.max(1, HISTORIES / 6));
+		Simulation simulation = Simulation.run(
+				new OnRecords((store) -> new BehindRouters(store, 0), BehindRouters::fit), Cases.seed(),
+				Math.max(1, HISTORIES / 6));
 		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
 	}
 
