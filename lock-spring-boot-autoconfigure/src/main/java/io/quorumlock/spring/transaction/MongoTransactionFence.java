@@ -26,6 +26,7 @@ import org.springframework.core.Ordered;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.MongoDatabaseUtils;
@@ -70,8 +71,8 @@ public final class MongoTransactionFence implements FurtherFence {
 	 * Creates a fence for transactions.
 	 * @param names returns the stored names of a lock
 	 * @param later runs tasks after a few seconds
-	 * @param isRequired whether transactions fail if the user may not write to the fence
-	 * collection. Otherwise, they are not fenced, and a warning says so
+	 * @param isRequired whether transactions fail if the fence collection cannot be used.
+	 * Otherwise, they are not fenced, and a warning says so
 	 * @param waitTime how long to wait for former holders, or {@code null} for the
 	 * default
 	 */
@@ -97,25 +98,45 @@ public final class MongoTransactionFence implements FurtherFence {
 		if (known != null) {
 			return known;
 		}
+		DataAccessException obstacle = prepareCollection(database);
+		if (obstacle != null && this.isRequired) {
+			throw obstacle;
+		}
+		if (this.prepared.put(key, obstacle == null) == null && obstacle != null) {
+			logger.warn("{}, and restart the application", obstacle.getMessage());
+		}
+		return obstacle == null;
+	}
+
+	/** Returns what keeps the fence collection from being used, if anything does. */
+	private @Nullable DataAccessException prepareCollection(MongoDatabase database) {
 		try {
-			this.fence.prepare(database);
-			this.prepared.put(key, true);
-			return true;
+			MongoFence.Owner owner = this.fence.prepare(database);
+			if (owner == MongoFence.Owner.APPLICATION) {
+				return new InvalidDataAccessResourceUsageException(
+						"MongoDB transactions under a lock cannot be fenced, because the collection '"
+								+ MongoFence.COLLECTION + "' in the database '" + database.getName()
+								+ "' does not belong to the lock library, which has left it unchanged. Rename that "
+								+ "collection, or set 'lock.fence-transactions' to false");
+			}
+			if (owner == MongoFence.Owner.BOTH) {
+				logger.warn("The collection '{}' in the database '{}' has documents of the lock library and other "
+						+ "documents. If it has the index 'usedAt_1' of version 0.4, MongoDB deletes every document "
+						+ "whose field 'usedAt' is a week old. Move the other documents to another collection, or "
+						+ "set 'lock.fence-transactions' to false and drop that index", MongoFence.COLLECTION,
+						database.getName());
+			}
+			return null;
 		}
 		catch (MongoException ex) {
 			if (!MongoFence.isForbidden(ex)) {
 				throw ex;
 			}
-			String message = "MongoDB transactions under a lock cannot be fenced, because the user may not write to "
-					+ "the collection '" + MongoFence.COLLECTION + "'. Grant the role 'readWrite' on the database '"
-					+ database.getName() + "'";
-			if (this.isRequired) {
-				throw new PermissionDeniedDataAccessException(message, ex);
-			}
-			if (this.prepared.put(key, false) == null) {
-				logger.warn("{}, and restart the application", message);
-			}
-			return false;
+			return new PermissionDeniedDataAccessException(
+					"MongoDB transactions under a lock cannot be fenced, because the user may not write to "
+							+ "the collection '" + MongoFence.COLLECTION + "'. Grant the role 'readWrite' on the database '"
+							+ database.getName() + "'",
+					ex);
 		}
 	}
 

@@ -20,8 +20,6 @@ import com.mongodb.bulk.BulkWriteResult;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.IndexOptions;
-import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.UpdateManyModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
@@ -55,11 +53,6 @@ public final class MongoFence {
 
 	/** The name of the fence collection. */
 	public static final String COLLECTION = "lock_fence";
-
-	/**
-	 * How long an unused slot is kept: far longer than a pause that a holder survives.
-	 */
-	private static final long RETENTION_DAYS = 7;
 
 	/** When a slot is raised again, in case it has expired meanwhile. */
 	private static final long REMEMBER_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -96,19 +89,12 @@ public final class MongoFence {
 					.anyMatch((error) -> error.getCategory() == ErrorCategory.EXECUTION_TIMEOUT));
 	}
 
-	/** Creates the collection, with the index that removes unused slots. */
-	public void prepare(MongoDatabase database) {
-		try {
-			outside(database).createIndex(Indexes.ascending("usedAt"),
-					new IndexOptions().expireAfter(RETENTION_DAYS, TimeUnit.DAYS));
-		}
-		catch (MongoServerException ex) {
-			if (!MongoFailures.isForbidden(ex)) {
-				throw ex;
-			}
-			// An administrator may have created the index. This write matches nothing
-			outside(database).updateOne(Filters.eq("_id", ""), USE);
-		}
+	/**
+	 * Creates the collection, with the index that removes unused slots. A collection that
+	 * is not the library's alone stays as it is.
+	 */
+	public Owner prepare(MongoDatabase database) {
+		return new FenceCollection(database, outside(database)).prepare();
 	}
 
 	private static MongoCollection<BsonDocument> inside(MongoDatabase database) {
@@ -136,6 +122,20 @@ public final class MongoFence {
 			}
 		}
 		return new Slot(holder, slots, number);
+	}
+
+	/** Whose the collection with the name {@link #COLLECTION} is. */
+	public enum Owner {
+
+		/** The collection is new, or has nothing but slots. */
+		LIBRARY,
+
+		/** The collection has another purpose, so no slot may be written into it. */
+		APPLICATION,
+
+		/** Version 0.4 has written its slots among the documents of the application. */
+		BOTH
+
 	}
 
 	/** The stored name and the token of a lease, for one database. */

@@ -25,6 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.MongoTransactionManager;
@@ -65,7 +66,7 @@ public final class MongoFenceAutoConfiguration {
 	}
 
 	/**
-	 * Creates the fence collections at startup, so that a missing right is noticed early.
+	 * Creates the fence collections at startup, so that an obstacle is noticed early.
 	 * It uses another thread, because the driver waits long for a server that is down.
 	 */
 	@Bean
@@ -81,7 +82,7 @@ public final class MongoFenceAutoConfiguration {
 		try {
 			fence.prepare(factory);
 		}
-		catch (PermissionDeniedDataAccessException ex) {
+		catch (PermissionDeniedDataAccessException | InvalidDataAccessResourceUsageException ex) {
 			logger.warn("{}. Until then, these transactions are rolled back", ex.getMessage());
 		}
 		catch (RuntimeException ex) {
