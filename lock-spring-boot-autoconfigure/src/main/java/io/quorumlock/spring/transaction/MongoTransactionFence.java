@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
@@ -42,6 +43,12 @@ import org.springframework.util.ReflectionUtils;
  * all locks of its thread, and a running transaction with each lock that is taken.
  * Read-only transactions and locks with several permits do not enter.
  * <p>
+ * Behind a router, the token is raised at the same moment, but the transaction enters
+ * only before its commit. A router can repeat only the first statement of a transaction
+ * when a collection is new or its data has moved, so that statement has to be the
+ * application's. The next holder then does not wait for an open transaction, but keeps it
+ * from committing.
+ * <p>
  * The requests use the application's client, on the thread of the transaction.
  * Thread-safe.
  */
@@ -52,8 +59,8 @@ public final class MongoTransactionFence implements FurtherFence {
 	/** The open transactions of each thread that may write, including suspended ones. */
 	private final ThreadLocal<List<Transaction>> open = ThreadLocal.withInitial(ArrayList::new);
 
-	/** Whether the transactions are fenced, for each database that has been prepared. */
-	private final Map<Database, Boolean> prepared = new ConcurrentHashMap<>();
+	/** How the transactions are fenced, for each database that has been prepared. */
+	private final Map<Database, Fencing> prepared = new ConcurrentHashMap<>();
 
 	private final MongoFence fence;
 
@@ -92,9 +99,13 @@ public final class MongoTransactionFence implements FurtherFence {
 	 * @return whether the transactions of that database are fenced
 	 */
 	public boolean prepare(MongoDatabaseFactory factory) {
+		return fencingOf(factory) != Fencing.NONE;
+	}
+
+	private Fencing fencingOf(MongoDatabaseFactory factory) {
 		MongoDatabase database = factory.getMongoDatabase();
 		Database key = new Database(factory, database.getName());
-		Boolean known = this.prepared.get(key);
+		Fencing known = this.prepared.get(key);
 		if (known != null) {
 			return known;
 		}
@@ -102,10 +113,14 @@ public final class MongoTransactionFence implements FurtherFence {
 		if (obstacle != null && this.isRequired) {
 			throw obstacle;
 		}
-		if (this.prepared.put(key, obstacle == null) == null && obstacle != null) {
+		Fencing fencing = Fencing.NONE;
+		if (obstacle == null) {
+			fencing = MongoFence.isRouted(database) ? Fencing.ROUTED : Fencing.DIRECT;
+		}
+		if (this.prepared.put(key, fencing) == null && obstacle != null) {
 			logger.warn("{}, and restart the application", obstacle.getMessage());
 		}
-		return obstacle == null;
+		return fencing;
 	}
 
 	/** Returns what keeps the fence collection from being used, if anything does. */
@@ -150,7 +165,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		if (execution.isReadOnly() || !TransactionSynchronizationManager.isSynchronizationActive()) {
 			return null;
 		}
-		Transaction transaction = new Transaction(factory);
+		Transaction transaction = new Transaction(factory, MongoSessions.of(execution));
 		this.open.get().add(transaction);
 		TransactionSynchronizationManager.registerSynchronization(transaction);
 		List<Lease> leases = LeaseScope.all()
@@ -159,7 +174,7 @@ public final class MongoTransactionFence implements FurtherFence {
 			.toList();
 		try {
 			if (!leases.isEmpty() && prepare(factory)) {
-				enter(transaction, leases);
+				raiseAndEnter(transaction, leases);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -171,23 +186,49 @@ public final class MongoTransactionFence implements FurtherFence {
 		return (transaction.refusal != null) ? new Refusal(transaction.refusal) : null;
 	}
 
-	private void enter(Transaction transaction, List<Lease> leases) {
+	private void raiseAndEnter(Transaction transaction, List<Lease> leases) {
 		MongoDatabase outside = transaction.factory.getMongoDatabase();
 		List<Entry> entries = leases.stream()
 			.flatMap((lease) -> transaction.reserve(outside.getName(), lease).stream())
 			.toList();
 		FenceWait wait = new FenceWait(this.waitTime, leases, this.ticker);
+		boolean isRouted = fencingOf(transaction.factory) == Fencing.ROUTED;
+		if (isRouted) {
+			// Nothing else refuses a former holder before its method runs, or lets a
+			// restarted shard look up the fence collection
+			entries.forEach((entry) -> entry.slot().forget());
+		}
 		// The first statement takes the snapshot, which must show all raised tokens
 		entries.forEach((entry) -> raise(entry, outside, wait));
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
-		for (Entry entry : entries) {
-			if (!entry.slot().enter(inside)) {
-				// Throws if a later holder is the reason
-				raise(entry, outside, wait);
-				throw new ConcurrencyFailureException("The token of lock '" + entry.lease().lock()
-						+ "' was removed from the fence collection. Repeat the transaction");
-			}
+		if (isRouted && !transaction.isCommitting) {
+			transaction.atCommit.add(() -> entries.forEach((entry) -> enter(entry, inside, outside,
+					new FenceWait(this.waitTime, leases, this.ticker))));
 		}
+		else {
+			entries.forEach((entry) -> enter(entry, inside, outside, wait));
+		}
+	}
+
+	private void enter(Entry entry, MongoDatabase inside, MongoDatabase outside, FenceWait wait) {
+		RuntimeException failure;
+		try {
+			if (entry.slot().enter(inside)) {
+				return;
+			}
+			failure = new ConcurrencyFailureException("The token of lock '" + entry.lease().lock()
+					+ "' was removed from the fence collection. Repeat the transaction");
+		}
+		catch (MongoException ex) {
+			if (!MongoFence.isConflict(ex)) {
+				throw ex;
+			}
+			entry.slot().forget();
+			failure = ex;
+		}
+		// Throws if a later holder is the reason
+		raise(entry, outside, wait);
+		throw failure;
 	}
 
 	private void raise(Entry entry, MongoDatabase outside, FenceWait wait) {
@@ -240,8 +281,16 @@ public final class MongoTransactionFence implements FurtherFence {
 	}
 
 	private void join(Transaction transaction, Lease lease) {
+		boolean isRouted = fencingOf(transaction.factory) == Fencing.ROUTED;
+		if (isRouted && transaction.hasNoRouterYet()) {
+			raiseAndEnter(transaction, List.of(lease));
+			return;
+		}
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
 		for (Entry entry : transaction.reserve(inside.getName(), lease)) {
+			if (isRouted) {
+				entry.slot().locate(transaction.factory.getMongoDatabase());
+			}
 			if (!entry.slot().join(inside)) {
 				throw lost(lease);
 			}
@@ -258,6 +307,13 @@ public final class MongoTransactionFence implements FurtherFence {
 		DataAccessException translated = (failure instanceof MongoException)
 				? factory.getExceptionTranslator().translateExceptionIfPossible(failure) : null;
 		return (translated != null) ? translated : failure;
+	}
+
+	/** Whether transactions are fenced, and whether they go through a router. */
+	private enum Fencing {
+
+		NONE, DIRECT, ROUTED
+
 	}
 
 	private record Database(MongoDatabaseFactory factory, String name) {
@@ -282,11 +338,24 @@ public final class MongoTransactionFence implements FurtherFence {
 		/** The tokens that this transaction has raised, but not yet committed. */
 		private final Set<Token> joined = new HashSet<>();
 
+		private final @Nullable ClientSession driverSession;
+
+		/** The steps that enter with the slots that are only raised so far. */
+		private final List<Runnable> atCommit = new ArrayList<>();
+
+		private boolean isCommitting;
+
 		private @Nullable Throwable refusal;
 
-		Transaction(MongoDatabaseFactory factory) {
+		Transaction(MongoDatabaseFactory factory, @Nullable ClientSession driverSession) {
 			this.factory = factory;
+			this.driverSession = driverSession;
 			this.session = TransactionSynchronizationManager.getResource(factory);
+		}
+
+		/** The driver chooses the router with the first statement. */
+		private boolean hasNoRouterYet() {
+			return this.driverSession != null && this.driverSession.getPinnedServerAddress() == null;
 		}
 
 		private boolean isSuspended() {
@@ -325,6 +394,13 @@ public final class MongoTransactionFence implements FurtherFence {
 		public void beforeCommit(boolean readOnly) {
 			if (this.refusal != null) {
 				ReflectionUtils.rethrowRuntimeException(this.refusal);
+			}
+			this.isCommitting = true;
+			try {
+				this.atCommit.forEach(Runnable::run);
+			}
+			catch (RuntimeException ex) {
+				throw translate(this.factory, ex);
 			}
 		}
 

@@ -9,19 +9,19 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.LeaseLostException;
+import io.quorumlock.spring.autoconfigure.transaction.MongoFenceAutoConfiguration;
+import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 
@@ -30,7 +30,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The fence changes a collection {@code lock_fence} only if it is the library's own. */
 @Installed("mongod")
-@ExtendWith(OutputCaptureExtension.class)
 class MongoFenceCollectionTests {
 
 	private static final String FOREIGN_DOCUMENT = "{insert: 'lock_fence', documents: [{_id: 7, usedAt: {$date: 0}}]}";
@@ -53,19 +52,27 @@ class MongoFenceCollectionTests {
 
 	private final MongoCollection<Document> fence = this.database.getCollection("lock_fence");
 
+	private final List<Warnings> warnings = List.of(new Warnings(MongoFenceAutoConfiguration.class),
+			new Warnings(MongoTransactionFence.class));
+
+	@AfterEach
+	void stopRecording() {
+		this.warnings.forEach(Warnings::close);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { FOREIGN_DOCUMENT, OTHER_INDEX,
 			"{insert: 'lock_fence', documents: [{_id: {lock: 'gate', slot: 0}, token: 'abc'}]}",
 			"{createIndexes: 'lock_fence', indexes: [{name: 'usedAt_1', key: {usedAt: 1}, expireAfterSeconds: 60}]}",
 			"{create: 'lock_fence', validator: {area: {$exists: true}}}",
 			"{create: 'lock_fence', capped: true, size: 4096}", "{create: 'lock_fence', viewOn: 'areas'}" })
-	void collectionOfTheApplicationIsLeftAlone(String command, CapturedOutput output) {
+	void collectionOfTheApplicationIsLeftAlone(String command) {
 		run(command);
 		List<Document> before = contents();
 		try (MongoFencedApplication application = start()) {
 			assertRefused(application);
 			Await.until("the log names the collection",
-					() -> output.getAll().contains("'lock_fence' in the database '" + this.database.getName()));
+					() -> log().contains("'lock_fence' in the database '" + this.database.getName()));
 			application.inTransaction(application::book);
 			assertThat(contents()).isEqualTo(before);
 			this.fence.drop();
@@ -74,29 +81,29 @@ class MongoFenceCollectionTests {
 	}
 
 	@Test
-	void transactionsGoOnUnfencedIfTheSettingMayBeMeantForJdbc(CapturedOutput output) {
+	void transactionsGoOnUnfencedIfTheSettingMayBeMeantForJdbc() {
 		run(FOREIGN_DOCUMENT);
 		List<Document> before = contents();
 		assertThat(optionalFence().prepare(new SimpleMongoClientDatabaseFactory(this.set.primary().client(), this.database.getName())))
 			.isFalse();
-		assertThat(output).contains("'lock_fence'", "'lock.fence-transactions'");
+		assertThat(log()).contains("'lock_fence'", "'lock.fence-transactions'");
 		assertThat(contents()).isEqualTo(before);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{create: 'lock_fence'}", SLOT_OF_0_4, INDEX_OF_0_4, INDEX_OF_0_4 + ";" + OTHER_INDEX,
 			SLOT_OF_0_4 + ";" + OTHER_INDEX })
-	void collectionOfAnEarlierVersionOrOfAnAdministratorIsUsed(String commands, CapturedOutput output) {
+	void collectionOfAnEarlierVersionOrOfAnAdministratorIsUsed(String commands) {
 		List.of(commands.split(";", -1)).forEach(this::run);
 		try (MongoFencedApplication application = start()) {
 			assertFenced(application);
 		}
 		assertThat(this.fence.listIndexes()).anyMatch((index) -> index.containsKey("expireAfterSeconds"));
-		assertThat(output).doesNotContain("'lock_fence' in the database '" + this.database.getName());
+		assertThat(log()).doesNotContain("'lock_fence' in the database '" + this.database.getName());
 	}
 
 	@Test
-	void collectionThatAnEarlierVersionHasSharedStaysInUseButGetsNoIndex(CapturedOutput output) {
+	void collectionThatAnEarlierVersionHasSharedStaysInUseButGetsNoIndex() {
 		run(FOREIGN_DOCUMENT);
 		run(SLOT_OF_0_4);
 		try (MongoFencedApplication application = start()) {
@@ -104,7 +111,7 @@ class MongoFenceCollectionTests {
 		}
 		assertThat(this.fence.listIndexes()).hasSize(1);
 		assertThat(this.fence.find(new Document("_id", 7))).hasSize(1);
-		assertThat(output).contains("has documents of the lock library and other documents");
+		assertThat(log()).contains("has documents of the lock library and other documents");
 	}
 
 	@Test
@@ -138,6 +145,10 @@ class MongoFenceCollectionTests {
 
 	private MongoFencedApplication start() {
 		return new MongoFencedApplication(this.set.uri(), this.database.getName());
+	}
+
+	private String log() {
+		return this.warnings.stream().map(Warnings::messages).toList().toString();
 	}
 
 	private void run(String command) {

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import com.mongodb.ErrorCategory;
 import com.mongodb.MongoBulkWriteException;
+import com.mongodb.MongoCommandException;
 import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoOperationTimeoutException;
 import com.mongodb.MongoServerException;
@@ -59,6 +60,10 @@ public final class MongoFence {
 
 	private static final int MAX_REMEMBERED = 1000;
 
+	private static final int COMMAND_NOT_FOUND = 59;
+
+	private static final int WRITE_CONFLICT = 112;
+
 	/** Changes each document that has no higher token, and leaves the others alone. */
 	private static final String RAISE = """
 			{$replaceWith: {$cond: [{$gt: ['$token', {$numberLong: '%1$s'}]}, '$$ROOT',
@@ -87,6 +92,27 @@ public final class MongoFence {
 				|| (failure instanceof MongoBulkWriteException bulk && bulk.getWriteErrors()
 					.stream()
 					.anyMatch((error) -> error.getCategory() == ErrorCategory.EXECUTION_TIMEOUT));
+	}
+
+	/**
+	 * Returns whether a failure of {@link Slot#enter} means that the slot has changed
+	 * since the transaction took its snapshot.
+	 */
+	public static boolean isConflict(RuntimeException failure) {
+		return failure instanceof MongoServerException answer && answer.getCode() == WRITE_CONFLICT;
+	}
+
+	/** Returns whether the requests for a database go through a router. */
+	public static boolean isRouted(MongoDatabase database) {
+		try {
+			return "isdbgrid".equals(database.runCommand(new BsonDocument("hello", new BsonInt32(1))).get("msg"));
+		}
+		catch (MongoCommandException ex) {
+			if (ex.getCode() != COMMAND_NOT_FOUND) {
+				throw ex;
+			}
+			return "isdbgrid".equals(database.runCommand(new BsonDocument("isMaster", new BsonInt32(1))).get("msg"));
+		}
 	}
 
 	/**
@@ -202,10 +228,24 @@ public final class MongoFence {
 			if (inside(database).updateOne(unchanged, USE).getMatchedCount() == 1) {
 				return true;
 			}
+			forget();
+			return false;
+		}
+
+		/** Makes the next {@link #raise} ask the database. */
+		public void forget() {
 			synchronized (MongoFence.this) {
 				this.slots.raisedAt.remove(this.number);
 			}
-			return false;
+		}
+
+		/**
+		 * Lets a router and the shards look up where the slots are, which they cannot do
+		 * in the middle of a transaction. It changes nothing, and waits for no holder.
+		 * @param database the database without a session
+		 */
+		public void locate(MongoDatabase database) {
+			outside(database).withWriteConcern(WriteConcern.W1).updateMany(allSlots(), FenceCollection.NO_CHANGE);
 		}
 
 		/**
@@ -220,12 +260,15 @@ public final class MongoFence {
 
 		private boolean raiseIn(MongoCollection<BsonDocument> fence) {
 			List<BsonDocument> raise = List.of(BsonDocument.parse(RAISE.formatted(this.holder.token())));
-			Bson others = Filters.and(Filters.gte("_id", id(0)), Filters.lte("_id", id(Integer.MAX_VALUE)),
-					Filters.ne("token", this.holder.token()));
+			Bson others = Filters.and(allSlots(), Filters.ne("token", this.holder.token()));
 			BulkWriteResult result = fence.bulkWrite(List.of(
 					new UpdateOneModel<>(Filters.eq("_id", id(this.number)), raise, new UpdateOptions().upsert(true)),
 					new UpdateManyModel<>(others, raise)));
 			return result.getMatchedCount() == result.getModifiedCount();
+		}
+
+		private Bson allSlots() {
+			return Filters.and(Filters.gte("_id", id(0)), Filters.lte("_id", id(Integer.MAX_VALUE)));
 		}
 
 		private BsonDocument id(int slot) {
