@@ -6,7 +6,6 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Predicate;
 
@@ -19,15 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdMember {
 
-	private static final Duration SCHEME_CHECK_TIMEOUT = Duration.ofSeconds(2);
-
-	private static final int TLS_CHECKS = 5;
-
 	private final URI uri;
 
 	private final EtcdSettings settings;
 
 	private final Transport transport;
+
+	private final PortCheck port;
 
 	/**
 	 * The token, which is empty if etcd needs none, and {@code null} before the login.
@@ -41,6 +38,7 @@ final class EtcdMember {
 		this.uri = uri;
 		this.settings = settings;
 		this.transport = transport;
+		this.port = new PortCheck(uri, settings, transport);
 	}
 
 	URI uri() {
@@ -136,52 +134,7 @@ final class EtcdMember {
 		if (isClear) {
 			return EtcdProblems.noResponse(this.uri, failure, this.settings.timeout());
 		}
-		// etcd just closes the connection if only one side uses TLS, as a member does
-		// that is going down
-		boolean isSecure = EtcdProblems.isSecure(this.uri);
-		IOException overTls = findTlsFailure();
-		if (isSecure ? overTls == null && answers("http") : overTls != null || answers("https")) {
-			return EtcdProblems.otherScheme(this.uri);
-		}
-		return EtcdProblems.noResponse(this.uri, (overTls != null) ? overTls : failure, this.settings.timeout());
-	}
-
-	/**
-	 * Returns a failure that proves that the member speaks TLS. It takes several
-	 * attempts, because a reset of the connection can overtake the member's alert.
-	 */
-	private @Nullable IOException findTlsFailure() throws InterruptedException {
-		for (int i = 0; i < TLS_CHECKS; i++) {
-			try {
-				askForVersion("https");
-				return null;
-			}
-			catch (ConnectException | HttpTimeoutException ex) {
-				return null;
-			}
-			catch (IOException ex) {
-				if (EtcdProblems.comesFromTls(ex)) {
-					return ex;
-				}
-			}
-		}
-		return null;
-	}
-
-	private boolean answers(String scheme) throws InterruptedException {
-		try {
-			return askForVersion(scheme) == 200;
-		}
-		catch (IOException ex) {
-			return false;
-		}
-	}
-
-	/** Returns the status of a request that carries no password and no token. */
-	private int askForVersion(String scheme) throws IOException, InterruptedException {
-		URI version = URI.create(scheme + "://" + this.uri.getRawAuthority() + "/version");
-		return this.transport.send(HttpRequest.newBuilder(version).timeout(SCHEME_CHECK_TIMEOUT).build(), null)
-			.statusCode();
+		return this.port.explainClosed(failure);
 	}
 
 }
