@@ -149,8 +149,8 @@ public final class MongoTransactionFence implements FurtherFence {
 			}
 			return new PermissionDeniedDataAccessException(
 					"MongoDB transactions under a lock cannot be fenced, because the user may not write to "
-							+ "the collection '" + MongoFence.COLLECTION + "'. Grant the role 'readWrite' on the database '"
-							+ database.getName() + "'",
+							+ "the collection '" + MongoFence.COLLECTION
+							+ "'. Grant the role 'readWrite' on the database '" + database.getName() + "'",
 					ex);
 		}
 	}
@@ -202,8 +202,8 @@ public final class MongoTransactionFence implements FurtherFence {
 		entries.forEach((entry) -> raise(entry, outside, wait));
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
 		if (isRouted && !transaction.isCommitting) {
-			transaction.atCommit.add(() -> entries.forEach((entry) -> enter(entry, inside, outside,
-					new FenceWait(this.waitTime, leases, this.ticker))));
+			transaction.atCommit.add(() -> entries
+				.forEach((entry) -> enter(entry, inside, outside, new FenceWait(this.waitTime, leases, this.ticker))));
 		}
 		else {
 			entries.forEach((entry) -> enter(entry, inside, outside, wait));

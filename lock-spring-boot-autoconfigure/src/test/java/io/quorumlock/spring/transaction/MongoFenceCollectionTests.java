@@ -84,7 +84,8 @@ class MongoFenceCollectionTests {
 	void transactionsGoOnUnfencedIfTheSettingMayBeMeantForJdbc() {
 		run(FOREIGN_DOCUMENT);
 		List<Document> before = contents();
-		assertThat(optionalFence().prepare(new SimpleMongoClientDatabaseFactory(this.set.primary().client(), this.database.getName())))
+		assertThat(optionalFence()
+			.prepare(new SimpleMongoClientDatabaseFactory(this.set.primary().client(), this.database.getName())))
 			.isFalse();
 		assertThat(log()).contains("'lock_fence'", "'lock.fence-transactions'");
 		assertThat(contents()).isEqualTo(before);
@@ -131,7 +132,8 @@ class MongoFenceCollectionTests {
 					boolean isOurs = !name.equals("theirs");
 					assertThat(optionalFence().prepare(new SimpleMongoClientDatabaseFactory(writer, name))).as(name)
 						.isEqualTo(isOurs);
-					assertThat(root.getDatabase(name).getCollection("lock_fence").listIndexes()).hasSize(isOurs ? 2 : 1);
+					assertThat(root.getDatabase(name).getCollection("lock_fence").listIndexes())
+						.hasSize(isOurs ? 2 : 1);
 				}
 				assertThat(root.getDatabase("theirs").getCollection("lock_fence").find())
 					.containsExactly(Document.parse("{_id: 7, usedAt: {$date: 0}}"));

@@ -233,8 +233,9 @@ class MongoRouterFenceTests {
 	}
 
 	/**
-	 * Even without the fence, MongoDB fails a transaction whose router has been idle since
-	 * before a move. This request tells the router the time, but not what has moved.
+	 * Even without the fence, MongoDB fails a transaction whose router has been idle
+	 * since before a move. This request tells the router the time, but not what has
+	 * moved.
 	 */
 	private static void advanceClockOfSecondRouter() {
 		cluster.routers().get(1).client().getDatabase("config").getCollection("version").countDocuments();

@@ -77,7 +77,8 @@ final class FenceCollection {
 
 	private boolean has(Bson documents) {
 		// The fence itself needs no right to read, but an update counts what it matches
-		return unlessForbidden(() -> this.collection.find(documents).projection(Projections.include("_id")).first() != null,
+		return unlessForbidden(
+				() -> this.collection.find(documents).projection(Projections.include("_id")).first() != null,
 				() -> this.collection.updateMany(documents, NO_CHANGE).getMatchedCount() > 0);
 	}
 

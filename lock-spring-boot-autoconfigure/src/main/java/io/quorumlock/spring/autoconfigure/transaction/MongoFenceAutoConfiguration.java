@@ -66,8 +66,8 @@ public final class MongoFenceAutoConfiguration {
 	}
 
 	/**
-	 * Creates the fence collections at startup, so that an obstacle is noticed early.
-	 * It uses another thread, because the driver waits long for a server that is down.
+	 * Creates the fence collections at startup, so that an obstacle is noticed early. It
+	 * uses another thread, because the driver waits long for a server that is down.
 	 */
 	@Bean
 	SmartInitializingSingleton lockMongoFenceCollections(MongoTransactionFence fence, ListableBeanFactory beans) {
