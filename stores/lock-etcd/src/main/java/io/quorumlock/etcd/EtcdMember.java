@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 import io.quorumlock.records.RecordStoreException;
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * it. The methods block, and several threads may call them at once.
  */
 final class EtcdMember {
+
+	/**
+	 * How many requests in a row must fail before the port of a member that has worked is
+	 * examined. One broken connection fails several requests, and should not delay them.
+	 */
+	private static final int FAILURES_BEFORE_CHECK = 5;
 
 	private final URI uri;
 
@@ -32,7 +39,8 @@ final class EtcdMember {
 	 */
 	private volatile @Nullable String token;
 
-	private volatile boolean hasResponded;
+	/** How many more requests may fail before the port is examined. */
+	private final AtomicInteger credit = new AtomicInteger();
 
 	EtcdMember(URI uri, EtcdSettings settings, Transport transport) {
 		this.uri = uri;
@@ -83,7 +91,7 @@ final class EtcdMember {
 		return issued;
 	}
 
-	private Answer answer(HttpResponse<String> response) {
+	private Answer answer(HttpResponse<String> response) throws InterruptedException {
 		requireSuccess(response);
 		try {
 			return Answer.of(response.body(), response.headers().firstValue("Date").orElse(""));
@@ -93,7 +101,10 @@ final class EtcdMember {
 		}
 	}
 
-	private void requireSuccess(HttpResponse<String> response) {
+	private void requireSuccess(HttpResponse<String> response) throws InterruptedException {
+		if (response.statusCode() == 404 && !EtcdProblems.isErrorOfEtcd(response.body())) {
+			throw this.port.explainNotFound();
+		}
 		if (response.statusCode() != 200) {
 			throw EtcdProblems.refusal(this.uri, response.statusCode(), response.body(), this.settings.prefix());
 		}
@@ -117,7 +128,7 @@ final class EtcdMember {
 		}
 		try {
 			HttpResponse<String> response = this.transport.send(request.build(), lines);
-			this.hasResponded = true;
+			this.credit.set(FAILURES_BEFORE_CHECK);
 			return response;
 		}
 		catch (IOException ex) {
@@ -129,7 +140,8 @@ final class EtcdMember {
 	}
 
 	private RecordStoreException explain(IOException failure) throws InterruptedException {
-		boolean isClear = this.hasResponded || failure instanceof ConnectException
+		boolean hasWorkedLately = this.credit.getAndUpdate((left) -> Math.max(0, left - 1)) > 0;
+		boolean isClear = hasWorkedLately || failure instanceof ConnectException
 				|| failure instanceof HttpTimeoutException || EtcdProblems.comesFromTls(failure);
 		if (isClear) {
 			return EtcdProblems.noResponse(this.uri, failure, this.settings.timeout());

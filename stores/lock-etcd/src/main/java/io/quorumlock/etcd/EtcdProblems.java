@@ -44,6 +44,17 @@ final class EtcdProblems {
 					"etcd has refused a request as too large. Set its --max-request-bytes to at least 1572864"),
 			new Known("larger than max", Kind.REFUSED,
 					"etcd has refused a request as too large. Set its --max-request-bytes to at least 1572864"),
+			new Known("corrupt cluster", Kind.REFUSED,
+					"etcd has found that the data of its members differ (CORRUPT). Replace the member that 'etcdctl "
+							+ "alarm list' names, and run 'etcdctl alarm disarm'"),
+			new Known("not supported for learner", Kind.REFUSED,
+					"an etcd member is a learner, which serves no requests. Run 'etcdctl member promote', or remove "
+							+ "the member from lock.nodes"),
+			new Known("Host header was unrecognized", Kind.REFUSED,
+					"etcd does not accept the host name in lock.nodes. Add that name to its --host-whitelist, or "
+							+ "use TLS"),
+			new Known("requested lease not found", Kind.SILENT,
+					"a request took so long that its etcd lease had expired"),
 			new Known("no leader", Kind.UNREACHABLE,
 					"etcd has no leader. Check that a majority of its members are running and can reach each other"),
 			new Known("leader changed", Kind.UNREACHABLE, "etcd has elected another leader"),
@@ -60,6 +71,10 @@ final class EtcdProblems {
 				|| error.contains("revision of auth store is old") || error.contains("revision in header is old");
 	}
 
+	static boolean isErrorOfEtcd(String body) {
+		return ETCD_ERROR.matcher(body).find();
+	}
+
 	/** Returns the failure for a response whose status is not 200. */
 	static RecordStoreException refusal(URI member, int status, String body, String prefix) {
 		if (body.contains("etcdserver: permission denied")) {
@@ -74,21 +89,20 @@ final class EtcdProblems {
 		if (body.contains("HTTP request to an HTTPS server")) {
 			return otherScheme(member);
 		}
+		// Depending on its version, the gateway answers 408 or 499 while etcd shuts down
+		boolean mayPass = status >= 500 || status == 408 || status == 499;
 		Matcher error = ETCD_ERROR.matcher(body);
 		if (error.find()) {
-			return failure((status == 503) ? Kind.UNREACHABLE : Kind.REFUSED,
+			return failure(mayPass ? Kind.UNREACHABLE : Kind.REFUSED,
 					name(member) + " has refused a request: " + error.group(1));
-		}
-		if (status == 404) {
-			return failure(Kind.UNSUPPORTED, name(member) + " does not offer the JSON gateway. Use the client port "
-					+ "of etcd 3.4 or later, and start etcd with --enable-grpc-gateway=true");
 		}
 		String answered = name(member) + " has answered with the HTTP status " + status;
 		if (status == 503 && isSecure(member)) {
 			return failure(Kind.UNREACHABLE, answered + ". If that lasts, check that etcd's own certificate allows "
 					+ "client authentication, because the gateway uses it to connect to etcd");
 		}
-		return failure((status >= 500) ? Kind.UNREACHABLE : Kind.OTHER, answered);
+		return mayPass ? failure(Kind.UNREACHABLE, answered) : failure(Kind.OTHER,
+				answered + ". Check that lock.nodes has the client port of etcd, and not that of a proxy");
 	}
 
 	/** Returns the failure for the line with which a member has ended a watch. */
@@ -132,6 +146,30 @@ final class EtcdProblems {
 		return failure(Kind.TLS,
 				name(member) + (isSecure(member) ? " does not use TLS. Write etcd:// instead of etcds:// in lock.nodes"
 						: " requires TLS. Write etcds:// instead of etcd:// in lock.nodes"));
+	}
+
+	static RecordStoreException noGateway(URI member) {
+		return failure(Kind.UNSUPPORTED, name(member) + " does not offer the JSON gateway. Use the client port "
+				+ "of etcd 3.4 or later, and start etcd with --enable-grpc-gateway=true");
+	}
+
+	static RecordStoreException peerPort(URI member) {
+		return failure(Kind.UNSUPPORTED, member.getAuthority()
+				+ " is etcd's port for peers. List the port for clients in lock.nodes, which is usually 2379");
+	}
+
+	static RecordStoreException noMember(URI member) {
+		return failure(Kind.UNSUPPORTED, member.getAuthority() + " has no JSON gateway, and is probably etcd's gRPC "
+				+ "proxy or its port for metrics. List the client ports of the members themselves in lock.nodes");
+	}
+
+	/**
+	 * Returns a refusal, because an unsupported store would stop an application that has
+	 * started with earlier versions.
+	 */
+	static RecordStoreException onlyGrpc(URI member) {
+		return failure(Kind.REFUSED, name(member) + " speaks only gRPC on that port, but the library needs the JSON "
+				+ "gateway. List the port of etcd's --listen-client-http-urls in lock.nodes");
 	}
 
 	static RecordStoreException unusableCertificates(RuntimeException cause) {

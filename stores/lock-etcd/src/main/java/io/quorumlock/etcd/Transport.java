@@ -11,6 +11,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
+import javax.net.ssl.SSLSocketFactory;
+
 import io.quorumlock.time.Daemons;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,11 @@ final class Transport implements AutoCloseable {
 			throws IOException, InterruptedException {
 		return this.http.send(request,
 				(response) -> new ResponseBody(MAX_ANSWER_BYTES, (response.statusCode() == 200) ? lines : null));
+	}
+
+	/** Returns a factory for sockets with the same certificates as the HTTP client. */
+	SSLSocketFactory secureSockets() {
+		return this.http.sslContext().getSocketFactory();
 	}
 
 	@Override

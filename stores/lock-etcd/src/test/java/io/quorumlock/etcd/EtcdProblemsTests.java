@@ -21,6 +21,13 @@ class EtcdProblemsTests {
 			429 | {"message":"etcdserver: too many requests"}       | REFUSED     | too many requests
 			400 | {"message":"etcdserver: request is too large"}    | REFUSED     | --max-request-bytes
 			503 | {"message":"connection closed"}                   | UNREACHABLE | allows client authentication
+			500 | {"message":"etcdserver: request cancelled"}       | UNREACHABLE | request cancelled
+			408 | {"message":"context canceled"}                    | UNREACHABLE | HTTP status 408
+			499 | {"message":"the client connection is closing"}    | UNREACHABLE | HTTP status 499
+			404 | {"message":"etcdserver: requested lease not found"} | SILENT    | lease
+			500 | {"message":"etcdserver: corrupt cluster"}         | REFUSED     | CORRUPT
+			503 | {"message":"etcdserver: rpc not supported for learner"} | REFUSED | member promote
+			403 | Forbidden                                         | OTHER       | lock.nodes
 			400 | Cannot handle {"name":"shop","password":"p1anted"} | OTHER       | HTTP status 400
 			""")
 	void sortsAnErrorAndRepeatsNoForeignText(int status, String body, Kind kind, String reason) {

@@ -123,7 +123,7 @@ public final class EtcdServer implements AutoCloseable {
 		return "--data-dir=" + this.directory.resolve("data");
 	}
 
-	private static Process spawn(List<String> command, Path directory) {
+	static Process spawn(List<String> command, Path directory) {
 		try {
 			Files.createDirectories(directory);
 			return new ProcessBuilder(command).directory(directory.toFile())
@@ -283,6 +283,12 @@ public final class EtcdServer implements AutoCloseable {
 
 	public void kill() {
 		Signals.kill(this.process);
+	}
+
+	/** Shuts the server down in order, as a service manager does. */
+	public void stop() {
+		this.process.toHandle().destroy();
+		Await.until("etcd has ended", () -> !this.process.isAlive());
 	}
 
 	/** Kills the server if it runs, and starts it again with its data. */
