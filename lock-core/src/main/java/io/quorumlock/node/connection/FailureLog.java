@@ -4,6 +4,7 @@ import java.io.Serial;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,8 @@ public final class FailureLog {
 
 	private final Map<String, Long> counts = new HashMap<>();
 
+	private volatile Predicate<Throwable> isOutage = (failure) -> false;
+
 	/**
 	 * Creates the log of one node.
 	 * @param node the name of the node, without credentials
@@ -41,6 +44,14 @@ public final class FailureLog {
 	public FailureLog(String node, Logger logger) {
 		this.node = node;
 		this.logger = logger;
+	}
+
+	/**
+	 * Names the failures that only show an outage, which the status of the node reports.
+	 * {@link #failed} logs them at the level DEBUG, whichever activity has met them.
+	 */
+	public void leaveToStatus(Predicate<Throwable> isOutage) {
+		this.isOutage = isOutage;
 	}
 
 	/**
@@ -56,7 +67,8 @@ public final class FailureLog {
 	 * @param activity what has failed, such as "removing unused rows"
 	 */
 	public void failed(Level level, String activity, Throwable failure) {
-		log(level, "Failure while {} (store '{}', occurrence {})", activity, failure);
+		log(this.isOutage.test(failure) ? Level.DEBUG : level, "Failure while {} (store '{}', occurrence {})", activity,
+				failure);
 	}
 
 	/**

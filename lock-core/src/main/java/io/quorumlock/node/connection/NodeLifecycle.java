@@ -1,7 +1,10 @@
 package io.quorumlock.node.connection;
 
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -31,6 +34,13 @@ public final class NodeLifecycle {
 
 	private static final String CLOSED = "closed";
 
+	/** The problems that do not show that a server has refused this instance. */
+	private static final Set<NodeProblem.Kind> NO_REFUSALS = EnumSet.of(NodeProblem.Kind.UNREACHABLE,
+			NodeProblem.Kind.SILENT, NodeProblem.Kind.OTHER);
+
+	/** The most warnings between two connections, as a reason may keep changing. */
+	private static final int MAX_TOLD = 5;
+
 	private final String node;
 
 	private final Logger logger;
@@ -49,8 +59,8 @@ public final class NodeLifecycle {
 
 	private volatile @Nullable NodeProblem problem;
 
-	/** Whether the current outage has been logged. */
-	private boolean toldDown;
+	/** The reasons that have been logged since the last connection. */
+	private final Set<String> told = new HashSet<>();
 
 	/**
 	 * Creates the lifecycle of a node that has not been started.
@@ -129,7 +139,7 @@ public final class NodeLifecycle {
 		}
 		this.status = CONNECTED;
 		this.problem = null;
-		this.toldDown = false;
+		this.told.clear();
 		this.reconnect.succeeded();
 		this.logger.atInfo().addKeyValue("node", this.node).log("Connected to the lock store '{}'", this.node);
 	}
@@ -141,7 +151,7 @@ public final class NodeLifecycle {
 
 	/**
 	 * Records that there is no usable connection. A warning is logged once for each
-	 * outage.
+	 * outage, and once for each refusal, because a server may come back only to refuse.
 	 */
 	public void disconnected(NodeProblem reason) {
 		if (isClosed()) {
@@ -149,8 +159,8 @@ public final class NodeLifecycle {
 		}
 		this.status = reason.reason();
 		this.problem = reason;
-		if (!this.toldDown) {
-			this.toldDown = true;
+		boolean isNews = this.told.isEmpty() || (!NO_REFUSALS.contains(reason.kind()) && this.told.size() < MAX_TOLD);
+		if (isNews && this.told.add(reason.reason())) {
 			this.logger.atWarn()
 				.addKeyValue("node", this.node)
 				.log("The lock store '{}' is unavailable: {}. {}This instance keeps trying to connect, and cannot "

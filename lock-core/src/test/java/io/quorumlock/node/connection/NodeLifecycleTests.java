@@ -5,8 +5,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.testing.ManualTimers;
+import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +48,21 @@ class NodeLifecycleTests {
 		this.lifecycle.connected();
 		assertThat(this.attempts).hasValue(0);
 		assertThat(this.lifecycle.isClosed()).isTrue();
+	}
+
+	@Test
+	void outageIsLoggedOnceAndSoIsARefusalThatFollowsIt() {
+		String name = NodeLifecycleTests.class.getName();
+		NodeLifecycle logging = new NodeLifecycle("one", LoggerFactory.getLogger(name), this.timers,
+				IntervalFunction.of(100), this.attempts::incrementAndGet);
+		try (RecordedLog log = new RecordedLog(name)) {
+			for (int i = 0; i < 3; i++) {
+				logging.disconnected(NodeProblem.unreachable("down " + i));
+				logging.disconnected(new NodeProblem(NodeProblem.Kind.CREDENTIALS, "wrong password"));
+			}
+			assertThat(log.lines()).satisfiesExactly((line) -> assertThat(line).contains("down 0", "is running"),
+					(line) -> assertThat(line).contains("wrong password").doesNotContain("is running"));
+		}
 	}
 
 	private CompletionStage<Void> start() {
