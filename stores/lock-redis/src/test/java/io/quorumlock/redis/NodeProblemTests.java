@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import javax.net.ssl.SSLServerSocketFactory;
 
@@ -16,6 +17,7 @@ import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.Operation;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.redis.server.ServerError;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterAll;
@@ -70,6 +72,30 @@ class NodeProblemTests {
 	void serverThatRunsNoScripts() {
 		assertThat(ServerError.read("ERR This instance has Lua scripting support disabled").reason())
 			.endsWith("start Garnet with --lua");
+	}
+
+	@Test
+	void otherRefusalKeepsTheWordsOfTheServerButNotWhatItQuotes() {
+		assertThat(ServerError.read("ERR this plan allows no 'AUTH' 'p1anted'").reason())
+			.isEqualTo("refused: ERR this plan allows no");
+		assertThat(ServerError.read("LOADING Redis is loading the dataset in memory").kind())
+			.isEqualTo(Kind.UNREACHABLE);
+	}
+
+	@Test
+	void serverThatIsDownBehindAProxyIsNoProblemOfTls() {
+		try (RedisServer server = RedisServer.start();
+				FaultProxy network = FaultProxy.start(server.port());
+				NodeFixture fixture = new NodeFixture(network.redisUri()).connected()) {
+			CompletableFuture<NodeProblem> problem = new CompletableFuture<>();
+			fixture.node.onReconnectFailed(() -> problem.complete(fixture.node.problem().orElseThrow()));
+			server.kill();
+			Await.until("an attempt has failed", () -> {
+				fixture.timeouts.advance(Duration.ofMillis(10));
+				return problem.isDone();
+			});
+			assertThat(problem.join().kind()).isNotEqualTo(Kind.TLS);
+		}
 	}
 
 	@Test

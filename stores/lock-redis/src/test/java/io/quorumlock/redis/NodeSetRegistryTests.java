@@ -226,7 +226,7 @@ class NodeSetRegistryTests {
 		this.redis.lpush("lock:{0}:node", "garbage");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
-			instance.awaitStatus(0, "refused: ");
+			instance.awaitStatus(0, "its key lock:{0}:node does not contain an identity");
 		}
 	}
 

@@ -9,6 +9,7 @@ import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.redis.server.ServerError;
 import io.quorumlock.redis.server.ServerInfo;
 
 /**
@@ -30,7 +31,8 @@ final class Handshake {
 			return id;
 		});
 		CompletionStage<String> digest = commands.scriptLoad(LeaseScript.SOURCE);
-		// Without operations, this only checks that the script may be run
+		// Without operations, this only checks that the script may be run, and that the
+		// key is ours
 		CompletionStage<Object> rights = commands.evalsha(LeaseScript.DIGEST, ScriptOutputType.MULTI,
 				new String[] { key });
 		CompletionStage<String> fit = run.thenCombine(digest, (id, loaded) -> {
@@ -42,8 +44,13 @@ final class Handshake {
 		}).thenCombine(rights, (id, ignored) -> id);
 		// If another member of a Redis Cluster has the locks, the redirection takes
 		// precedence over any other problem of this server
-		return rights.handle((ignored, failure) -> Login.isMoved(failure) ? rights.thenApply((answer) -> "") : fit)
-			.thenCompose((result) -> result);
+		return rights.handle((ignored, failure) -> {
+			if (failure != null && ServerError.isForeignKey(String.valueOf(failure.getMessage()))) {
+				throw new UnfitServerException(NodeProblem.Kind.REFUSED,
+						"its key " + key + " contains other data than locks; " + ServerError.FOREIGN_KEY_REMEDY);
+			}
+			return Login.isMoved(failure) ? rights.thenApply((answer) -> "") : fit;
+		}).thenCompose((result) -> result);
 	}
 
 }

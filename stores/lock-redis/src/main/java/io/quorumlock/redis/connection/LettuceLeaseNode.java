@@ -206,7 +206,11 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	private void attempted(@Nullable StatefulRedisPubSubConnection<String, String> connected,
 			@Nullable Throwable failure) {
 		if (connected == null) {
-			failed(ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
+			// A server that has worked before is merely down if it, or a proxy in front
+			// of
+			// it, ends the connection at once
+			failed((this.latest != null && failure != null) ? ConnectionFailure.problem(failure)
+					: ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
 		}
 		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
 			this.connecting = false;

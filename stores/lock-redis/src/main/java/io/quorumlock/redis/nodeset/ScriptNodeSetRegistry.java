@@ -3,8 +3,10 @@ package io.quorumlock.redis.nodeset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
@@ -13,6 +15,9 @@ import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.server.ServerError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@link NodeSetRegistry} of a Redis server, which the script {@code node-sets.lua}
@@ -38,6 +43,11 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	static final String SOURCE = LeaseScript.read("node-sets.lua");
 
 	private static final int IDENTITY_LENGTH = 16;
+
+	private static final Logger logger = LoggerFactory.getLogger(ScriptNodeSetRegistry.class);
+
+	/** The keys of other applications about which this connection has warned. */
+	private final Set<String> foreignKeys = ConcurrentHashMap.newKeySet();
 
 	private final ServerConnection connection;
 
@@ -68,18 +78,22 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 				.evaluate(SOURCE, new String[] { IDENTITY_KEY, PEERS_KEY + this.member.namespace() }, identity,
 						this.member.id(), text, Long.toString(this.member.lifetime().toMillis()),
 						FORMER_PEERS_KEY + this.member.namespace(), this.connection.callsRoll() ? "1" : "0")
-				.thenApply(ScriptNodeSetRegistry::read);
+				.thenApply(this::read);
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
-	private static RegisteredPeers read(List<Object> answer) {
+	private RegisteredPeers read(List<Object> answer) {
 		List<PeerNodeSet> others = new ArrayList<>();
 		List<String> older = new ArrayList<>();
 		for (int i = 1; i + 1 < answer.size(); i += 2) {
 			String id = String.valueOf(answer.get(i));
+			if (id.isEmpty()) {
+				warnOfForeignKey(String.valueOf(answer.get(i + 1)));
+				continue;
+			}
 			PeerNodeSet other = PeerNodeSet.read(id, String.valueOf(answer.get(i + 1)));
 			others.add(other);
 			if (Member.isOlder(id)) {
@@ -88,10 +102,18 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 		}
 		String identity = String.valueOf(answer.get(0));
 		if (!identity.matches("[0-9a-f]{1,40}")) {
-			throw new UnfitServerException(Kind.OTHER, "its key " + IDENTITY_KEY
-					+ " does not contain an identity; delete it if no other application uses it");
+			throw new UnfitServerException(Kind.REFUSED,
+					"its key " + IDENTITY_KEY + " does not contain an identity; " + ServerError.FOREIGN_KEY_REMEDY);
 		}
 		return new RegisteredPeers(identity, List.copyOf(others), List.copyOf(older));
+	}
+
+	private void warnOfForeignKey(String key) {
+		if (this.foreignKeys.add(key)) {
+			logger.warn("The Redis key {} contains data of another application, so the library leaves it alone. Locks "
+					+ "work, but instances may not notice if one of them uses another store or version. Rename the "
+					+ "key, or choose another 'lock.namespace' for all instances", key);
+		}
 	}
 
 	@Override

@@ -6,15 +6,20 @@ import java.util.regex.Pattern;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.connection.ServerWords;
 
 /**
- * Translates the errors of a Redis server into short reasons for users. The server's own
- * message is never shown, because it may repeat what was sent.
+ * Translates the errors of a Redis server into short reasons for users. A message of the
+ * server is shown only up to its first quotation, which may repeat what was sent.
  */
 public final class ServerError {
 
 	/** The reason that is reported when a former master refuses writes. */
 	public static final String REPLICA = "refused: READONLY, the server is a replica";
+
+	/** What to do about a key that locks need, and that contains other data. */
+	public static final String FOREIGN_KEY_REMEDY = "delete it if no other application uses it, or choose another "
+			+ "database with spring.data.redis.database or in lock.nodes";
 
 	private static final Pattern CODE = Pattern.compile("^([A-Z]{2,20})\\b");
 
@@ -50,8 +55,33 @@ public final class ServerError {
 		if (message.contains("max number of clients")) {
 			return new NodeProblem(Kind.REFUSED, "refused: the server has reached its maxclients limit");
 		}
+		if (isForeignKey(message)) {
+			return of("WRONGTYPE");
+		}
+		if (message.contains("without any password configured")) {
+			return new NodeProblem(Kind.CREDENTIALS,
+					"refused: the server has no password; remove it from the settings");
+		}
+		if (message.contains("No such master with that name")) {
+			return new NodeProblem(Kind.REFUSED,
+					"refused: the Sentinel knows no master of this name; correct spring.data.redis.sentinel.master");
+		}
 		Matcher code = CODE.matcher(message);
-		return code.find() ? of(code.group(1)) : new NodeProblem(Kind.OTHER, "refused by the server");
+		if (!code.find()) {
+			return new NodeProblem(Kind.OTHER, "refused by the server");
+		}
+		NodeProblem known = of(code.group(1));
+		if (known.kind() != Kind.OTHER) {
+			return known;
+		}
+		// Other codes, such as BUSY, may pass by themselves
+		return new NodeProblem(code.group(1).equals("ERR") ? Kind.REFUSED : Kind.OTHER,
+				"refused: " + ServerWords.of(message.split("['`\"]", 2)[0]));
+	}
+
+	/** Returns whether an error says that a key contains data that is not ours. */
+	public static boolean isForeignKey(String message) {
+		return message.contains("WRONGTYPE");
 	}
 
 	private static NodeProblem forbidden(String what) {
@@ -77,6 +107,9 @@ public final class ServerError {
 			case "DENIED" -> new NodeProblem(Kind.REFUSED,
 					"refused: DENIED, the server is in protected mode and serves only its own machine; give it a "
 							+ "password");
+			case "WRONGTYPE" -> new NodeProblem(Kind.REFUSED,
+					"refused: WRONGTYPE, a key that begins with lock:{ contains other data; " + FOREIGN_KEY_REMEDY);
+			case "LOADING" -> NodeProblem.unreachable("the server is starting, and still loads its data");
 			case "READONLY" -> new NodeProblem(Kind.REPLICA, REPLICA);
 			default -> new NodeProblem(Kind.OTHER, "refused: " + code);
 		};

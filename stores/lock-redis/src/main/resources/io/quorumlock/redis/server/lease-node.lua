@@ -89,6 +89,19 @@ if mark and tonumber(began) <= now
 	end
 end
 
+-- A hash without a status is ours only if it is empty, or has other fields of ours.
+if not mark then
+	local page = redis.pcall('HSCAN', key, 0, 'COUNT', 1000)
+	local fields, is_ours = page[2] or {}, false
+	for i = 1, #fields, 2 do
+		is_ours = is_ours or match(fields[i], '^[snte]:') and match(fields[i + 1], '^%d%d%d%d%d%d%d%d%d%d%d%d%d')
+			or fields[i] == 'cause' and string.find(' new emptied restarted clock_set replica ', ' ' .. fields[i + 1] .. ' ', 1, true)
+	end
+	if #fields > 0 and not is_ours then
+		return redis.error_reply('WRONGTYPE the hash has fields of another application')
+	end
+end
+
 local data_id = match(replication, 'master_replid:(%x+)') or '0'
 
 local function text(value)

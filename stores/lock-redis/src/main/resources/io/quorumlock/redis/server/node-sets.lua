@@ -12,6 +12,7 @@
 --          versions accept. The node is not sealed while an instance is registered without one
 --
 -- Answers the identity, then each instance with another node set or of version 0.2, followed by its set.
+-- A hash that is not ours is left alone, and answered as an empty instance, followed by its key.
 -- Version 0.1 keeps its locks
 -- elsewhere, so neither may use a server beside the other: it refuses one where it finds another format than its own,
 -- which is 1, and its node sets are answered here as those of a format 0.1.
@@ -19,8 +20,16 @@
 -- In a large fleet, the field 'agreed' spares most calls the reading of all entries. It has a time that the hash
 -- outlasts, and the node set of all entries. It is no valid entry, so each call of any version that reads them removes it.
 
-local identity = redis.call('GET', KEYS[1])
-if not identity then
+local function has_other_type(reply)
+	return type(reply) == 'table' and string.find(reply.err or '', 'WRONGTYPE', 1, true)
+end
+
+local identity = redis.pcall('GET', KEYS[1])
+if has_other_type(identity) or type(identity) == 'string' and not string.match(identity, '^%x+$') then
+	return { '' }
+elseif type(identity) == 'table' then
+	return identity
+elseif not identity then
 	identity = ARGV[1]
 	-- If memory is short, all instances propose the same identity until a restart.
 	redis.pcall('SET', KEYS[1], identity)
@@ -31,18 +40,41 @@ local now = tonumber(read[1]) * 1000 + math.floor(tonumber(read[2]) / 1000)
 local answer = { identity }
 local large_fleet, agreed_millis = 16, 60000
 
+-- A hash is ours if it is empty, or has an entry that begins with a time in milliseconds and the number of a format.
+local function is_foreign(entries)
+	for i = 2, #entries, 2 do
+		if string.match(entries[i], '^0?%d%d%d%d%d%d%d%d%d%d%d%d%d+ %d') or string.match(entries[i], '^until %d+ %d') then
+			return false
+		end
+	end
+	return #entries > 0 or has_other_type(entries)
+end
+
 local function meet(key, sign, own, as)
 	local longest, answered = 0, #answer
-	if ARGV[3] ~= '' then
-		local last = now + tonumber(ARGV[4])
-		redis.pcall('HSET', key, ARGV[2], sign .. string.format('%.0f', last) .. ' ' .. own)
+	local own_last = now + tonumber(ARGV[4])
+	local entry = ARGV[3] ~= '' and sign .. string.format('%.0f', own_last) .. ' ' .. own
+	if entry then
 		local agreed_until, agreed = string.match(tostring(redis.pcall('HGET', key, 'agreed')), '^until (%d+) (.+)$')
-		if agreed == ARGV[3] and last <= tonumber(agreed_until) then
+		if agreed == ARGV[3] and own_last <= tonumber(agreed_until) then
+			redis.pcall('HSET', key, ARGV[2], entry)
 			return
 		end
 	end
 	-- An error if another member of a cluster has the key
 	local entries = redis.pcall('HGETALL', key)
+	if is_foreign(entries) then
+		answer[#answer + 1] = ''
+		answer[#answer + 1] = key
+		return
+	end
+	if entry and type(redis.pcall('HSET', key, ARGV[2], entry)) == 'number' then
+		local at = 1
+		while entries[at] and entries[at] ~= ARGV[2] do
+			at = at + 2
+		end
+		entries[at], entries[at + 1] = ARGV[2], entry
+	end
 	for i = 1, #entries, 2 do
 		local instance, last, text = entries[i], string.match(entries[i + 1], '^(%d+) (.+)$')
 		text = text and as(text)
