@@ -9,6 +9,7 @@ import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.UnconfirmedCommitException;
+import io.quorumlock.jdbc.store.UnkeptMarksException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.Request;
@@ -111,14 +112,17 @@ final class BatchRunner {
 	 */
 	private void split(List<Request> requests, SQLException failure) throws SQLException {
 		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || DatabaseFailure.isForbidden(failure)
-				|| failure instanceof ReadWriteSplittingException || !this.connection.isValid()) {
+				|| failure instanceof ReadWriteSplittingException || failure instanceof UnkeptMarksException
+				|| DatabaseFailure.isOutage(failure) || !this.connection.isValid()) {
 			// The next connection may reach another server or log in as another user,
-			// and it creates missing tables
+			// and it creates missing tables. It also notices a restart, which a driver
+			// that has reconnected by itself would hide
 			throw failure;
 		}
 		List<Request> open = requests.stream().filter(Request::isOpen).toList();
 		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
-			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState()), failure);
+			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessage.of(failure)),
+					failure);
 			return;
 		}
 		answer(open.subList(0, open.size() / 2));

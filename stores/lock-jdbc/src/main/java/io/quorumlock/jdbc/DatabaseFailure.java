@@ -9,12 +9,15 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.quorumlock.jdbc.store.AmbiguousTablesException;
+import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.jdbc.store.UnkeptMarksException;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a database cannot be used. A driver's message is shown only if it comes
@@ -33,6 +36,27 @@ final class DatabaseFailure {
 	 */
 	private static final String NOT_ON_STANDBY = "0A000";
 
+	/** MySQL's error codes for too many connections, in all or of one user. */
+	private static final Set<Integer> MYSQL_FULL = Set.of(1040, 1203, 1226);
+
+	/**
+	 * MySQL's error codes for a blocked or unknown host, an expired password and a locked
+	 * account.
+	 */
+	private static final Set<Integer> MYSQL_LOGIN = Set.of(1129, 1130, 1820, 1862, 3118, 4151);
+
+	private static final int MYSQL_NO_DATABASE = 1049;
+
+	/** MySQL's error codes for a shutdown, a killed connection and an idle one. */
+	private static final Set<Integer> MYSQL_ENDED = Set.of(1053, 1927, 4031);
+
+	/**
+	 * The SQL states outside of class 08 for a connection that has ended: those of
+	 * PostgreSQL, that of MariaDB's driver after it has reconnected, and those of H2.
+	 */
+	private static final Set<String> ENDED = Set.of("57P01", "57P02", "57P03", "57P05", "25S03", "90067", "90098",
+			"90121");
+
 	private DatabaseFailure() {
 	}
 
@@ -43,7 +67,8 @@ final class DatabaseFailure {
 		if (failure instanceof UnsupportedDatabaseException) {
 			return new NodeProblem(Kind.UNSUPPORTED, String.valueOf(failure.getMessage()));
 		}
-		if (failure instanceof AmbiguousTablesException) {
+		if (failure instanceof AmbiguousTablesException || failure instanceof ForeignTableException
+				|| failure instanceof UnkeptMarksException) {
 			return new NodeProblem(Kind.REFUSED, String.valueOf(failure.getMessage()));
 		}
 		if (failure instanceof UnknownFormatException) {
@@ -52,30 +77,71 @@ final class DatabaseFailure {
 		if (failure instanceof ReadWriteSplittingException) {
 			return new NodeProblem(Kind.REPLICA, String.valueOf(failure.getMessage()));
 		}
+		return describe(ServerMessage.origin(failure));
+	}
+
+	private static NodeProblem describe(SQLException failure) {
+		if (isOutage(failure)) {
+			return switch (String.valueOf(failure.getSQLState())) {
+				case "57P03" -> NodeProblem.unreachable("the database is starting or stopping");
+				case "57P01", "57P02", "57P05", "70100" ->
+					NodeProblem.unreachable("the database closed the connection");
+				default -> NodeProblem.unreachable("no connection to the database" + ServerMessage.of(failure));
+			};
+		}
+		NodeProblem refusal = refusal(failure);
+		if (refusal != null) {
+			return refusal;
+		}
+		return new NodeProblem(Kind.REFUSED,
+				(failure.getSQLState() == null) ? "the DataSource failed with " + root(failure)
+						: "the database answered with SQL state " + failure.getSQLState() + ServerMessage.of(failure));
+	}
+
+	/**
+	 * Whether the connection is lost or cannot be made, although nobody has refused it.
+	 * Such a failure ends without any change to the settings.
+	 */
+	static boolean isOutage(SQLException failure) {
+		SQLException origin = ServerMessage.origin(failure);
+		String state = String.valueOf(origin.getSQLState());
+		return (state.startsWith("08") || ENDED.contains(state) || MYSQL_ENDED.contains(origin.getErrorCode()))
+				&& refusal(origin) == null;
+	}
+
+	/** Returns the refusals that have a known remedy. */
+	private static @Nullable NodeProblem refusal(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
+		int code = failure.getErrorCode();
+		String words = ServerMessage.of(failure);
 		if (isReadOnly(failure)) {
-			return new NodeProblem(Kind.REPLICA, "the database is read-only");
+			return new NodeProblem(Kind.REPLICA, "the database is read-only" + words
+					+ ". Connect to the primary server, and without the option 'readOnly'");
 		}
 		if (Schema.isMissing(failure)) {
 			return new NodeProblem(Kind.REFUSED, "a table for locks is missing");
 		}
 		if (isForbidden(failure)) {
-			return new NodeProblem(Kind.PERMISSION, "the user may not use the tables for locks");
+			return new NodeProblem(Kind.PERMISSION,
+					"the user may not use the tables for locks" + words + ". Grant the missing privilege");
 		}
-		if (state.startsWith("08")) {
-			return withoutConnection(failure);
+		if (state.equals("53300") || MYSQL_FULL.contains(code)) {
+			return new NodeProblem(Kind.REFUSED, "the database accepts no more connections" + words
+					+ ". Raise its limit, or make the connection pools smaller");
 		}
-		if (state.startsWith("28")) {
-			return new NodeProblem(Kind.CREDENTIALS, "the database refused the user or the password");
+		if (state.startsWith("28") || MYSQL_LOGIN.contains(code)) {
+			return new NodeProblem(Kind.CREDENTIALS, "the database refused the user or the password" + words
+					+ ". Correct them, or let this user log in from this host");
 		}
-		return switch (state) {
-			case "3D000" -> new NodeProblem(Kind.REFUSED, "the server has no database of this name");
-			case "53300" -> new NodeProblem(Kind.REFUSED, "the database accepts no more connections");
-			case "57P01", "57P02" -> NodeProblem.unreachable("the database closed the connection");
-			case "57P03" -> NodeProblem.unreachable("the database is starting or stopping");
-			case "null" -> new NodeProblem(Kind.REFUSED, "the DataSource failed with " + root(failure));
-			default -> new NodeProblem(Kind.REFUSED, "the database answered with SQL state " + state);
-		};
+		if (state.equals("3D000") || code == MYSQL_NO_DATABASE || words.contains("no such database")) {
+			return new NodeProblem(Kind.REFUSED,
+					"the server has no database of this name" + words + ". Create it, or correct the URL");
+		}
+		if (words.contains("unsupported startup parameter")) {
+			return new NodeProblem(Kind.REFUSED, "the pooler refuses an option of the connection" + words
+					+ ". Remove it from the URL, or add it to 'ignore_startup_parameters' of PgBouncer");
+		}
+		return (state.startsWith("08") || state.equals("S1009")) ? refusalOfDriver(failure) : null;
 	}
 
 	/**
@@ -112,12 +178,11 @@ final class DatabaseFailure {
 	}
 
 	/**
-	 * Returns why no connection could be opened: either TLS has failed, or the server is
-	 * unreachable. The drivers have no SQL state for TLS failures, so this method
-	 * searches their messages. It does not show these messages, which may contain
-	 * secrets.
+	 * Returns why the driver has given up a login, although it has reached the server.
+	 * The drivers report these failures like an outage, so this method searches their
+	 * messages. It does not show these messages, which may contain secrets.
 	 */
-	private static NodeProblem withoutConnection(SQLException failure) {
+	private static @Nullable NodeProblem refusalOfDriver(SQLException failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			String message = String.valueOf(cause.getMessage());
 			// The PostgreSQL driver translates its messages, so only its SQL state and
@@ -131,8 +196,15 @@ final class DatabaseFailure {
 					|| message.contains("SSL root certificate")) {
 				return new NodeProblem(Kind.TLS, "the TLS handshake with the database failed; check the certificates");
 			}
+			if (message.contains("authentication, but no password") || message.contains("password is an empty")) {
+				return new NodeProblem(Kind.CREDENTIALS, "the database requires a password, but none is set");
+			}
+			if (message.contains("Public Key Retrieval") || message.contains("RSA public key is not available")) {
+				return new NodeProblem(Kind.TLS, "the driver cannot encrypt the password. Use TLS, or add the "
+						+ "server's public key or 'allowPublicKeyRetrieval=true' to the URL");
+			}
 		}
-		return NodeProblem.unreachable("no connection to the database");
+		return null;
 	}
 
 	private static String root(Throwable failure) {

@@ -230,7 +230,10 @@ class ConnectTests {
 		readOnly.setOptions("-c default_transaction_read_only=on");
 		try (DatabaseClient client = new DatabaseClient(readOnly)) {
 			client.node.start().toCompletableFuture().join();
-			assertThat(client.node.problem()).map(NodeProblem::reason).hasValue("the database is read-only");
+			assertThat(client.node.problem()).map(NodeProblem::reason)
+				.hasValue(
+						"the database is read-only (ERROR: cannot execute INSERT in a read-only transaction). Connect to "
+								+ "the primary server, and without the option 'readOnly'");
 		}
 	}
 

@@ -19,15 +19,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DatabaseFailureTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			08004 | The server does not support SSL.                              | TLS         | does not offer
-			08001 | SSL Connection required, but not provided by server.          | TLS         | does not offer
-			08000 | Trying to connect with ssl, but ssl not enabled in the server | TLS         | does not offer
-			08006 | Could not open SSL root certificate file root.crt.            | TLS         | TLS handshake
-			08006 | The hostname db could not be verified by hostnameverifier V.  | TLS         | TLS handshake
-			08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
-			""")
-	void tlsIsNamed(String state, String message, Kind kind, String reason) {
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					08004 | The server does not support SSL.                              | TLS         | does not offer
+					08001 | SSL Connection required, but not provided by server.          | TLS         | does not offer
+					08000 | Trying to connect with ssl, but ssl not enabled in the server | TLS         | does not offer
+					08006 | Could not open SSL root certificate file root.crt.            | TLS         | TLS handshake
+					08006 | The hostname db could not be verified by hostnameverifier V.  | TLS         | TLS handshake
+					08004 | SCRAM-based authentication, but no password was provided.     | CREDENTIALS | requires a password
+					08001 | Public Key Retrieval is not allowed                           | TLS         | allowPublicKeyRetrieval
+					08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
+					""")
+	void refusalOfTheDriverIsNamed(String state, String message, Kind kind, String reason) {
 		NodeProblem problem = DatabaseFailure.problem(new SQLException(message + " p1anted", state));
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain("p1anted");

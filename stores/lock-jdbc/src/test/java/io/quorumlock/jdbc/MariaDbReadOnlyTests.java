@@ -33,7 +33,8 @@ class MariaDbReadOnlyTests {
 					.hasOnlyElementsOfType(Answer.VotingStatus.class);
 				statement.execute("set global read_only = on");
 				assertThat(client.run(new Operation.QueryStatus(60_000)))
-					.isEqualTo(new Answer.Unanswered("the database is read-only"));
+					.isInstanceOfSatisfying(Answer.Unanswered.class, (answer) -> assertThat(answer.reason())
+						.startsWith("the database is read-only (The MariaDB server is running with the --read-only"));
 				statement.execute("set global read_only = off");
 				Await.until("the node is connected", client.node::connected);
 				assertThat(client.answers(new Operation.QueryStatus(60_000)))
