@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.ForeignTables;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
@@ -22,11 +24,14 @@ import org.slf4j.event.Level;
 
 /**
  * Checks that a new connection can use the tables for locks, and creates those that are
- * missing.
+ * missing. It first makes sure that the existing tables are ours.
  */
 final class TableSetup {
 
 	private static final Logger logger = LoggerFactory.getLogger(TableSetup.class);
+
+	/** The tables without which no lock works. */
+	private static final List<String> ESSENTIAL = List.of("name", "session", "node", "usage");
 
 	private final Connection connection;
 
@@ -39,6 +44,9 @@ final class TableSetup {
 	private final JdbcNodeSettings settings;
 
 	private final List<String> created = new ArrayList<>();
+
+	/** The tables that belong to somebody else, without their prefix. */
+	private List<String> foreign = List.of();
 
 	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, Instances instances,
 			JdbcNodeSettings settings) {
@@ -53,9 +61,11 @@ final class TableSetup {
 	 * Makes sure that the tables without which no lock works exist and can be used.
 	 * @return what the tables say about the store as a whole
 	 * @throws UnusableTablesException if an administrator has to run a script first
+	 * @throws ForeignTableException if one of these tables is not ours
 	 */
 	StoredState requireTables() throws SQLException {
 		try {
+			requireOwnTables();
 			return lookAtTables();
 		}
 		catch (SQLException ex) {
@@ -75,6 +85,27 @@ final class TableSetup {
 		}
 	}
 
+	private void requireOwnTables() throws SQLException {
+		this.foreign = ForeignTables.find(this.connection, this.dialect, this.settings.tablePrefix());
+		for (String table : this.foreign) {
+			if (ESSENTIAL.contains(table)) {
+				throw new ForeignTableException(this.settings.tablePrefix() + table, null);
+			}
+		}
+	}
+
+	/** Warns of the foreign tables without which locks work. */
+	void warnOfForeignTables() {
+		String prefix = this.settings.tablePrefix();
+		if (this.foreign.contains("fence")) {
+			logger.warn("Transactions cannot be fenced, because {}", ForeignTableException.describe(prefix + "fence"));
+		}
+		if (this.foreign.contains("instance")) {
+			logger.warn("Instances do not notice if one of them uses another store, because {}",
+					ForeignTableException.describe(prefix + "instance"));
+		}
+	}
+
 	boolean hasCreatedTables() {
 		return !this.created.isEmpty();
 	}
@@ -85,6 +116,8 @@ final class TableSetup {
 		List<String> absent = missingTablesIfKnown();
 		return Schema.grants(this.dialect, prefix, this.connection.getMetaData().getUserName())
 			.lines()
+			.filter((grant) -> this.foreign.stream()
+				.noneMatch((table) -> grant.contains(" " + prefix + table + " to ")))
 			.filter((grant) -> !absent.contains(prefix + "text") || !grant.contains(" " + prefix + "text to "))
 			.collect(Collectors.joining("\n", "", "\n"));
 	}
@@ -106,24 +139,26 @@ final class TableSetup {
 			// Changes nothing, but fails if the database takes no writes
 			this.tables.keepLongestLease(longestLease);
 		}
-		new Fence(this.settings.tablePrefix()).requireTable(this.connection);
+		if (!this.foreign.contains("fence")) {
+			new Fence(this.settings.tablePrefix()).requireTable(this.connection);
+		}
 		return state;
 	}
 
 	private void createTables(SQLException missing) throws SQLException {
 		String prefix = this.settings.tablePrefix();
-		String script = Schema.script(this.dialect, prefix);
+		String script = Schema.scriptWithout(this.foreign, this.dialect, prefix);
 		if (!this.settings.createTables()) {
 			throw UnusableTablesException.missing(script, "this application may not create them", missing);
 		}
 		List<String> absent = Schema.missingTables(this.connection, this.dialect, prefix);
 		try {
-			Schema.create(this.connection, this.dialect, prefix);
+			Schema.run(this.connection, script);
 			this.created.addAll(absent);
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isReadOnly(ex)) {
-				// No script helps on a replica
+			if (DatabaseFailure.isReadOnly(ex) || DatabaseFailure.isOutage(ex)) {
+				// No script helps on a replica, or in an outage
 				throw ex;
 			}
 			try {
@@ -146,6 +181,9 @@ final class TableSetup {
 	 * not know
 	 */
 	boolean findInstances(boolean isFirst, FailureLog failures) throws SQLException {
+		if (this.foreign.contains("instance")) {
+			return false;
+		}
 		String prefix = this.settings.tablePrefix();
 		try {
 			try {
@@ -166,6 +204,9 @@ final class TableSetup {
 			throw ex;
 		}
 		catch (SQLException ex) {
+			if (DatabaseFailure.isOutage(ex)) {
+				throw ex;
+			}
 			failures.failed(Level.DEBUG, "looking for the table of instances", ex);
 			if (isFirst) {
 				logger.info("The tables for locks are those of an earlier version. Locks work with them, but instances "

@@ -43,7 +43,8 @@ final class TextTableLog {
 				script + " as the owner of " + this.prefix + "name, and let this user read and write " + name;
 			case MISSING_AND_PUBLISHED -> script + ", first on the subscribers of this database's logical replication";
 			case FORBIDDEN -> "grant this user select, insert, update and delete on " + name;
-			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script;
+			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script
+					+ ", or choose another 'lock.jdbc.table-prefix' for all instances";
 		};
 	}
 

@@ -171,7 +171,7 @@ final class FenceLookup {
 			if (isUnreachable(ex) || H2_NO_SCHEMA.equals(ex.getSQLState())) {
 				return null;
 			}
-			throw ex;
+			throw ForeignTableException.explain(table, ex);
 		}
 	}
 

@@ -11,10 +11,13 @@ import java.sql.Statement;
  */
 class H2LeaseTables extends SqlLeaseTables {
 
+	private final Instances instances;
+
 	private int usualWaitMillis = -1;
 
 	H2LeaseTables(Connection connection, String prefix) {
 		super(connection, Dialect.H2, prefix);
+		this.instances = new Instances(connection, Dialect.H2, prefix);
 	}
 
 	@Override
@@ -45,16 +48,13 @@ class H2LeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public boolean hasOutlivedInstances() throws SQLException {
+		if (!this.instances.hasTable("instance")) {
+			return false;
+		}
 		try (ResultSet row = this.runner
 			.prepare("select count(*) from lock_instance, lock_name where namespace <> '' and name = ''")
 			.executeQuery()) {
 			return row.next() && row.getInt(1) == 1;
-		}
-		catch (SQLException ex) {
-			if (Schema.isMissing(ex)) {
-				return false;
-			}
-			throw ex;
 		}
 	}
 

@@ -222,9 +222,13 @@ public final class Instances {
 		return holders;
 	}
 
-	/** Returns whether the table with a suffix such as {@code instance} exists. */
+	/**
+	 * Returns whether the table with a suffix such as {@code instance} exists, and is
+	 * ours.
+	 */
 	public boolean hasTable(String suffix) throws SQLException {
-		return Schema.missingTables(this.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty();
+		return Schema.missingTables(this.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty()
+				&& ForeignTables.find(this.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty();
 	}
 
 	private Map<String, String> entries(String namespace) throws SQLException {
@@ -252,6 +256,8 @@ public final class Instances {
 	private PreparedStatement prepare(String sql, String... values) throws SQLException {
 		PreparedStatement statement = this.connection
 			.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(sql)));
+		// A driver may have a limit for all its statements
+		statement.setMaxRows(0);
 		for (int i = 0; i < values.length; i++) {
 			statement.setString(i + 1, values[i]);
 		}

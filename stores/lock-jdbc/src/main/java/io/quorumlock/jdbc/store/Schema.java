@@ -48,8 +48,7 @@ public final class Schema {
 	}
 
 	public static String script(Dialect dialect, String prefix) {
-		return read("schema", dialect, prefix) + "\n" + fenceScript(dialect, prefix) + "\n"
-				+ upgradeScript(dialect, prefix) + ((dialect == Dialect.POSTGRESQL) ? "\n" + textsScript(prefix) : "");
+		return scriptWithout(List.of(), dialect, prefix);
 	}
 
 	/** Returns the part of the script that is in {@link #TEXTS_FILE}. */
@@ -57,7 +56,7 @@ public final class Schema {
 		return read("schema-0.5", Dialect.POSTGRESQL, prefix);
 	}
 
-	private static List<String> tables(Dialect dialect) {
+	static List<String> tables(Dialect dialect) {
 		return (dialect == Dialect.POSTGRESQL) ? TABLES : TABLES.subList(0, TABLES.size() - 1);
 	}
 
@@ -152,6 +151,16 @@ public final class Schema {
 	/** Creates the tables that are missing. */
 	public static void create(Connection connection, Dialect dialect, String prefix) throws SQLException {
 		run(connection, script(dialect, prefix));
+	}
+
+	/**
+	 * Returns the script without the parts for some tables.
+	 * @param foreign any of {@code fence}, {@code instance} and {@code text}
+	 */
+	public static String scriptWithout(List<String> foreign, Dialect dialect, String prefix) {
+		return read("schema", dialect, prefix) + (foreign.contains("fence") ? "" : "\n" + fenceScript(dialect, prefix))
+				+ (foreign.contains("instance") ? "" : "\n" + upgradeScript(dialect, prefix))
+				+ ((dialect != Dialect.POSTGRESQL || foreign.contains("text")) ? "" : "\n" + textsScript(prefix));
 	}
 
 	public static void run(Connection connection, String script) throws SQLException {
