@@ -15,6 +15,7 @@ import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.LoggedTexts;
 import io.quorumlock.jdbc.store.Participant;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
+import io.quorumlock.jdbc.store.SessionSettings;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
@@ -30,6 +31,8 @@ import io.quorumlock.node.worker.Request;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -37,6 +40,8 @@ import org.slf4j.event.Level;
  * except where a method says otherwise.
  */
 final class JdbcConnection implements WorkerConnection {
+
+	private static final Logger logger = LoggerFactory.getLogger(JdbcConnection.class);
 
 	/**
 	 * How often a question is tried. On PostgreSQL and H2, this many waits for a row lock
@@ -64,6 +69,8 @@ final class JdbcConnection implements WorkerConnection {
 	private final long number;
 
 	private final Dialect dialect;
+
+	private final SessionSettings session;
 
 	private final SqlLeaseTables tables;
 
@@ -96,6 +103,7 @@ final class JdbcConnection implements WorkerConnection {
 		this.connection = connection;
 		this.number = number;
 		this.dialect = SupportedDatabases.require(connection);
+		this.session = SessionSettings.override(connection, this.dialect);
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
@@ -125,14 +133,19 @@ final class JdbcConnection implements WorkerConnection {
 	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Participant participant,
 			Ticker ticker, FailureLog failures, TextTableLog textTableLog) throws SQLException {
 		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
+		JdbcConnection result = null;
 		try {
-			JdbcConnection result = new JdbcConnection(opened, number, settings, participant, ticker, failures,
-					textTableLog);
+			result = new JdbcConnection(opened, number, settings, participant, ticker, failures, textTableLog);
 			result.setUp(settings);
 			return result;
 		}
 		catch (SQLException | RuntimeException ex) {
-			opened.close();
+			if (result != null) {
+				result.close();
+			}
+			else {
+				opened.close();
+			}
 			throw ex;
 		}
 	}
@@ -140,6 +153,14 @@ final class JdbcConnection implements WorkerConnection {
 	private void setUp(JdbcNodeSettings settings) throws SQLException {
 		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, this.instances, settings);
 		StoredState state = setup.requireTables();
+		if (this.number == 1) {
+			setup.warnOfForeignTables();
+			this.session.narrowCharacterSet().ifPresent(JdbcConnection::warnOfCharacterSet);
+		}
+		if (this.dialect == Dialect.POSTGRESQL && this.connection.isReadOnly()) {
+			// By default, the driver applies the option 'readOnly' to transactions only
+			this.tables.requireWriter(state.process());
+		}
 		if (!setup.hasCreatedTables()) {
 			// Refuses a connection that reads from a replica, before it changes anything.
 			// With new tables, the first operation makes the same test
@@ -158,6 +179,17 @@ final class JdbcConnection implements WorkerConnection {
 		this.tables.limitWaits(true);
 		reconcileFirstTexts();
 		this.usedAt = this.ticker.nanos();
+	}
+
+	private static void warnOfCharacterSet(String name) {
+		logger.warn("The connection for locks has the character set {}, so the driver replaces all other characters "
+				+ "in lock names and checkpoints with question marks. Remove 'characterEncoding' from the URL, or "
+				+ "set 'lock.jdbc.url' to a URL without it and 'lock.fence-transactions' to true", name);
+	}
+
+	/** Begins an incarnation if there is none, as the first operation would. */
+	void requireIncarnation() throws SQLException {
+		this.store.requireIncarnation(this.tables.read(null, null));
 	}
 
 	/**
@@ -334,6 +366,20 @@ final class JdbcConnection implements WorkerConnection {
 	 */
 	@Override
 	public Purged purge(String after) throws SQLException {
+		try {
+			return purgePage(after);
+		}
+		catch (SQLException ex) {
+			if (DatabaseFailure.isOutage(ex)) {
+				// Some drivers would reconnect, and only a new connection notices a
+				// restart
+				abort();
+			}
+			throw ex;
+		}
+	}
+
+	private Purged purgePage(String after) throws SQLException {
 		if (after.isEmpty()) {
 			this.tables.unusedRows().purgeSessions();
 			if (this.loggedTexts != null && !hasLoggedTexts()) {
@@ -347,7 +393,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	@Override
 	public void close() {
-		try (this.connection) {
+		try (this.connection; this.session) {
 			// Restore the lock timeout, because the connection may go back to a pool
 			this.tables.limitWaits(false);
 		}

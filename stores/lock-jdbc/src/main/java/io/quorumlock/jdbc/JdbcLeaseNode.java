@@ -11,6 +11,7 @@ import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.Participant;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableLocation;
+import io.quorumlock.jdbc.store.UnkeptMarksException;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.node.NodeProblem;
@@ -59,6 +60,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 				this::testConnection);
 		this.participant = new Participant(guard.member(), settings.rollCall());
 		this.textTableLog = new TextTableLog(settings.tablePrefix());
+		failures().leaveToStatus((failure) -> failure instanceof SQLException sql && DatabaseFailure.isOutage(sql));
 	}
 
 	/** Returns where the latest connection has found the tables, if there was one. */
@@ -115,9 +117,23 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	protected JdbcConnection open() throws SQLException {
 		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings,
 				this.participant, this.ticker, failures(), this.textTableLog);
+		if (problem().map(NodeProblem::reason).filter(UnkeptMarksException.REASON::equals).isPresent()) {
+			requireIncarnation(opened);
+		}
 		this.connections++;
 		this.location = opened.location();
 		return opened;
+	}
+
+	/** Keeps a connection on which each operation would fail from counting as usable. */
+	private static void requireIncarnation(JdbcConnection opened) throws SQLException {
+		try {
+			opened.requireIncarnation();
+		}
+		catch (SQLException | RuntimeException ex) {
+			opened.close();
+			throw ex;
+		}
 	}
 
 	@Override

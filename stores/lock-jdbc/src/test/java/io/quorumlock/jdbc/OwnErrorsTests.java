@@ -58,6 +58,21 @@ class OwnErrorsTests {
 	}
 
 	@Test
+	void purgeThatMeetsAnOutageLeavesItToTheStatus() {
+		AtomicReference<Runnable> upkeep = new AtomicReference<>();
+		try (DatabaseClient client = new DatabaseClient(dataSource("purge-in-outage"), Managers.PATIENT,
+				(timers) -> new WithoutUpkeep(timers, upkeep))
+			.connected(); RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+			client.answers(new Operation.QueryStatus(0));
+			this.statements.failNext("last_name", new SQLException(SECRET, "08006"));
+			client.on((node) -> upkeep.get().run());
+			client.run(new Operation.QueryOwner("a"));
+			assertThat(log.lines())
+				.contains("DEBUG Failure while removing unused records (store 'database', occurrence 1)");
+		}
+	}
+
+	@Test
 	void refusedOperationIsFoundWithoutAStatementForEachOfTheOthers() {
 		try (DatabaseClient client = new DatabaseClient(dataSource("refused")).connected()) {
 			client.answers(new Operation.QueryStatus(0));

@@ -97,9 +97,10 @@ public final class Fence {
 		}
 	}
 
+	/** Fails unless the table exists and has our columns. */
 	public void requireTable(Connection connection) throws SQLException {
 		token(new Entry(named("lock_fence"), connection, Dialect.of(connection), State.RUNNING, 0),
-				"select token from lock_fence where name = ?", List.of(""));
+				"select token, raised_at from lock_fence where name = ?", List.of(""));
 	}
 
 	/**
@@ -122,11 +123,11 @@ public final class Fence {
 	/**
 	 * Deletes the rows whose token was last raised before the given time. It deletes and
 	 * commits them one by one, because a database may lock all rows that a statement
-	 * scans.
+	 * scans. Its query names all columns, so that it fails on a foreign table.
 	 */
 	public void forget(Connection connection, Instant oldest) throws SQLException {
 		try (PreparedStatement old = connection
-			.prepareStatement(named("select name from lock_fence where raised_at < ?"));
+			.prepareStatement(named("select name, token from lock_fence where raised_at < ?"));
 				PreparedStatement delete = connection
 					.prepareStatement(named("delete from lock_fence where name = ? and raised_at < ?"))) {
 			// H2 would keep the timeout for all later statements of the connection
@@ -271,7 +272,8 @@ public final class Fence {
 	 * later holder has already begun.
 	 */
 	public static void rollBackTheRest(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
+		try (Autosave ignored = Autosave.suspend(connection, Dialect.of(connection));
+				Statement statement = connection.createStatement()) {
 			statement.execute("rollback to savepoint " + BEGINNING);
 		}
 		connection.commit();
@@ -345,12 +347,18 @@ public final class Fence {
 				return row.next() ? row.getLong(1) : null;
 			}
 		}
+		catch (SQLException ex) {
+			throw ForeignTableException.explain(entry.table, ex);
+		}
 	}
 
 	private static int change(Entry entry, String sql, List<Object> values) throws SQLException {
 		try (PreparedStatement statement = entry.connection.prepareStatement(sql.replace("lock_fence", entry.table))) {
 			execute(statement, entry, sql, values);
 			return statement.getUpdateCount();
+		}
+		catch (SQLException ex) {
+			throw ForeignTableException.explain(entry.table, ex);
 		}
 	}
 

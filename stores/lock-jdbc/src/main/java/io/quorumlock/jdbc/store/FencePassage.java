@@ -67,6 +67,12 @@ public final class FencePassage {
 	 * @throws UnreachableFenceException if the connection reaches no table
 	 */
 	public Outcome enter(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
+		try (Autosave ignored = Autosave.suspend(this.connection, this.dialect)) {
+			return enterAll(state, name, token, passed);
+		}
+	}
+
+	private Outcome enterAll(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
 		try (H2LockTimeout timeout = new H2LockTimeout(this.connection)) {
 			if (this.dialect == Dialect.H2) {
 				timeout.lowerTo(this.seconds.getAsInt());

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -80,6 +81,12 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private static final int MEMBERS = 16;
 
+	/**
+	 * The URLs with which MariaDB's driver replaces a lost connection, and repeats the
+	 * statement without an exception. That would hide a restart or another server.
+	 */
+	private static final Pattern RECONNECTING = Pattern.compile("jdbc:mariadb:[\\w-]+://");
+
 	private final String prefix;
 
 	private final boolean cachesCreateTime;
@@ -96,8 +103,11 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final MySqlTexts texts;
 
-	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) {
+	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) throws SQLException {
 		super(connection, dialect, prefix);
+		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
+			this.runner.bindToSession();
+		}
 		this.prefix = prefix;
 		this.texts = new MySqlTexts(this.runner, this.sql, dialect);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round

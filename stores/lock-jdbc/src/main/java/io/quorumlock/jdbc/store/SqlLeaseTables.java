@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.Mark;
 import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeNotes;
 import io.quorumlock.node.NodeRules;
@@ -233,8 +234,13 @@ public class SqlLeaseTables implements LeaseTables {
 			if (former != null) {
 				this.runner.change(this.sql.endIncarnation, former.startedAt());
 			}
-			return this.runner.change(this.sql.beginIncarnation, next.startedAt(), next.votesFrom(),
+			boolean hasBegun = this.runner.change(this.sql.beginIncarnation, next.startedAt(), next.votesFrom(),
 					next.longestLeaseMillis(), longestLeaseMillis);
+			if (hasBegun
+					&& !this.runner.isTrue("count(*) > 0 from lock_node n where n.id = 1 and " + this.sql.isPresent)) {
+				throw new UnkeptMarksException();
+			}
+			return hasBegun;
 		});
 	}
 
@@ -259,11 +265,27 @@ public class SqlLeaseTables implements LeaseTables {
 				return false;
 			}
 			mark(incarnation, place);
+			requireGenuineMarks();
 			if (notes != null) {
 				this.status.replaceNotes(StoredNotes.of(incarnation, notes));
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Reads the marks before their commit, so that other instances never see bad ones.
+	 */
+	private void requireGenuineMarks() throws SQLException {
+		try (ResultSet row = this.runner.prepare(this.sql.read, null, null).executeQuery()) {
+			row.next();
+			StoredState state = StoredRows.state(row);
+			Mark mark = state.mark();
+			if (mark == null || !mark.data().equals(state.genuineMark().data())
+					|| !mark.run().equals(state.genuineMark().run())) {
+				throw new UnkeptMarksException();
+			}
+		}
 	}
 
 	/**

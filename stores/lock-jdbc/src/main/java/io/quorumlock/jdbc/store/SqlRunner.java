@@ -31,6 +31,8 @@ final class SqlRunner {
 
 	private int timeoutSeconds;
 
+	private boolean isBoundToSession;
+
 	SqlRunner(Connection connection, Dialect dialect, String prefix) {
 		this.connection = connection;
 		this.dialect = dialect;
@@ -40,6 +42,16 @@ final class SqlRunner {
 	/** Sets the query timeout of the statements that are prepared from now on. */
 	void limitStatements(int seconds) {
 		this.timeoutSeconds = seconds;
+	}
+
+	/**
+	 * Makes the name of a MariaDB server null in all later statements, unless they run in
+	 * the present session. No incarnation is then present for them, so they grant and
+	 * renew nothing.
+	 */
+	void bindToSession() throws SQLException {
+		prepare("set @quorum_session = 1").execute();
+		this.isBoundToSession = true;
 	}
 
 	/** Runs statements in one transaction, which is committed only if they succeed. */
@@ -95,7 +107,8 @@ final class SqlRunner {
 
 	/** A statement as it is sent to this database. */
 	String sql(String statement) {
-		return Schema.withPrefix(this.prefix, this.dialect.adapt(statement));
+		String sql = Schema.withPrefix(this.prefix, this.dialect.adapt(statement));
+		return this.isBoundToSession ? sql.replace("@@hostname", "if(@quorum_session is null, null, @@hostname)") : sql;
 	}
 
 	/** Prepares a statement, or takes the one that was prepared before. */
@@ -122,6 +135,8 @@ final class SqlRunner {
 
 	private PreparedStatement create(String statement) throws SQLException {
 		PreparedStatement created = this.connection.prepareStatement(sql(statement));
+		// A driver may have a limit for all its statements
+		created.setMaxRows(0);
 		if (this.timeoutSeconds > 0) {
 			created.setQueryTimeout(this.timeoutSeconds);
 		}

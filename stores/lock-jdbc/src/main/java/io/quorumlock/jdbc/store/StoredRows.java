@@ -27,6 +27,10 @@ final class StoredRows {
 
 	/** Reads a row of {@link Statements#read}. */
 	static StoredState state(ResultSet row) throws SQLException {
+		if (row.getString("process") == null) {
+			// See SqlRunner.bindToSession
+			throw new SQLException("The driver has replaced the connection", "08003");
+		}
 		Map<SessionId, SessionRecord> sessions = new HashMap<>();
 		readSession(row, "asking", sessions);
 		readSession(row, "owning", sessions);
