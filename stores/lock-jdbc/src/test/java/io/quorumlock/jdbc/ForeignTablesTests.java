@@ -112,7 +112,8 @@ class ForeignTablesTests {
 
 	private static void requireFenceIsRefused(Connection connection) {
 		Fence fence = new Fence("lock_");
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fence.forget(connection, Instant.now()));
+		Instant later = Instant.parse("2002-01-01T00:00:00Z");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fence.forget(connection, later));
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fence.createTable(connection))
 			.withMessageContainingAll("lock_fence", "lock.jdbc.table-prefix");
 		assertThatExceptionOfType(SQLException.class)
