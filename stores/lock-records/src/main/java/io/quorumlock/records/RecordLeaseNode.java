@@ -59,6 +59,12 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 		this.refusals = new MessageRefusals(name);
 		this.inbox = new Inbox(store, timers, failures(), this.refusals, this::connected,
 				() -> onWorker("checking for lost data", this::checkMark));
+		failures().leaveToStatus(RecordLeaseNode::isOutage);
+	}
+
+	private static boolean isOutage(Throwable failure) {
+		return failure instanceof RecordStoreException known && (known.problem().kind() == NodeProblem.Kind.UNREACHABLE
+				|| known.problem().kind() == NodeProblem.Kind.SILENT);
 	}
 
 	private static void pause(Duration time) {

@@ -206,9 +206,8 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	private void attempted(@Nullable StatefulRedisPubSubConnection<String, String> connected,
 			@Nullable Throwable failure) {
 		if (connected == null) {
-			// A server that has worked before is merely down if it, or a proxy in front
-			// of
-			// it, ends the connection at once
+			// A server that has worked before is merely down if the connection ends at
+			// once, as it does behind a proxy
 			failed((this.latest != null && failure != null) ? ConnectionFailure.problem(failure)
 					: ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
 		}
