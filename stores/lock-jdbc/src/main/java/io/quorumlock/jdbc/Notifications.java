@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.NameColumn;
+import io.quorumlock.jdbc.store.PostgresDriver;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeProblem;
@@ -203,7 +204,7 @@ final class Notifications {
 	 * That sends nothing to the database.
 	 */
 	private PGNotification[] awaitNotifications(Connection opened) throws SQLException {
-		PGConnection driver = opened.unwrap(PGConnection.class);
+		PGConnection driver = PostgresDriver.of(opened);
 		int totalMillis = (int) this.readTimeout.multipliedBy(3).toMillis();
 		int stepMillis = (opened instanceof PGConnection) ? totalMillis : WRAPPER_CHECK_MILLIS;
 		for (int left = totalMillis; left > 0; left -= stepMillis) {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 
 /**
  * Finds the sessions that keep a transaction waiting at the {@link Fence}. Only
@@ -38,7 +37,7 @@ public final class FenceBlockers {
 	/** Describes the sessions that block a connection, by asking on another one. */
 	public static List<String> during(Connection waiting, Connection other) throws SQLException {
 		return (Dialect.of(other) != Dialect.POSTGRESQL) ? List.of()
-				: sessions(other, "pid = any(pg_blocking_pids(?))", waiting.unwrap(PGConnection.class).getBackendPID());
+				: sessions(other, "pid = any(pg_blocking_pids(?))", PostgresDriver.of(waiting).getBackendPID());
 	}
 
 	/**

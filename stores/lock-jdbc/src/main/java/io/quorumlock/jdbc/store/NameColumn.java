@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 
 /**
  * Converts lock names, channels and messages to a form that the database can store.
@@ -91,7 +90,7 @@ public final class NameColumn {
 		if (Dialect.of(connection) != Dialect.POSTGRESQL) {
 			return null;
 		}
-		String name = String.valueOf(connection.unwrap(PGConnection.class).getParameterStatus("server_encoding"))
+		String name = String.valueOf(PostgresDriver.of(connection).getParameterStatus("server_encoding"))
 			.replace("WIN", "cp")
 			.replace("KOI8", "KOI8-")
 			.replace("ISO_8859_", "ISO-8859-")

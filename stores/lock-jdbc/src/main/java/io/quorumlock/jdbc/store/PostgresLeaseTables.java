@@ -134,7 +134,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				"l.texts, (select d.texts from lock_text d where d.name = q.name) as logged_texts,");
 		this.pooled = pooled;
 		if (pooled) {
-			connection.unwrap(PGConnection.class).setPrepareThreshold(0);
+			PostgresDriver.of(connection).setPrepareThreshold(0);
 		}
 	}
 
@@ -144,7 +144,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * the name of a prepared statement can belong to another client.
 	 */
 	static boolean isPooled(Connection connection) throws SQLException {
-		PGConnection server = connection.unwrap(PGConnection.class);
+		PGConnection server = PostgresDriver.of(connection);
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
 			return !row.next() || row.getInt(1) != server.getBackendPID();

@@ -5,8 +5,6 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 
-import org.postgresql.util.PSQLWarning;
-
 /**
  * Thrown if texts were saved, but a synchronous standby server has not confirmed them in
  * time. A failover may lose them.
@@ -25,8 +23,7 @@ public final class UnconfirmedCommitException extends SQLException {
 	 */
 	static void throwIfWarned(Statement statement) throws SQLException {
 		for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning()) {
-			if (each instanceof PSQLWarning warning
-					&& "SyncRepWaitForLSN".equals(warning.getServerErrorMessage().getRoutine())) {
+			if ("SyncRepWaitForLSN".equals(PostgresDriver.routineOf(each))) {
 				throw new UnconfirmedCommitException(each);
 			}
 		}
