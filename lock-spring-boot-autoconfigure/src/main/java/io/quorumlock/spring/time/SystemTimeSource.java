@@ -10,33 +10,38 @@ import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /**
- * The {@link TimeSource} of a real application. It needs no closing, because its timer
- * thread ends by itself when no timer is set. Timers therefore keep working until the
- * last lease has been released.
+ * The {@link TimeSource} of a real application. Its timer thread ends by itself when no
+ * timer is set, and is never shut down. Timers therefore keep working until the last
+ * lease has been released.
  */
-public final class SystemTimeSource implements TimeSource {
+public final class SystemTimeSource implements TimeSource, DisposableBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(SystemTimeSource.class);
 
 	private static final Duration IDLE_TIME = Duration.ofSeconds(1);
 
+	private static final Duration IDLE_TIME_AT_END = Duration.ofMillis(10);
+
 	private final Ticker ticker = Ticker.system();
 
 	private final Entropy entropy = Entropy.system();
 
-	private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1,
-			(task) -> Daemons.threadWithoutContext(task, "lock-timer"));
+	private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1, this::newTimerThread);
 
 	private final AtomicInteger started = new AtomicInteger();
 
 	private final boolean virtualThreads;
+
+	private volatile @Nullable Thread timerThread;
 
 	public SystemTimeSource(boolean virtualThreads) {
 		this.virtualThreads = virtualThreads;
@@ -95,6 +100,30 @@ public final class SystemTimeSource implements TimeSource {
 				: Daemons.threadWithoutContext(task, name);
 		thread.setName(name);
 		thread.start();
+	}
+
+	private Thread newTimerThread(Runnable task) {
+		Thread thread = Daemons.threadWithoutContext(task, "lock-timer");
+		this.timerThread = thread;
+		return thread;
+	}
+
+	/**
+	 * Lets an idle timer thread end now. Tomcat reports a memory leak for each thread
+	 * that outlives a WAR.
+	 */
+	@Override
+	public void destroy() {
+		this.timers.setKeepAliveTime(IDLE_TIME_AT_END.toMillis(), TimeUnit.MILLISECONDS);
+		Thread thread = this.timerThread;
+		if (thread != null && this.timers.getQueue().isEmpty()) {
+			try {
+				thread.join(IDLE_TIME.toMillis());
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
 	}
 
 }

@@ -17,6 +17,7 @@ import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 
 /**
  * The connections to all Redis servers of the store, and the one thread that serves them.
@@ -86,7 +87,7 @@ public final class RedisNodes implements AutoCloseable {
 			.toArray(CompletableFuture<?>[]::new);
 		// Waits a little longer than an attempt, whose own timeout reports the reason
 		Duration timeout = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
-		CompletableFuture.allOf(attempts).completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+		Waits.atMost(timeout, CompletableFuture.allOf(attempts));
 	}
 
 	/** Returns the nodes, in the order of their addresses. */

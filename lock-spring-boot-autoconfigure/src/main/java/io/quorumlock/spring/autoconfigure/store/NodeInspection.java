@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -15,6 +14,7 @@ import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +36,10 @@ record NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timer
 	Map<String, NodeProblem> problems(List<? extends LeaseNode> nodes) {
 		Map<String, CompletableFuture<@Nullable NodeProblem>> questions = new LinkedHashMap<>();
 		nodes.forEach((node) -> questions.put(node.name(), problem(node)));
+		Waits.atMost(TIMEOUT, CompletableFuture.allOf(questions.values().toArray(CompletableFuture<?>[]::new)));
 		Map<String, NodeProblem> problems = new LinkedHashMap<>();
 		questions.forEach((name, question) -> {
-			NodeProblem problem = question.join();
+			NodeProblem problem = question.getNow(SILENT);
 			if (problem != null) {
 				problems.put(name, problem);
 			}
@@ -53,7 +54,7 @@ record NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timer
 		CompletableFuture<@Nullable NodeProblem> result = new CompletableFuture<>();
 		Operation greeting = new Operation.QueryStatus(this.restartGuard.toMillis());
 		this.timers.execute(() -> node.submit(List.of(greeting), (batch) -> result.complete(problem(node, batch))));
-		return result.completeOnTimeout(SILENT, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		return result;
 	}
 
 	private @Nullable NodeProblem problem(LeaseNode node, BatchResult batch) {

@@ -23,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +92,7 @@ public final class StoreWatch implements AutoCloseable {
 		CompletableFuture<?>[] tasks = this.stores.stream()
 			.map((store) -> CompletableFuture.runAsync(() -> task.accept(store), store.thread))
 			.toArray(CompletableFuture<?>[]::new);
-		CompletableFuture.allOf(tasks).completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+		Waits.atMost(timeout, CompletableFuture.allOf(tasks));
 	}
 
 	/**
