@@ -68,6 +68,8 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final long number;
 
+	private final String url;
+
 	private final Dialect dialect;
 
 	private final SessionSettings session;
@@ -104,6 +106,7 @@ final class JdbcConnection implements WorkerConnection {
 		this.number = number;
 		this.dialect = SupportedDatabases.require(connection);
 		this.session = SessionSettings.override(connection, this.dialect);
+		this.url = String.valueOf(connection.getMetaData().getURL());
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
@@ -232,6 +235,10 @@ final class JdbcConnection implements WorkerConnection {
 
 	@Nullable TableLocation location() {
 		return this.location;
+	}
+
+	String url() {
+		return this.url;
 	}
 
 	SaveBackoff saveBackoff() {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -44,6 +45,10 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	private volatile @Nullable TableLocation location;
 
+	private volatile @Nullable String url;
+
+	private volatile Function<Throwable, @Nullable NodeProblem> explanation = (failure) -> null;
+
 	private long connections;
 
 	/**
@@ -66,6 +71,20 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	/** Returns where the latest connection has found the tables, if there was one. */
 	public Optional<TableLocation> tableLocation() {
 		return Optional.ofNullable(this.location);
+	}
+
+	/** Returns the URL of the latest connection, if any. It may contain secrets. */
+	public Optional<String> connectedUrl() {
+		return Optional.ofNullable(this.url);
+	}
+
+	/**
+	 * Lets the provider of the {@code DataSource} explain failures first. Call this
+	 * method before {@link #start()}.
+	 * @param explanation returns {@code null} for a failure that it does not know
+	 */
+	public void explainFailuresWith(Function<Throwable, @Nullable NodeProblem> explanation) {
+		this.explanation = explanation;
 	}
 
 	@Override
@@ -122,6 +141,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		}
 		this.connections++;
 		this.location = opened.location();
+		this.url = opened.url();
 		return opened;
 	}
 
@@ -164,6 +184,10 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	@Override
 	protected @Nullable NodeProblem problemOf(Throwable failure) {
+		NodeProblem explained = this.explanation.apply(failure);
+		if (explained != null) {
+			return explained;
+		}
 		return (failure instanceof SQLException sql) ? DatabaseFailure.problem(sql) : null;
 	}
 
