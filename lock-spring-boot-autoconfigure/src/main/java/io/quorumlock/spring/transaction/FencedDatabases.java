@@ -10,7 +10,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -18,6 +17,7 @@ import io.quorumlock.jdbc.store.Commits;
 import io.quorumlock.jdbc.store.Commits.Work;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceTables;
+import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,7 +56,7 @@ final class FencedDatabases {
 	/** The beans that were prepared at startup, which may be proxies. */
 	private final List<DataSource> beans = new CopyOnWriteArrayList<>();
 
-	private final Function<DataSource, @Nullable String> schemaOfLocks;
+	private final LockDatabase locks;
 
 	/** Where each database had its table at startup, before any tenant was chosen. */
 	private final Map<DataSource, String> schemaAtStartup = new ConcurrentHashMap<>();
@@ -68,11 +68,11 @@ final class FencedDatabases {
 	/** When old rows were last removed. */
 	private final Map<DataSource, Long> tidied = Collections.synchronizedMap(new WeakHashMap<>());
 
-	FencedDatabases(Fence fence, @Nullable DataSource only, Function<DataSource, @Nullable String> schemaOfLocks,
+	FencedDatabases(Fence fence, @Nullable DataSource only, LockDatabase locks,
 			Ticker ticker, TransactionFence.Delay later, UnfencedTransactions unfenced) {
 		this.fence = fence;
 		this.only = only;
-		this.schemaOfLocks = schemaOfLocks;
+		this.locks = locks;
 		this.ticker = ticker;
 		this.later = later;
 		this.unfenced = unfenced;
@@ -98,6 +98,30 @@ final class FencedDatabases {
 					+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
 		}
 		return router;
+	}
+
+	/**
+	 * Returns whether a transaction that has failed to enter may go on, and warns once if
+	 * so. A router that is not Spring's shows itself only when it leads a transaction to
+	 * another database. That database need not have the fence table, unless the
+	 * application has asked for fencing.
+	 */
+	boolean mayGoUnfenced(DataSource dataSource, Connection connection, SQLException failure) {
+		// Without a cause, no statement has failed, and the transaction is still usable
+		if (this.only == null || !(failure instanceof UnreachableFenceException) || failure.getCause() != null
+				|| DataSourceIdentity.target(dataSource) instanceof AbstractRoutingDataSource) {
+			return false;
+		}
+		try {
+			if (this.locks.isLeftBy(connection)) {
+				this.unfenced.onOtherDatabase(String.valueOf(failure.getMessage()));
+				return true;
+			}
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+		}
+		return false;
 	}
 
 	/** Creates the table at startup, and remembers its schema for all tenants. */
@@ -137,7 +161,7 @@ final class FencedDatabases {
 	}
 
 	private @Nullable String sharedSchema(DataSource dataSource) {
-		String schema = this.schemaOfLocks.apply(dataSource);
+		String schema = this.locks.schemaIn(dataSource);
 		return (schema != null) ? schema : this.schemaAtStartup.get(dataSource);
 	}
 
@@ -148,7 +172,7 @@ final class FencedDatabases {
 	 */
 	void prepare(DataSource dataSource, Connection connection) throws SQLException {
 		DataSource target = DataSourceIdentity.target(dataSource);
-		if (this.only == null && !this.tidied.containsKey(target) && this.schemaOfLocks.apply(dataSource) == null) {
+		if (this.only == null && !this.tidied.containsKey(target) && this.locks.schemaIn(dataSource) == null) {
 			Commits.around(connection, this.fence::createTable);
 		}
 		long now = this.ticker.nanos();

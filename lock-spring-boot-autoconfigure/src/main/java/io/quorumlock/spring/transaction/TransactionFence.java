@@ -93,17 +93,15 @@ public final class TransactionFence {
 	/**
 	 * Creates a fence for transactions in which all tenants share the fence table that is
 	 * beside the other tables for locks.
-	 * @param schemaOfLocks returns the schema in which a database has the tables of the
-	 * locks, or {@code null} if it has none
 	 * @param waitTime how long to wait for former holders, or {@code null} for the
 	 * default
 	 */
 	public TransactionFence(Fence fence, @Nullable DataSource only,
-			Function<DataSource, @Nullable String> schemaOfLocks, Function<LockName, List<String>> names, Ticker ticker,
+			LockDatabase locks, Function<LockName, List<String>> names, Ticker ticker,
 			Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
 		this.fence = fence;
-		this.databases = new FencedDatabases(fence, only, schemaOfLocks, ticker, later, this.unfenced);
+		this.databases = new FencedDatabases(fence, only, locks, ticker, later, this.unfenced);
 		this.names = names;
 		this.later = later;
 		this.ticker = ticker;
@@ -225,6 +223,9 @@ public final class TransactionFence {
 			return true;
 		}
 		catch (SQLException ex) {
+			if (this.databases.mayGoUnfenced(dataSource, transaction.connection(), ex)) {
+				return true;
+			}
 			throw FenceBlockers.isTimeout(ex) ? wait.giveUp(this.fence, current, ex) : translate(current, ex);
 		}
 	}

@@ -40,6 +40,16 @@ final class UnfencedTransactions {
 	}
 
 	/**
+	 * Warns of a transaction that a router has led to a database without a fence table.
+	 * @param missing says which table is missing where, and how to create it
+	 */
+	void onOtherDatabase(String missing) {
+		warn("Transactions under a lock are not fenced in a database to which their DataSource routes. " + missing
+				+ ". Set 'lock.fence-transactions' to true to refuse such transactions, or to false to turn off "
+				+ "fencing in all databases");
+	}
+
+	/**
 	 * Warns if a new transaction belongs to JTA, or if its transaction manager exposes no
 	 * JDBC connection.
 	 */

@@ -3,23 +3,17 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.spring.transaction.DataSourceIdentity;
 import io.quorumlock.spring.transaction.TransactionFence;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +30,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for fenced transactions: a
@@ -71,7 +64,7 @@ public final class TransactionFenceAutoConfiguration {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: ofTransactions(new DataSourceBeans(beans).ofLocks());
-		return new TransactionFence(fence, only, schemaOfLocks(store),
+		return new TransactionFence(fence, only, new StoreDatabase(store),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock), SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()
@@ -80,17 +73,10 @@ public final class TransactionFenceAutoConfiguration {
 				properties.fenceWaitTime());
 	}
 
-	private static Function<DataSource, @Nullable String> schemaOfLocks(ObjectProvider<DatabaseNode> store) {
-		Supplier<Optional<DatabaseNode>> node = SingletonSupplier.of(() -> Optional.ofNullable(store.getIfUnique()));
-		return (dataSource) -> (node.get().orElse(null) instanceof ApplicationDatabase database
-				&& DataSourceIdentity.matches(ofTransactions(database.dataSource()), dataSource))
-						? database.tableLocation().map(TableLocation::schema).orElse(null) : null;
-	}
-
 	/**
 	 * Returns the {@code DataSource} to which a transaction manager binds connections.
 	 */
-	private static DataSource ofTransactions(DataSource dataSource) {
+	static DataSource ofTransactions(DataSource dataSource) {
 		return (dataSource instanceof TransactionAwareDataSourceProxy proxy)
 				? Objects.requireNonNull(proxy.getTargetDataSource()) : dataSource;
 	}
