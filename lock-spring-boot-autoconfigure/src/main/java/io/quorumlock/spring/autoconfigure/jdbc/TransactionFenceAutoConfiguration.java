@@ -10,7 +10,9 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.datasource.WrapperRefusal;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.TransactionFence;
@@ -52,6 +54,9 @@ public final class TransactionFenceAutoConfiguration {
 	 */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+	private static final String WITHOUT_FENCE = "Set 'lock.fence-transactions' to false, and compare the fencing "
+			+ "token in your own statements";
+
 	@Bean
 	Fence lockFence(JdbcLockProperties properties) {
 		return new Fence(properties.tablePrefix());
@@ -87,21 +92,33 @@ public final class TransactionFenceAutoConfiguration {
 	@Bean
 	@ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
 	SmartInitializingSingleton lockFenceTables(TransactionFence fence, ConfigurableListableBeanFactory beans) {
-		return () -> new DataSourceBeans(beans).all().forEach((dataSource) -> {
-			try {
-				fence.prepare(ofTransactions(dataSource));
+		return () -> new DataSourceBeans(beans).all().forEach((dataSource) -> prepare(fence, dataSource));
+	}
+
+	private static void prepare(TransactionFence fence, DataSource dataSource) {
+		try {
+			fence.prepare(ofTransactions(dataSource));
+		}
+		catch (SQLException ex) {
+			String refusal = WrapperRefusal.reasonOf(ex);
+			if (refusal != null) {
+				logger.warn("Transactions under a lock cannot be fenced, because {}. {}", refusal, WITHOUT_FENCE);
+				return;
 			}
-			catch (SQLException ex) {
-				logger.warn("The fence table for 'lock.fence-transactions' cannot be prepared (SQL state {}). "
-						+ "Transactions under a lock are rolled back until the table can be used. Start the database, "
-						+ "or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc",
-						ex.getSQLState());
-			}
-			catch (IllegalStateException ex) {
-				logger.info("The table for 'lock.fence-transactions' is not created at startup for a DataSource that "
-						+ "needs a tenant. Each of its databases has to have the table");
-			}
-		});
+			logger.warn("The fence table for 'lock.fence-transactions' cannot be prepared (SQL state {}). "
+					+ "Transactions under a lock are rolled back until the table can be used. Start the database, "
+					+ "or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc",
+					ex.getSQLState());
+		}
+		catch (IllegalStateException ex) {
+			logger.info("The table for 'lock.fence-transactions' is not created at startup for a DataSource that "
+					+ "needs a tenant. Each of its databases has to have the table");
+		}
+		catch (RuntimeException ex) {
+			String refusal = WrapperRefusal.reasonOf(ex);
+			throw (refusal != null)
+					? new InvalidLockPropertyException("lock.fence-transactions", true, refusal, WITHOUT_FENCE) : ex;
+		}
 	}
 
 }
