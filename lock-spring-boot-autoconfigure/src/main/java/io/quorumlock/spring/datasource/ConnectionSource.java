@@ -73,6 +73,9 @@ final class ConnectionSource {
 	/** Whether a connection from a known pool has ever differed. */
 	private volatile boolean hasDiffered;
 
+	/** Whether the target of a known wrapper has ever been replaced. */
+	private volatile boolean wasReplaced;
+
 	ConnectionSource(DataSource dataSource, Borrower borrower, String prefix, Duration timeout, boolean areKept) {
 		Origin origin = Origin.of(dataSource);
 		this.dataSource = dataSource;
@@ -104,8 +107,14 @@ final class ConnectionSource {
 		if (origin.dataSource() != current.origin.dataSource()) {
 			current = new Source(origin, origin.opener());
 			this.source = current;
+			this.wasReplaced = true;
 		}
 		return current;
+	}
+
+	/** Returns whether the {@code DataSource} may lead elsewhere than it did at first. */
+	boolean mayHaveSwitched() {
+		return currentSource().origin.kind() == Origin.Kind.UNKNOWN || this.wasReplaced;
 	}
 
 	private Opened besideKnownPool(Source pool) throws SQLException {

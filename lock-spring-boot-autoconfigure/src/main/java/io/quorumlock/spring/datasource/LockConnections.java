@@ -3,6 +3,7 @@ package io.quorumlock.spring.datasource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
@@ -32,6 +33,9 @@ public final class LockConnections extends AbstractDataSource {
 
 	private final ConnectionSource source;
 
+	/** A borrower of its own, so that its requests never hold up those for locks. */
+	private final Borrower probe;
+
 	private final @Nullable String url;
 
 	private final TableSchema schema;
@@ -52,6 +56,7 @@ public final class LockConnections extends AbstractDataSource {
 		FormerCopy former = FormerCopy.of(dataSource);
 		FormerCopy named = (former != null) ? former : FormerCopy.of(origin.dataSource());
 		Borrower borrower = new Borrower(dataSource::getConnection);
+		this.probe = new Borrower(dataSource::getConnection);
 		this.url = (named != null) ? named.url() : null;
 		this.schema = new TableSchema(former, prefix, self,
 				new UsedConnections(dataSource, borrower, timeout, areKept));
@@ -82,6 +87,24 @@ public final class LockConnections extends AbstractDataSource {
 	/** The URL of the database, if it is known. It may contain secrets. */
 	public @Nullable String url() {
 		return this.url;
+	}
+
+	/**
+	 * Returns the URL to which the {@code DataSource} now leads a thread without a
+	 * tenant. The URL may contain secrets. It is empty if the {@code DataSource} cannot
+	 * have switched to another database, or if it provides no connection soon.
+	 */
+	public Optional<String> urlAfterSwitch() {
+		if (!this.source.mayHaveSwitched()) {
+			return Optional.empty();
+		}
+		try (Connection borrowed = this.probe.borrow(Borrower.BRIEFLY)) {
+			return Optional.ofNullable(borrowed.getMetaData().getURL());
+		}
+		catch (SQLException | RuntimeException ex) {
+			// The caller asks again later
+			return Optional.empty();
+		}
 	}
 
 	/**

@@ -1,0 +1,82 @@
+package io.quorumlock.spring.autoconfigure.jdbc;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import io.quorumlock.time.Daemons;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns if the {@code DataSource} has switched to another database, and the locks have
+ * stayed behind. It does not move the locks, because a router may switch only for a
+ * while, and the instances that have not switched yet would no longer be excluded.
+ */
+final class SwitchWatch {
+
+	private static final Logger logger = LoggerFactory.getLogger(SwitchWatch.class);
+
+	private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+	private final Supplier<Optional<String>> ofLocks;
+
+	private final Supplier<Optional<String>> ofDataSource;
+
+	private final Timers timers;
+
+	private volatile @Nullable String reported;
+
+	private volatile boolean closed;
+
+	/**
+	 * Creates a watch that has not started yet.
+	 * @param ofLocks supplies the URL of the connection for locks
+	 * @param ofDataSource supplies the URL to which the {@code DataSource} now leads. It
+	 * may block
+	 */
+	SwitchWatch(Supplier<Optional<String>> ofLocks, Supplier<Optional<String>> ofDataSource, Timers timers) {
+		this.ofLocks = ofLocks;
+		this.ofDataSource = ofDataSource;
+		this.timers = timers;
+	}
+
+	/** Checks once a minute, until the watch is closed. */
+	void start() {
+		this.timers.runOrQueue(() -> this.timers.schedule(INTERVAL.toNanos(), () -> {
+			if (!this.closed) {
+				Daemons.threadWithoutContext(this::check, "lock-switch-watch").start();
+				start();
+			}
+		}));
+	}
+
+	void check() {
+		if (this.ofLocks.get().isEmpty()) {
+			return;
+		}
+		String target = this.ofDataSource.get().map(SwitchWatch::address).orElse(null);
+		String locks = this.ofLocks.get().map(SwitchWatch::address).orElse(null);
+		if (target == null || locks == null) {
+			return;
+		}
+		if (!target.equals(locks) && !target.equals(this.reported)) {
+			logger.warn("The DataSource now connects to '{}', but the locks are still in '{}'. If these are different "
+					+ "databases, this instance does not exclude the instances whose locks have moved, and updates can "
+					+ "be lost. Restart this instance to move its locks, or set 'lock.jdbc.url' on all instances to "
+					+ "keep the locks in one database", target, locks);
+		}
+		this.reported = target.equals(locks) ? null : target;
+	}
+
+	private static String address(String url) {
+		return DatabaseAddress.of(url, DatabaseNode.NAME);
+	}
+
+	void close() {
+		this.closed = true;
+	}
+
+}
