@@ -61,7 +61,7 @@ public final class WrapperRefusal {
 			return null;
 		}
 		if (String.valueOf(root.getMessage()).contains("localTransactionMode")) {
-			return "Atomikos refuses statements outside of a JTA transaction, because its 'localTransactionMode' is off";
+			return "Atomikos refuses statements outside of a JTA transaction while its 'localTransactionMode' is off";
 		}
 		boolean isSharded = calls.stream().anyMatch((call) -> call.getClassName().contains(".shardingsphere."));
 		String state = (failure instanceof SQLException sql && sql.getSQLState() != null)

@@ -68,8 +68,8 @@ final class FencedDatabases {
 	/** When old rows were last removed. */
 	private final Map<DataSource, Long> tidied = Collections.synchronizedMap(new WeakHashMap<>());
 
-	FencedDatabases(Fence fence, @Nullable DataSource only, LockDatabase locks,
-			Ticker ticker, TransactionFence.Delay later, UnfencedTransactions unfenced) {
+	FencedDatabases(Fence fence, @Nullable DataSource only, LockDatabase locks, Ticker ticker,
+			TransactionFence.Delay later, UnfencedTransactions unfenced) {
 		this.fence = fence;
 		this.only = only;
 		this.locks = locks;

@@ -96,9 +96,8 @@ public final class TransactionFence {
 	 * @param waitTime how long to wait for former holders, or {@code null} for the
 	 * default
 	 */
-	public TransactionFence(Fence fence, @Nullable DataSource only,
-			LockDatabase locks, Function<LockName, List<String>> names, Ticker ticker,
-			Delay later, @Nullable Duration waitTime) {
+	public TransactionFence(Fence fence, @Nullable DataSource only, LockDatabase locks,
+			Function<LockName, List<String>> names, Ticker ticker, Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
 		this.fence = fence;
 		this.databases = new FencedDatabases(fence, only, locks, ticker, later, this.unfenced);

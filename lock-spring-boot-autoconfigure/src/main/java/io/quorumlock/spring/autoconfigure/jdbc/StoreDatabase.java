@@ -21,8 +21,8 @@ final class StoreDatabase implements LockDatabase {
 	private final Supplier<Optional<ApplicationDatabase>> database;
 
 	StoreDatabase(ObjectProvider<DatabaseNode> store) {
-		this.database = SingletonSupplier.of(
-				() -> (store.getIfUnique() instanceof ApplicationDatabase own) ? Optional.of(own) : Optional.empty());
+		this.database = SingletonSupplier
+			.of(() -> (store.getIfUnique() instanceof ApplicationDatabase own) ? Optional.of(own) : Optional.empty());
 	}
 
 	@Override

@@ -107,8 +107,7 @@ public final class TransactionFenceAutoConfiguration {
 			}
 			logger.warn("The fence table for 'lock.fence-transactions' cannot be prepared (SQL state {}). "
 					+ "Transactions under a lock are rolled back until the table can be used. Start the database, "
-					+ "or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc",
-					ex.getSQLState());
+					+ "or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc", ex.getSQLState());
 		}
 		catch (IllegalStateException ex) {
 			logger.info("The table for 'lock.fence-transactions' is not created at startup for a DataSource that "
