@@ -22,7 +22,7 @@ interface Autosave extends AutoCloseable {
 		try {
 			return (dialect == Dialect.POSTGRESQL) ? OfDriver.suspend(connection) : UNCHANGED;
 		}
-		catch (SQLException | NoClassDefFoundError ex) {
+		catch (SQLException | RuntimeException | NoClassDefFoundError ex) {
 			return UNCHANGED;
 		}
 	}
@@ -37,11 +37,11 @@ interface Autosave extends AutoCloseable {
 		}
 
 		static Autosave suspend(Connection connection) throws SQLException {
-			if (!connection.isWrapperFor(PGConnection.class)) {
+			PGConnection driver = PostgresDriver.of(connection);
+			AutoSave former = driver.getAutosave();
+			if (former == AutoSave.NEVER) {
 				return UNCHANGED;
 			}
-			PGConnection driver = connection.unwrap(PGConnection.class);
-			AutoSave former = driver.getAutosave();
 			driver.setAutosave(AutoSave.NEVER);
 			return () -> driver.setAutosave(former);
 		}

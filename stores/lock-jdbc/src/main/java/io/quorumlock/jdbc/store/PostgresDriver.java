@@ -11,6 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
+import org.postgresql.jdbc.AutoSave;
 import org.postgresql.util.PSQLWarning;
 
 /**
@@ -57,12 +58,14 @@ public final class PostgresDriver {
 				(proxy, method, arguments) -> call(other, target, method, arguments)));
 	}
 
-	private static @Nullable Object call(Class<?> type, Object target, Method method, Object[] arguments)
+	private static @Nullable Object call(Class<?> type, Object target, Method method, Object @Nullable [] arguments)
 			throws Throwable {
 		Object result;
 		try {
-			Class<?> declaring = (method.getDeclaringClass() == Object.class) ? Object.class : type;
-			result = declaring.getMethod(method.getName(), method.getParameterTypes()).invoke(target, arguments);
+			result = (arguments != null && arguments[0] instanceof AutoSave mode) ? setAutosave(type, target, mode)
+					: ((method.getDeclaringClass() == Object.class) ? Object.class : type)
+						.getMethod(method.getName(), method.getParameterTypes())
+						.invoke(target, arguments);
 		}
 		catch (InvocationTargetException ex) {
 			throw ex.getTargetException();
@@ -72,7 +75,15 @@ public final class PostgresDriver {
 				.map((each) -> view(PGNotification.class, notifications.getClass().getComponentType(), each))
 				.toArray(PGNotification[]::new);
 		}
-		return result;
+		return (method.getReturnType() == AutoSave.class && result instanceof Enum<?> mode) ? AutoSave.valueOf(mode.name())
+				: result;
+	}
+
+	/** Each copy of the driver has its own constants. */
+	private static @Nullable Object setAutosave(Class<?> type, Object target, AutoSave mode)
+			throws ReflectiveOperationException {
+		Class<?> modes = type.getMethod("getAutosave").getReturnType();
+		return type.getMethod("setAutosave", modes).invoke(target, modes.getField(mode.name()).get(null));
 	}
 
 	/** Returns the name of the server's function that has sent a warning, if any. */

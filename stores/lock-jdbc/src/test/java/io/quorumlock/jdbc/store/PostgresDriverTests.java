@@ -14,6 +14,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
+import org.postgresql.jdbc.AutoSave;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -38,6 +39,11 @@ class PostgresDriverTests {
 				assertThat(driver.getBackendPID()).isEqualTo(row.getInt(1));
 			}
 			assertThat(NameColumn.of("größe", connection)).isEqualTo("größe");
+			driver.setAutosave(AutoSave.ALWAYS);
+			try (Autosave ignored = Autosave.suspend(connection, Dialect.POSTGRESQL)) {
+				assertThat(driver.getAutosave()).isEqualTo(AutoSave.NEVER);
+			}
+			assertThat(driver.getAutosave()).isEqualTo(AutoSave.ALWAYS);
 			statement.execute("listen news");
 			database.execute("notify news, 'free'");
 			assertThat(driver.getNotifications(Patience.MILLIS)).extracting(PGNotification::getParameter)
