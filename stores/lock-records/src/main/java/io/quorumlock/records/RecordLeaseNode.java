@@ -3,7 +3,6 @@ package io.quorumlock.records;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Decision.Message;
@@ -15,6 +14,7 @@ import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +68,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	}
 
 	private static void pause(Duration time) {
-		new CompletableFuture<Boolean>().completeOnTimeout(true, time.toNanos(), TimeUnit.NANOSECONDS).join();
+		Waits.atMost(time, new CompletableFuture<>());
 	}
 
 	@Override
