@@ -7,6 +7,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -98,6 +99,9 @@ public final class TransactionFenceAutoConfiguration {
 	private static void prepare(TransactionFence fence, DataSource dataSource) {
 		try {
 			fence.prepare(ofTransactions(dataSource));
+		}
+		catch (ForeignTableException ex) {
+			logger.warn("Transactions under a lock are rolled back, because {}", ex.getMessage());
 		}
 		catch (SQLException ex) {
 			String refusal = WrapperRefusal.reasonOf(ex);
