@@ -66,8 +66,11 @@ public final class QuorumUnavailableException extends LockException {
 	private static String explain(int quorum, List<NodeVote> votes) {
 		if (votes.size() == 1) {
 			NodeVote only = votes.get(0);
+			// A store that has refused the connection is running
+			boolean isRefusal = only.vote() == NodeVote.Vote.NOT_ASKED && only.detail().startsWith("refused: ");
 			return "the store '" + only.node() + "' " + problem(only.vote())
-					+ (only.detail().isEmpty() ? "" : ": " + only.detail()) + ". " + remedy(only.vote());
+					+ (only.detail().isEmpty() ? "" : ": " + only.detail()) + ". "
+					+ remedy(isRefusal ? NodeVote.Vote.UNABLE : only.vote());
 		}
 		boolean quarantined = votes.stream().anyMatch((each) -> each.vote() == NodeVote.Vote.QUARANTINED);
 		return "too few servers of the store are available: it needs " + quorum + " of " + votes.size()

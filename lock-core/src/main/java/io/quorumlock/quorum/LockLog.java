@@ -110,8 +110,9 @@ final class LockLog implements LockListener {
 			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
 			logger.atWarn()
 				.addKeyValue("instance", this.instanceId)
-				.log("The lock store is unavailable, because it is down, too slow, overloaded or quarantined. Until "
-						+ "it is back, calls for locks fail with a QuorumUnavailableException that gives the details. "
+				.log("The lock store is unavailable, because it is down, too slow, overloaded or quarantined, or "
+						+ "because it refuses this instance. Until it is back, calls for locks fail with a "
+						+ "QuorumUnavailableException that gives the details. "
 						+ "Check the store, or each of its servers, and the connection to it");
 		}
 		about(logger.atDebug(), refusal.lock()).addKeyValue("instance", this.instanceId)

@@ -108,7 +108,8 @@ class LockLogTests {
 		this.cluster.pass(SECOND.multipliedBy(3));
 		assertThat(this.log.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
 			.containsExactly(
-					"WARN The lock store is unavailable, because it is down, too slow, overloaded or quarantined. "
+					"WARN The lock store is unavailable, because it is down, too slow, overloaded or quarantined, "
+							+ "or because it refuses this instance. "
 							+ "Until it is back, calls for locks fail with a QuorumUnavailableException that gives the "
 							+ "details. Check the store, or each of its servers, and the connection to it",
 					"INFO The lock store is available again, and grants locks");

@@ -34,6 +34,8 @@ public final class NodeLifecycle {
 
 	private static final String CLOSED = "closed";
 
+	private static final String REFUSED = "refused: ";
+
 	/** The problems that do not show that a server has refused this instance. */
 	private static final Set<NodeProblem.Kind> NO_REFUSALS = EnumSet.of(NodeProblem.Kind.UNREACHABLE,
 			NodeProblem.Kind.SILENT, NodeProblem.Kind.OTHER);
@@ -183,11 +185,22 @@ public final class NodeLifecycle {
 
 	/** Answers a batch for which there is no connection, but not within this call. */
 	public void reject(List<Operation> operations, Consumer<BatchResult> result) {
-		Answer.NotSent notSent = new Answer.NotSent("not connected (" + this.status + ")");
+		Answer.NotSent notSent = new Answer.NotSent(whyNotSent());
 		this.thread.later(() -> {
 			this.reconnect.notSent(operations);
 			result.accept(notSent);
 		});
+	}
+
+	/** Callers get other advice if the reason begins like that of a refused operation. */
+	private String whyNotSent() {
+		NodeProblem known = this.problem;
+		// A conflict with another instance ends when that instance does
+		if (known == null || isClosed() || NO_REFUSALS.contains(known.kind())
+				|| known.kind() == NodeProblem.Kind.NODE_SET) {
+			return "not connected (" + this.status + ")";
+		}
+		return known.reason().startsWith(REFUSED) ? known.reason() : REFUSED + known.reason();
 	}
 
 	/** Returns advice for the problems whose reason does not show what to correct. */

@@ -122,7 +122,8 @@ class ForeignDataTests {
 		List<Document> before = contents(this.records);
 		try (QuorumLockManager manager = connect("ann")) {
 			assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> manager.tryAcquire(JOB))
-				.withMessageContainingAll("the collection 'lock_records'", "lock.mongodb.collection");
+				.withMessageContainingAll("the collection 'lock_records'", "lock.mongodb.collection")
+				.withMessageNotContaining("Check that the store is running");
 		}
 		assertThat(contents(this.records)).isEqualTo(before);
 		assertThat(this.database.listCollectionNames()).containsExactly("lock_records");

@@ -23,7 +23,7 @@ final class UnreadableRecordException extends RuntimeException {
 
 	/** Returns the failure of a store that cannot be used without this record. */
 	RecordStoreException asFailureOf(RecordStore store, String key) {
-		return new RecordStoreException(NodeProblem.Kind.OTHER, reason() + ". The record is " + store.locate(key)
+		return new RecordStoreException(NodeProblem.Kind.REFUSED, reason() + ". The record is " + store.locate(key)
 				+ ". If it belongs to something else, leave it alone and change that property", null);
 	}
 
