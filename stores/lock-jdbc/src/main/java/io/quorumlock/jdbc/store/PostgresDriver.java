@@ -75,8 +75,8 @@ public final class PostgresDriver {
 				.map((each) -> view(PGNotification.class, notifications.getClass().getComponentType(), each))
 				.toArray(PGNotification[]::new);
 		}
-		return (method.getReturnType() == AutoSave.class && result instanceof Enum<?> mode) ? AutoSave.valueOf(mode.name())
-				: result;
+		return (method.getReturnType() == AutoSave.class && result instanceof Enum<?> mode)
+				? AutoSave.valueOf(mode.name()) : result;
 	}
 
 	/** Each copy of the driver has its own constants. */
