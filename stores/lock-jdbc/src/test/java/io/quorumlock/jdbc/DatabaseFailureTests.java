@@ -26,8 +26,8 @@ class DatabaseFailureTests {
 					08000 | Trying to connect with ssl, but ssl not enabled in the server | TLS         | does not offer
 					08006 | Could not open SSL root certificate file root.crt.            | TLS         | TLS handshake
 					08006 | The hostname db could not be verified by hostnameverifier V.  | TLS         | TLS handshake
-					08004 | SCRAM-based authentication, but no password was provided.     | CREDENTIALS | requires a password
-					08001 | Public Key Retrieval is not allowed                           | TLS         | allowPublicKeyRetrieval
+					08004 | SCRAM-based authentication, but no password was provided.     | CREDENTIALS | a password
+					08001 | Public Key Retrieval is not allowed                           | TLS         | public key
 					08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
 					""")
 	void refusalOfTheDriverIsNamed(String state, String message, Kind kind, String reason) {

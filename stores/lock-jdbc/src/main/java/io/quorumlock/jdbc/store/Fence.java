@@ -271,6 +271,7 @@ public final class Fence {
 	 * the tokens were rolled back too, a former holder could write again although the
 	 * later holder has already begun.
 	 */
+	@SuppressWarnings("try")
 	public static void rollBackTheRest(Connection connection) throws SQLException {
 		try (Autosave ignored = Autosave.suspend(connection, Dialect.of(connection));
 				Statement statement = connection.createStatement()) {

@@ -66,6 +66,7 @@ public final class FencePassage {
 	 * locked the row. They are skipped, because this transaction would wait forever
 	 * @throws UnreachableFenceException if the connection reaches no table
 	 */
+	@SuppressWarnings("try")
 	public Outcome enter(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
 		try (Autosave ignored = Autosave.suspend(this.connection, this.dialect)) {
 			return enterAll(state, name, token, passed);

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class PostgresDriverTests {
 
 	@Test
+	@SuppressWarnings("try")
 	void anotherCopyOfTheDriverOffersTheSame() throws Exception {
 		URL[] jar = { PGConnection.class.getProtectionDomain().getCodeSource().getLocation() };
 		try (URLClassLoader loader = new URLClassLoader(jar, ClassLoader.getPlatformClassLoader());
