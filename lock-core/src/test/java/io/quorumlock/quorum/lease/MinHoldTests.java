@@ -10,6 +10,8 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,6 +91,26 @@ class MinHoldTests {
 		this.cluster.pass(Duration.ofSeconds(28));
 		assertThat(tryAgain()).isInstanceOf(AcquireResult.Contended.class);
 		this.cluster.pass(Duration.ofSeconds(2));
+		assertThat(tryAgain()).isInstanceOf(AcquireResult.Acquired.class);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 3", "true, 10" })
+	void instanceThatStopsLeavesALockTakenNoLongerThanItsHoldersNeed(boolean holdsAnother, int seconds) {
+		Client client = this.cluster.client();
+		Call report = new Call(client, REPORT.withMinHold(Duration.ofSeconds(3)));
+		Call other = new Call(client, LeaseRequest.of("other").withLeaseTime(Duration.ofSeconds(10)));
+		this.cluster.pass(ROUND_TRIP);
+		report.lease().release();
+		if (!holdsAnother) {
+			other.lease().release();
+		}
+		client.manager().engine().close(Duration.ZERO);
+		this.cluster.pass(ROUND_TRIP.multipliedBy(3));
+		client.process().kill();
+		this.cluster.pass(Duration.ofSeconds(seconds).minusMillis(10));
+		assertThat(tryAgain()).isInstanceOf(AcquireResult.Contended.class);
+		this.cluster.pass(Duration.ofMillis(200));
 		assertThat(tryAgain()).isInstanceOf(AcquireResult.Acquired.class);
 	}
 
