@@ -1,7 +1,9 @@
 package io.quorumlock.mongodb;
 
+import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 
+import com.mongodb.MongoServerException;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
@@ -70,10 +72,29 @@ final class CollectionCheck {
 		}
 	}
 
-	/** Requires that the collection has no documents of the application. */
+	/** Requires that the collection has no documents or indexes of the application. */
 	void requireOwn() {
 		if (this.records.find(this.session, Documents.FOREIGN).projection(Projections.include("_id")).first() != null) {
 			throw refusal("has documents that the lock library has not written, and is left as it is");
+		}
+		if (hasForeignIndex()) {
+			throw refusal("has an index for other documents than those of locks, and is left as it is");
+		}
+	}
+
+	private boolean hasForeignIndex() {
+		try {
+			return this.records.listIndexes(this.session, BsonDocument.class)
+				.into(new ArrayList<>())
+				.stream()
+				.anyMatch((index) -> !Documents.FIELDS.containsAll(index.getDocument("key").keySet()));
+		}
+		catch (MongoServerException ex) {
+			// Locks do not need the right to list indexes
+			if (!MongoFailures.isForbidden(ex)) {
+				throw ex;
+			}
+			return false;
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.quorumlock.mongodb;
 
+import java.util.Set;
+
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import org.bson.BsonDocument;
@@ -10,6 +12,8 @@ import org.bson.BsonString;
  * and the text in {@code t}.
  */
 final class Documents {
+
+	static final Set<String> FIELDS = Set.of("_id", "v", "t");
 
 	/** Matches the documents that are not records. */
 	static final BsonDocument FOREIGN = BsonDocument

@@ -11,6 +11,7 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.CreateCollectionOptions;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.IndexOptions;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
@@ -127,6 +128,16 @@ class ForeignDataTests {
 		}
 		assertThat(contents(this.records)).isEqualTo(before);
 		assertThat(this.database.listCollectionNames()).containsExactly("lock_records");
+	}
+
+	@Test
+	void emptyCollectionWithAnIndexOfTheApplicationIsRefusedAndStaysEmpty() {
+		this.records.createIndex(new Document("orderNumber", 1), new IndexOptions().unique(true));
+		try (QuorumLockManager manager = connect("ann")) {
+			assertThatExceptionOfType(QuorumUnavailableException.class).isThrownBy(() -> manager.tryAcquire(JOB))
+				.withMessageContainingAll("the collection 'lock_records' has an index", "lock.mongodb.collection");
+		}
+		assertThat(this.records.find()).isEmpty();
 	}
 
 	@Test
