@@ -231,9 +231,8 @@ class ConnectTests {
 		try (DatabaseClient client = new DatabaseClient(readOnly)) {
 			client.node.start().toCompletableFuture().join();
 			assertThat(client.node.problem()).map(NodeProblem::reason)
-				.hasValue(
-						"the database is read-only (ERROR: cannot execute INSERT in a read-only transaction). "
-								+ "Connect to the primary server, and without the option 'readOnly'");
+				.hasValue("the database is read-only (ERROR: cannot execute INSERT in a read-only transaction). "
+						+ "Connect to the primary server, and without the option 'readOnly'");
 		}
 	}
 

@@ -19,17 +19,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DatabaseFailureTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					08004 | The server does not support SSL.                              | TLS         | does not offer
-					08001 | SSL Connection required, but not provided by server.          | TLS         | does not offer
-					08000 | Trying to connect with ssl, but ssl not enabled in the server | TLS         | does not offer
-					08006 | Could not open SSL root certificate file root.crt.            | TLS         | TLS handshake
-					08006 | The hostname db could not be verified by hostnameverifier V.  | TLS         | TLS handshake
-					08004 | SCRAM-based authentication, but no password was provided.     | CREDENTIALS | a password
-					08001 | Public Key Retrieval is not allowed                           | TLS         | public key
-					08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
-					""")
+	@CsvSource(delimiter = '|', textBlock = """
+			08004 | The server does not support SSL.                              | TLS         | does not offer
+			08001 | SSL Connection required, but not provided by server.          | TLS         | does not offer
+			08000 | Trying to connect with ssl, but ssl not enabled in the server | TLS         | does not offer
+			08006 | Could not open SSL root certificate file root.crt.            | TLS         | TLS handshake
+			08006 | The hostname db could not be verified by hostnameverifier V.  | TLS         | TLS handshake
+			08004 | SCRAM-based authentication, but no password was provided.     | CREDENTIALS | a password
+			08001 | Public Key Retrieval is not allowed                           | TLS         | public key
+			08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
+			""")
 	void refusalOfTheDriverIsNamed(String state, String message, Kind kind, String reason) {
 		NodeProblem problem = DatabaseFailure.problem(new SQLException(message + " p1anted", state));
 		assertThat(problem.kind()).isEqualTo(kind);
