@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class TableSchema {
 
 	private static final String ALL = """
-			select table_schema from information_schema.tables where lower(table_name) = lower(?) order by 1
+			select TABLE_SCHEMA from INFORMATION_SCHEMA.TABLES where lower(TABLE_NAME) = lower(?) order by 1
 			""";
 
 	/**
@@ -45,8 +45,8 @@ final class TableSchema {
 			""";
 
 	private static final String H2_FIND = """
-			select table_schema from information_schema.tables
-			where lower(table_schema) = lower(?) and lower(table_name) = lower(?)
+			select TABLE_SCHEMA from INFORMATION_SCHEMA.TABLES
+			where lower(TABLE_SCHEMA) = lower(?) and lower(TABLE_NAME) = lower(?)
 			""";
 
 	private static final String MYSQL_FIND = """

@@ -66,6 +66,12 @@ class DriverOptionsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "DATABASE_TO_UPPER=FALSE", "DATABASE_TO_LOWER=TRUE" })
+	void onH2(String options) throws Exception {
+		requireAllWorks("jdbc:h2:mem:options" + options.length() + ";DB_CLOSE_DELAY=-1;" + options);
+	}
+
 	static List<String> ofBothDrivers() {
 		return List.of("useAffectedRows=true", "rewriteBatchedStatements=true&allowMultiQueries=true",
 				"useServerPrepStmts=true&cachePrepStmts=true", "tinyInt1isBit=false", "defaultFetchSize=1",

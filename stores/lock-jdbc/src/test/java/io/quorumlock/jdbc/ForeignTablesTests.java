@@ -76,6 +76,20 @@ class ForeignTablesTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void userWhoMayNotReadTheCatalogGetsLocksAndTheSameCheck() throws Exception {
+		try (PostgresDatabase database = PostgresDatabase.create()) {
+			requireLocksWork(database.url());
+			database.execute("create role without_catalog; revoke select on pg_attribute from public; "
+					+ "grant select, insert, update, delete on all tables in schema public to without_catalog");
+			String url = database.url() + "&options=-c%20role=without_catalog";
+			requireLocksWork(url);
+			database.execute("alter table lock_usage rename column longest_lease to theirs");
+			assertThat(Databases.problem(url).reason()).contains("lock_usage", "lock.jdbc.table-prefix");
+		}
+	}
+
+	@Test
 	void addedColumnAndNameInAnotherCaseDoNoHarm() throws Exception {
 		String url = "jdbc:h2:mem:foreign_case;DB_CLOSE_DELAY=-1";
 		Databases.execute(url, "create table \"lock_node\"" + COLUMNS);

@@ -31,6 +31,8 @@ public final class ForeignTables {
 			Map.entry("instance", "namespace instance format expires_at"),
 			Map.entry("text", "name texts token kept_until"));
 
+	private static final String FORBIDDEN = "42501";
+
 	private ForeignTables() {
 	}
 
@@ -42,6 +44,28 @@ public final class ForeignTables {
 	/** Looks at some of the tables, with one query of the catalog. */
 	static List<String> find(Connection connection, Dialect dialect, String prefix, List<String> suffixes)
 			throws SQLException {
+		Map<String, Set<String>> found;
+		try {
+			found = columnsInCatalog(connection, dialect, prefix, suffixes);
+		}
+		catch (SQLException ex) {
+			if (dialect != Dialect.POSTGRESQL || !FORBIDDEN.equals(ex.getSQLState())) {
+				throw ex;
+			}
+			found = columnsOfQueries(connection, prefix, suffixes);
+		}
+		List<String> foreign = new ArrayList<>();
+		for (String suffix : suffixes) {
+			Set<String> columns = found.get(suffix);
+			if (columns != null && !columns.containsAll(List.of(COLUMNS.getOrDefault(suffix, "").split(" ")))) {
+				foreign.add(suffix);
+			}
+		}
+		return foreign;
+	}
+
+	private static Map<String, Set<String>> columnsInCatalog(Connection connection, Dialect dialect, String prefix,
+			List<String> suffixes) throws SQLException {
 		List<String> queries = new ArrayList<>();
 		for (int i = 0; i < suffixes.size(); i++) {
 			queries.add("select " + i + ", " + columnsOf(connection, dialect, prefix + suffixes.get(i)));
@@ -56,10 +80,33 @@ public final class ForeignTables {
 				}
 			}
 		}
-		return suffixes.stream()
-			.filter((suffix) -> found.containsKey(suffix)
-					&& !found.get(suffix).containsAll(List.of(COLUMNS.getOrDefault(suffix, "").split(" "))))
-			.toList();
+		return found;
+	}
+
+	/** Asks each table itself, for a user of PostgreSQL who may not read the catalog. */
+	private static Map<String, Set<String>> columnsOfQueries(Connection connection, String prefix,
+			List<String> suffixes) throws SQLException {
+		Map<String, Set<String>> found = new HashMap<>();
+		for (String suffix : suffixes) {
+			if (!connection.getAutoCommit()) {
+				connection.rollback();
+			}
+			try (Statement statement = connection.createStatement();
+					ResultSet rows = statement.executeQuery("select * from " + prefix + suffix + " where false")) {
+				Set<String> columns = new HashSet<>();
+				for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+					columns.add(rows.getMetaData().getColumnLabel(i));
+				}
+				found.put(suffix, columns);
+			}
+			catch (SQLException ex) {
+				// The caller reports a table that is missing or forbidden
+				if (!Schema.isMissing(ex) && !FORBIDDEN.equals(ex.getSQLState())) {
+					throw ex;
+				}
+			}
+		}
+		return found;
 	}
 
 	/**
@@ -72,8 +119,8 @@ public final class ForeignTables {
 		}
 		String stored = (dialect == Dialect.H2) ? stored(connection.getMetaData(), table) : table;
 		int dot = stored.indexOf('.');
-		return "column_name from information_schema.columns where table_name = '" + stored.substring(dot + 1)
-				+ "' and table_schema = " + ((dot < 0) ? "schema()" : "'" + stored.substring(0, dot) + "'");
+		return "COLUMN_NAME from INFORMATION_SCHEMA.COLUMNS where TABLE_NAME = '" + stored.substring(dot + 1)
+				+ "' and TABLE_SCHEMA = " + ((dot < 0) ? "schema()" : "'" + stored.substring(0, dot) + "'");
 	}
 
 	private static String stored(DatabaseMetaData database, String name) throws SQLException {

@@ -142,10 +142,11 @@ public final class Schema {
 		}
 		int dot = table.indexOf('.');
 		String schema = (dot < 0) ? "schema()" : "'" + table.substring(0, dot) + "'";
-		// MySQL and MariaDB compare the name of a schema as their settings require
-		return "exists (select 1 from information_schema.tables where lower(table_name) = lower('"
+		// MySQL and MariaDB compare the name of a schema as their settings require. With
+		// DATABASE_TO_UPPER=FALSE, H2 finds its catalog only by names in upper case
+		return "exists (select 1 from INFORMATION_SCHEMA.TABLES where lower(TABLE_NAME) = lower('"
 				+ table.substring(dot + 1) + "') and " + ((dialect == Dialect.H2)
-						? "lower(table_schema) = lower(" + schema + "))" : "table_schema = " + schema + ")");
+						? "lower(TABLE_SCHEMA) = lower(" + schema + "))" : "table_schema = " + schema + ")");
 	}
 
 	/** Creates the tables that are missing. */

@@ -22,8 +22,8 @@ public record TableLocation(String database, String schema) {
 	private static final String IN_MYSQL = "select p.name, p.name from "
 			+ "(select coalesce(nullif(?, ''), database()) as name) p";
 
-	private static final String IN_H2 = "select database(), schema_name from information_schema.schemata "
-			+ "where lower(schema_name) = coalesce(nullif(?, ''), lower(schema()))";
+	private static final String IN_H2 = "select database(), SCHEMA_NAME from INFORMATION_SCHEMA.SCHEMATA "
+			+ "where lower(SCHEMA_NAME) = coalesce(nullif(?, ''), lower(schema()))";
 
 	/**
 	 * Asks the database where the fence table is, which has to exist.

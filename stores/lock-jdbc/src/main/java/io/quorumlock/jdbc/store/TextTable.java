@@ -2,6 +2,7 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.regex.Matcher;
 
 /**
@@ -21,8 +22,7 @@ public final class TextTable {
 						and quote_ident(p.schemaname) = u.relnamespace::regnamespace::text) then 'MISSING_AND_PUBLISHED'
 				when t.oid is null and pg_get_userbyid(n.relowner) <> current_user then 'MISSING_AND_MANAGED'
 				when t.oid is null then 'MISSING'
-				when t.relnamespace <> n.relnamespace or 4 > (select count(*) from pg_attribute a
-					where a.attrelid = t.oid and a.attname in ('name', 'texts', 'token', 'kept_until')) then 'FOREIGN'
+				when t.relnamespace <> n.relnamespace then 'FOREIGN'
 				when has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'insert')
 					and has_table_privilege(t.oid, 'update') and has_table_privilege(t.oid, 'delete') then 'USABLE'
 				else 'FORBIDDEN' end
@@ -45,12 +45,17 @@ public final class TextTable {
 
 	/** Asks the database for the state of the table. */
 	public State look() throws SQLException {
+		State found;
 		try (ResultSet row = this.runner.prepare(LOOK).executeQuery()) {
 			row.next();
 			this.schema = row.getString(1);
-			this.state = State.valueOf(row.getString(2));
-			return this.state;
+			found = State.valueOf(row.getString(2));
 		}
+		boolean isForeign = (found == State.USABLE || found == State.FORBIDDEN)
+				&& !ForeignTables.find(this.runner.connection, Dialect.POSTGRESQL, this.prefix, List.of("text"))
+					.isEmpty();
+		this.state = isForeign ? State.FOREIGN : found;
+		return this.state;
 	}
 
 	/** Returns the result of the last look. Any thread may call this method. */
