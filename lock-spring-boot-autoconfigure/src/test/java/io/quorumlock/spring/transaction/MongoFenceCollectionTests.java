@@ -38,7 +38,8 @@ class MongoFenceCollectionTests {
 			{insert: 'lock_fence', documents: [{_id: {lock: 'other', slot: 0}, token: {$numberLong: '5'}, uses: 1}]}""";
 
 	private static final String INDEX_OF_0_4 = """
-			{createIndexes: 'lock_fence', indexes: [{name: 'usedAt_1', key: {usedAt: 1}, expireAfterSeconds: 604800}]}""";
+			{createIndexes: 'lock_fence',
+			indexes: [{name: 'usedAt_1', key: {usedAt: 1}, expireAfterSeconds: 604800}]}""";
 
 	private static final String OTHER_INDEX = "{createIndexes: 'lock_fence', indexes: [{name: 'a', key: {area: 1}}]}";
 
