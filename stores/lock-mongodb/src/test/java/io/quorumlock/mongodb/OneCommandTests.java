@@ -82,14 +82,14 @@ class OneCommandTests {
 	@Test
 	void conflictsHoldUpNoOtherWrite() {
 		Stores.create(this.store, "ntaken");
-		Written written = this.store
-			.writeAndConfirm(
-					List.of(new Write("ntaken", null, "new"), new Write("ndeleted", "former", "new"),
-							new Write("nknown", this.known, "new"), new Write("nnew", null, "new")),
-					ONLY_MARK, this.mark);
+		String changed = Stores.create(this.store, "nchanged");
+		Written written = this.store.writeAndConfirm(List.of(new Write("ntaken", null, "new"),
+				new Write("ndeleted", "former", "new"), new Write("nchanged", "$v", "new"),
+				new Write("nknown", this.known, "new"), new Write("nnew", null, "new")), ONLY_MARK, this.mark);
 		assertThat(written.versions()).containsOnlyKeys("nknown", "nnew");
 		assertThat(written.after().records()).containsKey(RecordStore.MARK).doesNotContainKey("ndeleted");
 		assertThat(written.after().records().get("ntaken").text()).isEqualTo("text");
+		assertThat(written.after().records().get("nchanged").version()).isEqualTo(changed);
 	}
 
 	@Test
