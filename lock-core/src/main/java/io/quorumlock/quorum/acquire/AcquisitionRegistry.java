@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * engine closes. Any thread may call {@link #acquire acquire}. Only the engine thread
  * uses the other methods.
  */
-public final class AcquisitionRegistry {
+public final class AcquisitionRegistry implements Acquirer {
 
 	private static final Logger logger = LoggerFactory.getLogger(AcquisitionRegistry.class);
 
@@ -82,11 +82,7 @@ public final class AcquisitionRegistry {
 		return acquire(request, granted, failed, RoundListener.NONE);
 	}
 
-	/**
-	 * Starts to acquire a lease, and reports the result of each round to a listener. Any
-	 * thread may call this method.
-	 * @return a task that cancels the acquisition
-	 */
+	@Override
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed,
 			RoundListener rounds) {
 		Acquisition acquisition = create(request, this.settings.storeTimeout(), granted, failed);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * until the search for a free permit ends, and is served after the waiting callers. Only
  * the engine thread uses this class.
  */
-final class PermitCallers {
+public final class PermitCallers {
 
 	/** The round trips of a search. Even the shortest wait time allows for this many. */
 	private static final int ROUND_TRIPS = 3;
@@ -39,7 +39,7 @@ final class PermitCallers {
 	 * @param expired called whenever a timer fires, with the callers that were removed
 	 * because their deadline has passed. The list may be empty
 	 */
-	PermitCallers(EngineThread thread, HandOverPolicy policy, QuorumSettings settings,
+	public PermitCallers(EngineThread thread, HandOverPolicy policy, QuorumSettings settings,
 			Consumer<List<QueuedCaller>> expired) {
 		this.waiting = new WaitingCallers(thread, policy, QueuedCaller::leftNanos, this::expire);
 		this.passing = new WaitingCallers(thread, policy, this::untilDeadline, this::expire);
@@ -65,20 +65,20 @@ final class PermitCallers {
 		this.expired.accept(this.passing.removeOverdue());
 	}
 
-	void add(QueuedCaller caller) {
+	public void add(QueuedCaller caller) {
 		(caller.waits() ? this.waiting : this.passing).add(caller);
 	}
 
-	int size() {
+	public int size() {
 		return this.waiting.size() + this.passing.size();
 	}
 
-	@Nullable QueuedCaller firstWaiting() {
+	public @Nullable QueuedCaller firstWaiting() {
 		return this.waiting.first();
 	}
 
 	/** Removes the caller whose turn it is, and ends its wait. */
-	@Nullable QueuedCaller takeFirst() {
+	public @Nullable QueuedCaller takeFirst() {
 		QueuedCaller first;
 		do {
 			first = (this.waiting.first() != null) ? this.waiting.removeFirst() : this.passing.removeFirst();
@@ -92,17 +92,17 @@ final class PermitCallers {
 	 * @param tries the number of permits that are being tried. That many callers at the
 	 * head of the line stay, because they may get these permits
 	 */
-	List<QueuedCaller> removePassing(int tries, Predicate<QueuedCaller> isSearchOver) {
+	public List<QueuedCaller> removePassing(int tries, Predicate<QueuedCaller> isSearchOver) {
 		return this.passing.removeBehind(tries - this.waiting.size(), isSearchOver);
 	}
 
-	void removeThoseWhoLeft() {
+	public void removeThoseWhoLeft() {
 		this.waiting.removeThoseWhoLeft();
 		this.passing.removeThoseWhoLeft();
 	}
 
 	/** Removes all callers, and stops the timers. */
-	List<QueuedCaller> removeAll() {
+	public List<QueuedCaller> removeAll() {
 		List<QueuedCaller> all = new ArrayList<>(this.waiting.removeAll());
 		all.addAll(this.passing.removeAll());
 		return all;

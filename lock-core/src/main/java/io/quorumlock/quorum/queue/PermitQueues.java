@@ -99,6 +99,10 @@ final class PermitQueues {
 		return this.locks.acquisitions();
 	}
 
+	BiConsumer<LockName, Consumer<OwnerReport>> owners() {
+		return this.owners;
+	}
+
 	FreeLockFinder finder() {
 		return this.finder;
 	}

@@ -66,7 +66,7 @@ public final class QueuedCaller {
 		events.onEvent(new LeaseEvent.Requested(request.lock()));
 	}
 
-	LeaseRequest request() {
+	public LeaseRequest request() {
 		return this.request;
 	}
 
@@ -86,18 +86,18 @@ public final class QueuedCaller {
 		return this.oneOf.isEmpty() || !Collections.disjoint(this.oneOf, granted.keys());
 	}
 
-	Duration leaseTime() {
+	public Duration leaseTime() {
 		return this.leaseTime;
 	}
 
 	/** Returns how long the lease may be retained after its release. */
-	long retainNanos() {
+	public long retainNanos() {
 		Duration retain = this.request.retain();
 		return (retain != null) ? retain.toNanos() : 0;
 	}
 
 	/** Returns whether the caller has a wait time. */
-	boolean waits() {
+	public boolean waits() {
 		return this.waitNanos > 0;
 	}
 
@@ -116,7 +116,7 @@ public final class QueuedCaller {
 	}
 
 	/** Ends the wait. Only the thread that gets {@code true} may report the outcome. */
-	boolean take() {
+	public boolean take() {
 		return this.taken.compareAndSet(false, true);
 	}
 
@@ -125,7 +125,7 @@ public final class QueuedCaller {
 	}
 
 	/** Publishes the outcome and informs the caller, after {@link #take()} succeeded. */
-	void tell(AcquireResult outcome) {
+	public void tell(AcquireResult outcome) {
 		this.events.onEvent(event(outcome));
 		this.result.accept(outcome);
 	}
@@ -148,7 +148,7 @@ public final class QueuedCaller {
 	}
 
 	/** Ends the wait at the caller's request. Returns {@code false} if it had ended. */
-	boolean giveUp() {
+	public boolean giveUp() {
 		if (!take()) {
 			return false;
 		}
@@ -157,12 +157,12 @@ public final class QueuedCaller {
 	}
 
 	/** Returns the name of the thread that requested the lock. */
-	String holder() {
+	public String holder() {
 		return this.holder;
 	}
 
 	/** Ends the wait with a refusal. Does nothing if the wait has already ended. */
-	void refuse(AcquireResult outcome) {
+	public void refuse(AcquireResult outcome) {
 		if (!take()) {
 			return;
 		}
