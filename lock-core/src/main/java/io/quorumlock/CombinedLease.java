@@ -68,6 +68,11 @@ public final class CombinedLease implements Lease {
 	}
 
 	@Override
+	public LockAccess access() {
+		return this.leases.get(0).access();
+	}
+
+	@Override
 	public Duration remaining() {
 		return this.leases.stream().map(Lease::remaining).min(Comparator.naturalOrder()).orElseThrow();
 	}

@@ -73,6 +73,18 @@ public interface Lease extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether this is a lease on a plain lock, or on one side of a read-write
+	 * lock. The token of a {@link LockAccess#SHARED shared} lease cannot be used for
+	 * fencing, because readers work in parallel. A shared call within an exclusive call
+	 * sees the exclusive lease.
+	 * @return the {@linkplain LeaseRequest#withAccess access} in the request
+	 * @since 0.5.0
+	 */
+	default LockAccess access() {
+		return LockAccess.PLAIN;
+	}
+
+	/**
 	 * Returns how long this lease stays held if no further renewal succeeds.
 	 * @return the remaining time, or zero if the lease is not held
 	 */
@@ -129,6 +141,8 @@ public interface Lease extends AutoCloseable {
 	 * It consists of letters, digits and {@code . _ - :}
 	 * @return the checkpoint
 	 * @throws IllegalArgumentException if the name has an illegal character or length
+	 * @throws IllegalStateException if this lease is {@linkplain LockAccess#SHARED
+	 * shared}
 	 */
 	Checkpoint checkpoint(String name);
 

@@ -34,9 +34,12 @@ import org.jspecify.annotations.Nullable;
  * waiting
  * @param permits how many callers may hold the lock at the same time, counted over all
  * instances
+ * @param access whether the lock is a plain lock, or which side of a read-write lock the
+ * caller needs
  */
 public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullable Duration waitTime,
-		@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain, int permits) {
+		@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain, int permits,
+		LockAccess access) {
 
 	/** The maximum number of permits of a lock. */
 	public static final int MAX_PERMITS = 100;
@@ -52,7 +55,8 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	/**
 	 * Creates a request.
 	 * @throws IllegalArgumentException if a duration or the number of permits is out of
-	 * range, or if the name is too long for a lock with permits
+	 * range, if the name is too long for a lock with permits, or if a read-write lock
+	 * does not support a part of the request
 	 */
 	public LeaseRequest {
 		Objects.requireNonNull(lock, "'lock' must not be null");
@@ -69,6 +73,9 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 			throw new IllegalArgumentException("The name of lock '" + lock.name() + "' is too long. A lock with "
 					+ "permits allows at most " + MAX_NAME_LENGTH_WITH_PERMITS + " characters: shorten it");
 		}
+		if (Objects.requireNonNull(access, "'access' must not be null") != LockAccess.PLAIN) {
+			requireReadWrite(lock, permits, access == LockAccess.SHARED && minHold != null);
+		}
 		if (minHold != null && maxHold != null && minHold.compareTo(maxHold) > 0) {
 			throw new IllegalArgumentException(
 					"'minHold' must be at most 'maxHold', " + maxHold + ", but was " + minHold);
@@ -76,6 +83,21 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 		if (waitTime != null && (waitTime.isNegative() || waitTime.compareTo(MAX_DURATION) > 0)) {
 			throw new IllegalArgumentException("'waitTime' must be between zero and 365 days, but was " + waitTime);
 		}
+	}
+
+	/**
+	 * Creates a request for a lock that is not a read-write lock.
+	 * @param lock the lock to acquire
+	 * @param leaseTime how long the lock stays taken after its holder has died
+	 * @param waitTime how long to wait if the lock is taken
+	 * @param maxHold the maximum hold time
+	 * @param minHold the minimum hold time
+	 * @param retain how long this instance keeps the lease for its next caller
+	 * @param permits how many callers may hold the lock at the same time
+	 */
+	public LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullable Duration waitTime,
+			@Nullable Duration maxHold, @Nullable Duration minHold, @Nullable Duration retain, int permits) {
+		this(lock, leaseTime, waitTime, maxHold, minHold, retain, permits, LockAccess.PLAIN);
 	}
 
 	/**
@@ -129,7 +151,7 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withLeaseTime(Duration leaseTime) {
 		return new LeaseRequest(this.lock, leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain,
-				this.permits);
+				this.permits, this.access);
 	}
 
 	/**
@@ -139,7 +161,7 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withWaitTime(Duration waitTime) {
 		return new LeaseRequest(this.lock, this.leaseTime, waitTime, this.maxHold, this.minHold, this.retain,
-				this.permits);
+				this.permits, this.access);
 	}
 
 	/**
@@ -151,7 +173,7 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withMaxHold(Duration maxHold) {
 		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, maxHold, this.minHold, this.retain,
-				this.permits);
+				this.permits, this.access);
 	}
 
 	/**
@@ -163,7 +185,7 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withMinHold(Duration minHold) {
 		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, minHold, this.retain,
-				this.permits);
+				this.permits, this.access);
 	}
 
 	/**
@@ -176,7 +198,7 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withRetain(Duration retain) {
 		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, retain,
-				this.permits);
+				this.permits, this.access);
 	}
 
 	/**
@@ -192,7 +214,38 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 */
 	public LeaseRequest withPermits(int permits) {
 		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain,
-				permits);
+				permits, this.access);
+	}
+
+	/**
+	 * Returns a copy of this request for one side of a read-write lock. Every request for
+	 * this lock name must then be {@code SHARED} or {@code EXCLUSIVE}, on all instances.
+	 * <p>
+	 * A read-write lock has at most one key, and no permits. A shared request has no
+	 * minimum hold time.
+	 * @param access {@code SHARED} for a reader, or {@code EXCLUSIVE} for a writer
+	 * @return a new request
+	 * @since 0.5.0
+	 */
+	public LeaseRequest withAccess(LockAccess access) {
+		return new LeaseRequest(this.lock, this.leaseTime, this.waitTime, this.maxHold, this.minHold, this.retain,
+				this.permits, access);
+	}
+
+	private static void requireReadWrite(LockName lock, int permits, boolean readsWithMinHold) {
+		String name = LockName.requireLegal("name of a read-write lock", lock.name());
+		if (permits > 1) {
+			throw new IllegalArgumentException(
+					"Lock '" + name + "' is a read-write lock, which cannot have permits: remove 'permits'");
+		}
+		if (lock.keys().size() > 1) {
+			throw new IllegalArgumentException("Lock '" + name + "' is a read-write lock, which has at most one key, "
+					+ "but " + lock.keys().size() + " were given: lock one key after the other, in a fixed order");
+		}
+		if (readsWithMinHold) {
+			throw new IllegalArgumentException("Lock '" + name + "' is requested as SHARED, and a reader cannot have "
+					+ "a minimum hold time: remove 'minHold'");
+		}
 	}
 
 	private static void requirePositive(String name, @Nullable Duration value) {

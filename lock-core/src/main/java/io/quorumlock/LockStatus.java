@@ -18,9 +18,22 @@ public record LockStatus(LockName lock, @Nullable Holding holding, int waiting) 
 	 * @param remaining how long the lock stays held if no further renewal succeeds, or
 	 * zero if the lease is lost
 	 * @param wantedElsewhere whether another instance is known to wait for the lock
+	 * @param holders how many callers on this instance hold the lock. Only readers can be
+	 * several, and the other details then describe the reader that began first
 	 */
-	public record Holding(FencingToken token, String holder, Duration held, Duration remaining,
-			boolean wantedElsewhere) {
+	public record Holding(FencingToken token, String holder, Duration held, Duration remaining, boolean wantedElsewhere,
+			LockAccess access, int holders) {
+
+		/** Creates the details of a plain lock. */
+		public Holding(FencingToken token, String holder, Duration held, Duration remaining, boolean wantedElsewhere) {
+			this(token, holder, held, remaining, wantedElsewhere, LockAccess.PLAIN, 1);
+		}
+
+		/** Returns a copy with another number of holders. */
+		public Holding withHolders(int count) {
+			return new Holding(this.token, this.holder, this.held, this.remaining, this.wantedElsewhere, this.access,
+					count);
+		}
 
 	}
 

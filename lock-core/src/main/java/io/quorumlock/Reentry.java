@@ -32,10 +32,18 @@ public final class Reentry {
 
 	private final List<String> missing;
 
+	/** The caller's lease that keeps it from getting the access that it needs. */
+	private final @Nullable Lease obstacle;
+
 	/** Decides who leaves the joined leases if a grant and a cancellation coincide. */
 	private final AtomicBoolean settled = new AtomicBoolean();
 
 	private Reentry(LockName lock, List<SharedLease> joined, List<String> missing) {
+		this(lock, joined, missing, null);
+	}
+
+	private Reentry(LockName lock, List<SharedLease> joined, List<String> missing, @Nullable Lease obstacle) {
+		this.obstacle = obstacle;
 		this.lock = lock;
 		this.joined = joined;
 		this.missing = missing;
@@ -68,6 +76,10 @@ public final class Reentry {
 			return NONE;
 		}
 		LockName lock = request.lock();
+		Lease obstacle = obstacle(held, source, request);
+		if (obstacle != null) {
+			return new Reentry(lock, List.of(), List.of(), obstacle);
+		}
 		Reentry whole = ofWhole(held, source, lock);
 		if (oneOf.isEmpty() && (whole != NONE || lock.keys().size() < 2)) {
 			return whole;
@@ -91,12 +103,25 @@ public final class Reentry {
 		return new Reentry(new LockName(lock.name(), keys, lock.scope()), joined, missing);
 	}
 
+	/** Returns a lease of the caller that covers the lock with a weaker access. */
+	private static @Nullable Lease obstacle(List<SharedLease> held, Object source, LeaseRequest request) {
+		for (SharedLease shared : held) {
+			for (SharedLease part : shared.parts()) {
+				if (!part.allows(request.access()) && part.covers(source, request.lock()) && part.isInUse()) {
+					return part.lease();
+				}
+			}
+		}
+		return null;
+	}
+
 	/** Returns the leases of the same name that are as exclusive as the request needs. */
 	private static List<SharedLease> candidates(List<SharedLease> held, Object source, LeaseRequest request) {
 		List<SharedLease> candidates = new ArrayList<>();
 		for (SharedLease shared : held) {
 			for (SharedLease part : shared.parts()) {
-				if (part.hasNameOf(source, request.lock()) && part.lease().permits() <= request.permits()) {
+				if (part.hasNameOf(source, request.lock()) && part.lease().permits() <= request.permits()
+						&& part.allows(request.access())) {
 					candidates.add(part);
 				}
 			}
@@ -142,7 +167,7 @@ public final class Reentry {
 
 	/** Returns whether the call has nothing left to acquire. */
 	public boolean isComplete() {
-		return this != NONE && this.missing.isEmpty();
+		return this != NONE && this.obstacle == null && this.missing.isEmpty();
 	}
 
 	/** Returns the lease of a complete call, which the call must leave. */
@@ -150,13 +175,21 @@ public final class Reentry {
 		return (this.joined.size() == 1) ? this.joined.get(0) : combine(this.joined, this.joined);
 	}
 
-	/** Returns the request for the missing keys of an incomplete call. */
+	/**
+	 * Returns the request for the missing keys of an incomplete call.
+	 * @throws IllegalStateException if the caller holds the lock with another access, so
+	 * that the call would wait for its own caller
+	 */
 	public LeaseRequest remainder(LeaseRequest request) {
 		if (this == NONE) {
 			return request;
 		}
+		if (this.obstacle != null) {
+			throw AccessConflicts.nested(request, this.obstacle.access());
+		}
 		return new LeaseRequest(new LockName(this.lock.name(), this.missing, this.lock.scope()), request.leaseTime(),
-				request.waitTime(), request.maxHold(), request.minHold(), request.retain(), request.permits());
+				request.waitTime(), request.maxHold(), request.minHold(), request.retain(), request.permits(),
+				request.access());
 	}
 
 	/**

@@ -72,6 +72,15 @@ public final class SharedLease {
 		return other == this.source && this.lease.lock().covers(lock);
 	}
 
+	/**
+	 * Returns whether this lease gives a nested invocation the access that it needs. A
+	 * writer's lease serves every invocation, and any other lease only its own kind.
+	 */
+	public boolean allows(LockAccess wanted) {
+		LockAccess held = this.lease.access();
+		return held == wanted || held == LockAccess.EXCLUSIVE;
+	}
+
 	/** Returns whether this lease differs from a lock only in its keys, if at all. */
 	boolean hasNameOf(Object other, LockName lock) {
 		return other == this.source && this.lease.lock().name().equals(lock.name())

@@ -119,7 +119,10 @@ public sealed interface LeaseEvent extends LockEvent {
 		/** The store has granted the lease. */
 		NODES,
 
-		/** The previous holder on this instance has passed the lease on. */
+		/**
+		 * The previous holder on this instance has passed the lease on, or a reader has
+		 * joined the readers of this instance.
+		 */
 		HANDED_ON
 
 	}

@@ -52,7 +52,7 @@ final class Execution {
 		StackReserve.toJoin();
 		SharedLease outer = LeaseScope.find(this.locks, request.lock());
 		// In a coroutine, the outer invocation may end on another thread at any time
-		if (outer != null && outer.join()) {
+		if (outer != null && outer.allows(request.access()) && outer.join()) {
 			return outer;
 		}
 		List<SharedLease> held = new ArrayList<>(kept);

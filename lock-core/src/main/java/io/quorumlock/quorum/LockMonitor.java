@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
@@ -64,7 +65,7 @@ public final class LockMonitor {
 	 * @return the status of each lock, in no particular order
 	 */
 	public List<LockStatus> locks() {
-		return this.queues.status();
+		return Stream.concat(this.queues.status().stream(), this.engine.readWrite().status()).toList();
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockScope;
 
 import org.springframework.core.annotation.AliasFor;
@@ -134,6 +135,19 @@ public @interface DistributedLock {
 	 * {@value io.quorumlock.LeaseRequest#MAX_PERMITS}
 	 */
 	int permits() default 1;
+
+	/**
+	 * Makes the lock a read-write lock. Any number of {@code SHARED} calls run at the
+	 * same time, and an {@code EXCLUSIVE} call runs alone. All methods with this lock
+	 * name must use one of these two values, or the application fails to start.
+	 * <p>
+	 * A read-write lock has at most one key, no {@link #permits()} and no
+	 * {@code @Scheduled} method. A shared call has no {@link #minHold()}, and it cannot
+	 * make an exclusive call for the same key.
+	 * @return how the call holds the lock
+	 * @since 0.5.0
+	 */
+	LockAccess access() default LockAccess.PLAIN;
 
 	/**
 	 * How long the lock stays taken after its holder has crashed, such as {@code 30s}.

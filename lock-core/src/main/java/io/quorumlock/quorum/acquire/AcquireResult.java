@@ -23,8 +23,16 @@ public sealed interface AcquireResult {
 	 * not renew it, or zero if that is not known
 	 * @param holder the holder that a quorum of nodes names, or {@code null} if the nodes
 	 * do not agree on a holder
+	 * @param explanation a sentence that says what keeps the caller from a read-write
+	 * lock, or {@code null} for any other lock
 	 */
-	record Contended(Duration elapsed, Duration remaining, @Nullable Claim holder) implements AcquireResult {
+	record Contended(Duration elapsed, Duration remaining, @Nullable Claim holder,
+			@Nullable String explanation) implements AcquireResult {
+
+		public Contended(Duration elapsed, Duration remaining, @Nullable Claim holder) {
+			this(elapsed, remaining, holder, null);
+		}
+
 	}
 
 	/** Too few nodes could vote. The votes are those of the last round. */

@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.Entropy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which of several interchangeable locks are free, such as the permits of one
@@ -40,6 +43,14 @@ public final class FreeLockFinder {
 		new FreeLockQuery(this.nodes, this.settings, locks).start((free) -> found.accept(shuffle(free)), failed);
 	}
 
+	/**
+	 * Asks the nodes as {@link #find} does, and also reports who holds the other locks.
+	 */
+	public void survey(List<LockName> locks, Consumer<Survey> found, Consumer<AcquireResult> failed) {
+		FreeLockQuery query = new FreeLockQuery(this.nodes, this.settings, locks);
+		query.start((free) -> found.accept(new Survey(shuffle(free), query::holder)), failed);
+	}
+
 	private List<FreeLock> shuffle(List<FreeLock> locks) {
 		List<FreeLock> shuffled = new ArrayList<>();
 		for (FreeLock lock : locks) {
@@ -57,6 +68,21 @@ public final class FreeLockFinder {
 					.stream()
 					.map((link) -> new NodeVote(link.name(), Vote.UNREACHABLE, "no answer in time"))
 					.toList());
+	}
+
+	/**
+	 * What the nodes have said about several locks.
+	 *
+	 * @param free the locks that are free on a quorum of nodes, in random order
+	 * @param holders returns the likely holder of the lock at an index, or {@code null}
+	 */
+	public record Survey(List<FreeLock> free, IntFunction<@Nullable Claim> holders) {
+
+		/** Returns whether the lock at an index is free on a quorum of nodes. */
+		public boolean isFree(int index) {
+			return this.free.stream().anyMatch((lock) -> lock.index() == index);
+		}
+
 	}
 
 	/**

@@ -2,10 +2,13 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
@@ -102,6 +105,20 @@ final class FreeLockQuery {
 			}
 		}
 		return free;
+	}
+
+	/**
+	 * Returns the holder with the highest token that any node has named for a lock, or
+	 * {@code null} if no node has named a holder.
+	 */
+	@Nullable Claim holder(int index) {
+		return Arrays.stream(this.candidates.get(index).answers)
+			.flatMap(Arrays::stream)
+			.filter(Answer.Taken.class::isInstance)
+			.map(Answer.Taken.class::cast)
+			.map((taken) -> new Claim(taken.holder(), taken.token()))
+			.max(Comparator.comparingLong(Claim::token))
+			.orElse(null);
 	}
 
 	/** A lock that is asked about, with the answers so far by node and by name. */

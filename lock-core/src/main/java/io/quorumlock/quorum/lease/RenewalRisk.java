@@ -62,10 +62,7 @@ public final class RenewalRisk {
 		for (VoterSet voterSet : this.group.voterSets()) {
 			if (threatens(voterSet)) {
 				for (QuorumLease lease : voterSet.leases().copy()) {
-					CallerLease holder = lease.callerLease();
-					if (holder != null && !holder.isOfRole() && holder.isLive()) {
-						locks.add(holder);
-					}
+					lease.callers().stream().filter((each) -> !each.isOfRole() && each.isLive()).forEach(locks::add);
 				}
 			}
 		}

@@ -59,7 +59,7 @@ public class HandOverPolicy {
 	}
 
 	/** Returns whether the lease has enough time left for the next holder. */
-	public boolean isLongEnough(QuorumLease lease) {
+	boolean isLongEnough(QuorumLease lease) {
 		return lease.isHeld() && lease.remainingNanos() >= lease.leaseTime().toNanos() / LEAST_SHARE;
 	}
 

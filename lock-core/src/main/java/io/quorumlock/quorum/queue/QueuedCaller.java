@@ -168,7 +168,8 @@ public final class QueuedCaller {
 		}
 		// Report the whole wait, which includes the time in the queue
 		if (outcome instanceof AcquireResult.Contended contended) {
-			tell(new AcquireResult.Contended(waited(), contended.remaining(), contended.holder()));
+			tell(new AcquireResult.Contended(waited(), contended.remaining(), contended.holder(),
+					contended.explanation()));
 		}
 		else {
 			tell((outcome instanceof AcquireResult.Unavailable lacking)

@@ -18,7 +18,7 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 
 /** A client of a simulated cluster that records what it sends to the first node. */
-final class CountingClient {
+public final class CountingClient {
 
 	private final List<Operation> sent = new ArrayList<>();
 
@@ -26,7 +26,7 @@ final class CountingClient {
 
 	private Duration roundTrip = Duration.ofMillis(1);
 
-	CountingClient(Cluster cluster, String id) {
+	public CountingClient(Cluster cluster, String id) {
 		SimulatedClock clock = new SimulatedClock(cluster.world(), 1, 0);
 		SimulatedProcess process = new SimulatedProcess(id, cluster.world(), clock);
 		List<SimulatedConnection> connections = new ArrayList<>();
@@ -41,23 +41,23 @@ final class CountingClient {
 				new QuorumLockManager(nodes, settings, clock, process, process, process));
 	}
 
-	Cluster.Client client() {
+	public Cluster.Client client() {
 		return this.client;
 	}
 
-	void setRoundTrip(Duration roundTrip) {
+	public void setRoundTrip(Duration roundTrip) {
 		this.roundTrip = roundTrip;
 	}
 
-	void loseAllMessages() {
+	public void loseAllMessages() {
 		this.client.connections().forEach(SimulatedConnection::deafen);
 	}
 
-	long count(Class<? extends Operation> type) {
+	public long count(Class<? extends Operation> type) {
 		return this.sent.stream().filter(type::isInstance).count();
 	}
 
-	void resetCounts() {
+	public void resetCounts() {
 		this.sent.clear();
 	}
 

@@ -11,7 +11,7 @@ public final class HandOverMutants {
 	public static final HandOverPolicy ANY_REMAINDER = new HandOverPolicy() {
 
 		@Override
-		public boolean isLongEnough(QuorumLease lease) {
+		boolean isLongEnough(QuorumLease lease) {
 			return true;
 		}
 

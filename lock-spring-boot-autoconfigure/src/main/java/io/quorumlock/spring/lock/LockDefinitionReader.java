@@ -86,8 +86,8 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 		Fallback fallback = Fallback.find(annotation.fallbackMethod(), type, method, LockException.class, mistakes);
 		String name = name(annotation, here);
 		return new LockDefinition(name, annotation.scope(), key(annotation, type, method, annotated, here),
-				times(name, annotation, here), permits(name, annotation.permits(), here), annotation.onContention(),
-				annotation.onUnavailable(),
+				times(name, annotation, here), permits(name, annotation.permits(), here), annotation.access(),
+				annotation.onContention(), annotation.onUnavailable(),
 				CallStyle.of(method, onLeaseLost(annotation, ReturnStyle.of(method), here), fallback),
 				// If the method also has @LeaderOnly, that annotation owns the job
 				(AnnotationLookup.find(LeaderOnly.class, type, method) == null)

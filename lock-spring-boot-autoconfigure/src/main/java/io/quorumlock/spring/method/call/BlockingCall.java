@@ -66,7 +66,7 @@ final class BlockingCall {
 	@Nullable Object run() throws Throwable {
 		StackReserve.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
-		if (outer != null && outer.join()) {
+		if (outer != null && outer.allows(this.source.access()) && outer.join()) {
 			return runUnder(new LeaseUse(outer, null, CallObservation.NONE), false);
 		}
 		Reentry reentry = reenter();

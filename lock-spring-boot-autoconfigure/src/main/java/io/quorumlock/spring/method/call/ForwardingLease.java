@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ public abstract class ForwardingLease implements Lease {
 	@Override
 	public int permits() {
 		return this.lease.permits();
+	}
+
+	@Override
+	public LockAccess access() {
+		return this.lease.access();
 	}
 
 	@Override

@@ -1,0 +1,61 @@
+package io.quorumlock;
+
+import java.util.regex.Pattern;
+
+/**
+ * Names the ordinary locks of which a read-write lock consists, besides the lock itself:
+ * a <em>gate</em> and {@value #SEATS} <em>seats</em>. Their names contain an {@code @},
+ * so they cannot collide with a lock of the application. This class is internal.
+ */
+public final class LockParts {
+
+	/**
+	 * The number of seats. All instances must agree on it, so it cannot change without a
+	 * migration.
+	 */
+	public static final int SEATS = 32;
+
+	private static final String GATE = "gate";
+
+	private static final String SEAT = "seat-";
+
+	private static final Pattern PART = Pattern.compile(GATE + "|" + SEAT + "[1-9][0-9]?");
+
+	private LockParts() {
+	}
+
+	/** Returns the lock that a writer takes first, and that stops new readers. */
+	public static LockName gate(LockName lock) {
+		return renamed(lock, lock.name() + "@" + GATE);
+	}
+
+	/**
+	 * Returns a lock that the readers of one instance hold together.
+	 * @param number the number of the seat, from 1 to {@value #SEATS}
+	 */
+	public static LockName seat(LockName lock, int number) {
+		return renamed(lock, lock.name() + "@" + SEAT + number);
+	}
+
+	/** Returns whether a lock is a gate or a seat. */
+	public static boolean isPart(LockName lock) {
+		return lock.name().indexOf('@') > 0;
+	}
+
+	/** Returns the lock to which a gate or a seat belongs, and any other lock itself. */
+	public static LockName whole(LockName lock) {
+		return isPart(lock) ? renamed(lock, withoutPart(lock.name())) : lock;
+	}
+
+	/** Removes the ending that makes a name that of a gate or a seat, if it has one. */
+	static String withoutPart(String name) {
+		int mark = name.indexOf('@');
+		return (mark > 0 && PART.matcher(name).region(mark + 1, name.length()).matches()) ? name.substring(0, mark)
+				: name;
+	}
+
+	private static LockName renamed(LockName lock, String name) {
+		return new LockName(name, lock.keys(), lock.scope());
+	}
+
+}

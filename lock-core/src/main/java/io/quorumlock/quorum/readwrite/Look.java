@@ -1,0 +1,81 @@
+package io.quorumlock.quorum.readwrite;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.Claim;
+import io.quorumlock.LockName;
+import io.quorumlock.LockParts;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.FreeLockFinder;
+
+/**
+ * What the nodes say in one round trip about the gate and the lock itself, and optionally
+ * about the seats. A look is only a hint, on which exclusion never depends.
+ *
+ * @param sentAt when the question was sent, on the monotonic clock
+ */
+record Look(long sentAt, FreeLockFinder.Survey survey) {
+
+	private static final int LOCK = 0;
+
+	private static final int GATE = 1;
+
+	private static final AcquireResult NO_SEAT = new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
+			"A read-write lock can have readers on at most " + LockParts.SEATS + " instances at a time for each key, "
+					+ "and that many are reading now");
+
+	/**
+	 * Asks the nodes, and later calls exactly one of the consumers on the engine thread.
+	 */
+	static void take(LockName lock, boolean withSeats, ReadWriteLocks locks, Consumer<Look> seen,
+			Consumer<AcquireResult> failed) {
+		List<LockName> parts = new ArrayList<>(List.of(lock, LockParts.gate(lock)));
+		for (int seat = 1; withSeats && seat <= LockParts.SEATS; seat++) {
+			parts.add(LockParts.seat(lock, seat));
+		}
+		long sentAt = locks.thread().nanos();
+		locks.finder().survey(parts, (survey) -> seen.accept(new Look(sentAt, survey)), failed);
+	}
+
+	boolean isLockFree() {
+		return this.survey.isFree(LOCK);
+	}
+
+	boolean isGateFree() {
+		return this.survey.isFree(GATE);
+	}
+
+	/**
+	 * Returns the token that identifies the writer at the gate, or -1 if none is known.
+	 */
+	long gateToken() {
+		Claim writer = this.survey.holders().apply(GATE);
+		return (writer != null) ? writer.token() : -1;
+	}
+
+	/** Returns the preferred seat if it is free, or else any free seat, or else 0. */
+	int freeSeat(int preferred) {
+		return this.survey.isFree(GATE + preferred) ? preferred
+				: this.survey.free()
+					.stream()
+					.mapToInt((free) -> free.index() - GATE)
+					.filter((seat) -> seat > 0)
+					.findFirst()
+					.orElse(0);
+	}
+
+	/** Returns the refusal for a reader that this look has stopped. */
+	AcquireResult refusal() {
+		if (!isLockFree()) {
+			return new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, this.survey.holders().apply(LOCK),
+					"A writer holds the lock");
+		}
+		return isGateFree() ? NO_SEAT
+				: new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, this.survey.holders().apply(GATE),
+						"A writer waits for earlier readers, and new readers wait behind it");
+	}
+
+}

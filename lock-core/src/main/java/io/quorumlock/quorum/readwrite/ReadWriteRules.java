@@ -1,0 +1,99 @@
+package io.quorumlock.quorum.readwrite;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import io.quorumlock.LockName;
+import io.quorumlock.LockParts;
+import io.quorumlock.quorum.lease.QuorumLease;
+
+/**
+ * Decides when readers and writers may go on. The rules are overridable methods so that
+ * the simulation can break each rule and show that it is needed.
+ */
+public class ReadWriteRules {
+
+	private static final long OPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/** Returns the seats that a writer takes. */
+	List<LockName> seatsOfWriter(LockName lock) {
+		return IntStream.rangeClosed(1, LockParts.SEATS).mapToObj((seat) -> LockParts.seat(lock, seat)).toList();
+	}
+
+	/**
+	 * Returns the lock that a writer takes last. It excludes plain holders, has the
+	 * checkpoints, and gives the writer its token.
+	 */
+	LockName lockOfWriter(LockName lock) {
+		return lock;
+	}
+
+	/**
+	 * Returns whether a writer may ask for the lock itself. If it did so earlier, it
+	 * would keep out the readers whose seat it is waiting for.
+	 */
+	boolean mayAskForLock(int missingSeats) {
+		return missingSeats == 0;
+	}
+
+	/** Returns whether a writer that has the lock itself may begin. */
+	boolean mayWrite(int missingSeats) {
+		return missingSeats == 0;
+	}
+
+	/** Returns the seats with whose loss a writer loses its lease. */
+	List<QuorumLease> vital(List<QuorumLease> seats) {
+		return List.copyOf(seats);
+	}
+
+	/**
+	 * Returns the seats that a writer releases when it ends.
+	 * @param begun whether the writer has held the lock, instead of giving up before
+	 */
+	List<QuorumLease> toRelease(List<QuorumLease> seats, boolean begun) {
+		return List.copyOf(seats);
+	}
+
+	/**
+	 * Returns how long readers may join after a clear look. The message that a writer
+	 * waits ends this time early, but the message may be lost.
+	 */
+	long openNanos() {
+		return OPEN_NANOS;
+	}
+
+	/** Returns whether a look keeps all readers out, because the lock has a holder. */
+	boolean seesHolder(Look look) {
+		return !look.isLockFree();
+	}
+
+	/** Returns whether a look shows a writer for which the readers must make way. */
+	boolean seesWriter(Look look) {
+		return !look.isGateFree();
+	}
+
+	/**
+	 * Returns whether a seat that has served nobody yet admits the waiting readers
+	 * although a writer is at the gate. Otherwise a line of writers would starve them.
+	 * Each writer is overtaken only once, because a node does not pass the seat on to a
+	 * writer that cannot receive messages.
+	 * @param overtaken the gate's token when readers of this instance last had their turn
+	 */
+	boolean overtakes(long gateToken, long overtaken) {
+		return gateToken != overtaken;
+	}
+
+	/** Returns whether a seat with so many readers may be released. */
+	boolean mayLeave(int readers) {
+		return readers == 0;
+	}
+
+	/**
+	 * Reacts to the loss of one reader's lease, as by its maximum hold time. The seat
+	 * goes on serving the other readers.
+	 */
+	void readerLost(QuorumLease seat) {
+	}
+
+}

@@ -1,0 +1,204 @@
+package io.quorumlock.quorum.readwrite;
+
+import java.time.Duration;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockParts;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.QuorumRequest;
+import io.quorumlock.quorum.acquire.RoundListener;
+import io.quorumlock.quorum.lease.QuorumLease;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets a seat for the readers of a {@link Share}. It asks for the seat that this instance
+ * had last. If that seat is taken, a {@link Look} tells why. Behind a writer, the search
+ * stays in the seat's queue, so that it is served before the next writer. If another
+ * instance reads on the seat, the search moves to a free seat.
+ * <p>
+ * The callbacks only note what has happened, and the share calls {@link #advance} in a
+ * later task. A request must not be cancelled from within its own callback. Only the
+ * engine thread uses this class.
+ */
+final class SeatSearch implements RoundListener {
+
+	private final Share share;
+
+	private final ReadWriteLocks locks;
+
+	private final Pause pause;
+
+	/** The seat to ask for, or 0 if a look at all seats has to find one. */
+	private int number;
+
+	/** Cancels the request that is under way. */
+	private @Nullable Runnable request;
+
+	/** Whether the seat was found taken, so that earlier looks say nothing about now. */
+	private boolean taken;
+
+	private boolean looking;
+
+	/** The latest look, until the search has acted on it. */
+	private @Nullable Look look;
+
+	private boolean over;
+
+	SeatSearch(Share share, ReadWriteLocks locks) {
+		this.share = share;
+		this.locks = locks;
+		this.pause = new Pause(locks.thread(), locks.settings());
+		this.number = locks.preferredSeat();
+	}
+
+	/**
+	 * Takes the next step.
+	 * @param waits whether any reader has a wait time
+	 * @return after how many nanoseconds to call this method again, or 0 if an answer is
+	 * awaited
+	 */
+	long advance(boolean waits) {
+		if (this.looking) {
+			return 0;
+		}
+		if (this.taken && this.look != null) {
+			judge(this.look);
+			this.look = null;
+		}
+		if (this.request != null && !this.taken) {
+			return 0;
+		}
+		long paused = this.pause.leftNanos();
+		if (paused > 0) {
+			return paused;
+		}
+		if (!this.taken) {
+			ask(waits);
+		}
+		look();
+		return 0;
+	}
+
+	/** Decides what to do about a seat that is taken. */
+	private void judge(Look seen) {
+		if (!seen.isLockFree() || !seen.isGateFree()) {
+			stop(seen.refusal());
+			if (this.request == null) {
+				choose(this.locks.preferredSeat());
+			}
+		}
+		else if (this.number > 0) {
+			withdraw();
+			this.number = 0;
+		}
+		else {
+			choose(seen.freeSeat(this.locks.preferredSeat()));
+			if (this.number == 0) {
+				stop(seen.refusal());
+			}
+		}
+	}
+
+	private void choose(int seat) {
+		this.number = seat;
+		this.taken = seat == 0;
+	}
+
+	private void ask(boolean waits) {
+		this.locks.announceReader(this.share.lock());
+		this.look = null;
+		QuorumRequest seat = new QuorumRequest(LockParts.seat(this.share.lock(), this.number), this.share.leaseTime(),
+				waits ? LeaseRequest.MAX_DURATION : Duration.ZERO, 0, 1, true);
+		// An answer may come before the call returns
+		this.request = () -> {
+		};
+		Runnable cancel = this.locks.acquisitions().acquire(seat, this::granted, this::failed, this);
+		this.request = (this.request != null) ? cancel : null;
+	}
+
+	private void look() {
+		if (!this.looking && !this.over) {
+			this.looking = true;
+			Look.take(this.share.lock(), this.number == 0, this.locks, this::seen, this::notSeen);
+		}
+	}
+
+	private void seen(Look seen) {
+		this.looking = false;
+		this.look = seen;
+		this.share.advanceSoon();
+	}
+
+	private void notSeen(AcquireResult failure) {
+		this.looking = false;
+		if (this.taken && !this.over) {
+			stop(failure);
+		}
+		this.share.advanceSoon();
+	}
+
+	private void granted(QuorumLease lease) {
+		this.request = null;
+		this.over = true;
+		this.locks.prefer(this.number);
+		this.share.seated(lease);
+	}
+
+	private void failed(AcquireResult result) {
+		this.request = null;
+		this.taken = result instanceof AcquireResult.Contended;
+		if (!this.taken) {
+			stop(result);
+		}
+		this.share.advanceSoon();
+	}
+
+	@Override
+	public void foundTaken() {
+		if (!this.taken) {
+			this.taken = true;
+			this.share.advanceSoon();
+		}
+	}
+
+	@Override
+	public void foundUnavailable(AcquireResult refusal, boolean overdue) {
+		this.share.delayedBy(refusal);
+	}
+
+	private void stop(AcquireResult refusal) {
+		this.pause.begin();
+		this.share.stoppedBy(refusal);
+	}
+
+	/**
+	 * Returns whether the look that went out together with the granted request is still
+	 * awaited.
+	 */
+	boolean awaitsFirstLook() {
+		return this.looking && !this.taken;
+	}
+
+	/**
+	 * Returns the look that went out together with the granted request, or {@code null}
+	 * if it has failed or may still show the seat's previous holder.
+	 */
+	@Nullable Look firstLook() {
+		return (!this.taken && this.look != null && this.look.isLockFree()) ? this.look : null;
+	}
+
+	/** Ends a search whose readers have all left. */
+	void cancel() {
+		this.over = true;
+		withdraw();
+	}
+
+	private void withdraw() {
+		Runnable cancel = this.request;
+		this.request = null;
+		if (cancel != null) {
+			cancel.run();
+		}
+	}
+
+}

@@ -1,0 +1,305 @@
+package io.quorumlock.quorum.readwrite;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.LockName;
+import io.quorumlock.LockParts;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.QuorumRequest;
+import io.quorumlock.quorum.acquire.RoundListener;
+import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.quorum.lease.Tie;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets and keeps the grants that the writers of this instance need. It takes three steps:
+ * <ol>
+ * <li>It takes the gate, which lines up the writers of all instances and stops new
+ * readers.
+ * <li>It waits for all seats at once, and keeps each seat that it gets.
+ * <li>It takes the lock itself, with a token above those of all seats.
+ * </ol>
+ * The lease of the lock itself goes to a {@code LockQueue}, like that of a plain lock. It
+ * is held only while all seats are, and the gate and the seats are released with it.
+ * <p>
+ * A failure may be reported in the middle of the request for another seat. That request
+ * is cancelled in a later task, or its release would overtake it and the seat would stay
+ * taken. Only the engine thread uses this class, unless a method says otherwise.
+ */
+final class Writer {
+
+	private static final String READERS = "Readers hold the lock, and a writer has to wait until all of them have ended";
+
+	private final QuorumRequest request;
+
+	private final ReadWriteLocks locks;
+
+	private final Consumer<QuorumLease> granted;
+
+	private final Consumer<AcquireResult> failed;
+
+	private final RoundListener rounds;
+
+	private final long startedAt;
+
+	private final List<QuorumLease> seats = new ArrayList<>();
+
+	/** Each task cancels a request for a part. */
+	private final List<Runnable> requests = new ArrayList<>();
+
+	private final Tie part = new Part();
+
+	private @Nullable QuorumLease gate;
+
+	/** The lease of the lock itself. */
+	private @Nullable QuorumLease lease;
+
+	private int missingSeats;
+
+	private boolean hasAskedForLock;
+
+	/** Whether another request is known to wait for the gate or a seat. */
+	private boolean contended;
+
+	/** Whether the lease has been handed out. */
+	private boolean begun;
+
+	/** Whether the writer has failed or ended, so that it asks for nothing further. */
+	private boolean over;
+
+	/** Whether the caller no longer expects an outcome. Any thread may set it. */
+	private volatile boolean cancelled;
+
+	/** The writer that has taken over after a part was lost. */
+	private @Nullable Writer successor;
+
+	Writer(QuorumRequest request, ReadWriteLocks locks, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed,
+			RoundListener rounds) {
+		this.request = request;
+		this.locks = locks;
+		this.granted = granted;
+		this.failed = failed;
+		this.rounds = rounds;
+		this.startedAt = locks.thread().nanos();
+	}
+
+	LockName lock() {
+		return this.request.lock();
+	}
+
+	void start() {
+		this.locks.announceWriter(this);
+		ask(LockParts.gate(lock()), 0, 1, this::passedGate, this::fail);
+	}
+
+	private void passedGate(QuorumLease taken) {
+		this.gate = keep(taken);
+		List<LockName> needed = this.locks.rules().seatsOfWriter(lock());
+		this.missingSeats = needed.size();
+		needed.forEach((seat) -> ask(seat, taken.token(), 1, this::seated, this::notSeated));
+		advance();
+	}
+
+	private void seated(QuorumLease taken) {
+		this.seats.add(keep(taken));
+		this.missingSeats--;
+		advance();
+	}
+
+	private void notSeated(AcquireResult result) {
+		fail((result instanceof AcquireResult.Contended refusal)
+				? new AcquireResult.Contended(refusal.elapsed(), refusal.remaining(), refusal.holder(), READERS)
+				: result);
+	}
+
+	private QuorumLease keep(QuorumLease taken) {
+		taken.tieTo(this.part);
+		this.contended |= taken.contendedForNanos() >= 0;
+		return taken;
+	}
+
+	private void advance() {
+		ReadWriteRules rules = this.locks.rules();
+		if (!this.hasAskedForLock && rules.mayAskForLock(this.missingSeats)) {
+			this.hasAskedForLock = true;
+			long above = this.seats.stream().mapToLong(QuorumLease::token).reduce(this.request.above(), Math::max);
+			int tokens = this.contended ? this.locks.policy().tokens(true, true) : this.request.tokens();
+			ask(rules.lockOfWriter(lock()), above, tokens, this::locked, this::fail);
+		}
+		else if (this.lease != null && !this.begun && !this.over && rules.mayWrite(this.missingSeats)) {
+			begin(this.lease);
+		}
+	}
+
+	private void locked(QuorumLease taken) {
+		this.lease = taken;
+		advance();
+	}
+
+	private void begin(QuorumLease whole) {
+		List<QuorumLease> vital = this.locks.rules().vital(this.seats);
+		// A seat whose deadline has passed reports its loss now, which restarts the
+		// writer
+		if (vital.stream().allMatch(QuorumLease::isHeld) && !this.over) {
+			this.begun = true;
+			this.requests.clear();
+			whole.tieTo(new Whole(vital));
+			if (this.contended) {
+				whole.markContended();
+			}
+			this.granted.accept(whole);
+		}
+	}
+
+	private void ask(LockName name, long above, int tokens, Consumer<QuorumLease> taken,
+			Consumer<AcquireResult> missed) {
+		if (!this.over) {
+			this.requests.add(this.locks.acquisitions()
+				.acquire(new QuorumRequest(name, this.request.leaseTime(), waitLeft(), above, tokens,
+						this.request.waiting(), List.of()), taken, missed, this.rounds));
+		}
+	}
+
+	/** An expired wait time must not become zero, which would mean "no wait time". */
+	private Duration waitLeft() {
+		return this.request.waitTime().isZero() ? Duration.ZERO : Duration.ofNanos(Math.max(1, leftNanos()));
+	}
+
+	private long leftNanos() {
+		return this.request.waitTime().toNanos() - (this.locks.thread().nanos() - this.startedAt);
+	}
+
+	private void fail(AcquireResult result) {
+		giveUpAndThen(() -> this.failed.accept(result));
+	}
+
+	/** Begins again if there is time left, because the gate or a seat has been lost. */
+	private void restart() {
+		giveUpAndThen(() -> {
+			if (leftNanos() <= 0) {
+				this.failed.accept(this.locks.finder().timedOut());
+				return;
+			}
+			this.successor = new Writer(
+					new QuorumRequest(lock(), this.request.leaseTime(), waitLeft(), this.request.above(),
+							this.request.tokens(), this.request.waiting(), List.of()),
+					this.locks, this.granted, this.failed, this.rounds);
+			this.successor.start();
+		});
+	}
+
+	private void giveUpAndThen(Runnable next) {
+		if (!this.over) {
+			this.over = true;
+			Runnable task = () -> {
+				giveBack();
+				if (!this.cancelled) {
+					next.run();
+				}
+			};
+			if (!this.locks.thread().timers().later(task)) {
+				task.run();
+			}
+		}
+	}
+
+	/**
+	 * Gives up, unless the lease has been handed out. Any thread may call this method.
+	 */
+	void cancel() {
+		this.cancelled = true;
+		this.locks.thread().timers().later(this::abandon);
+	}
+
+	/** Gives up at once, unless the lease has been handed out. */
+	void abandon() {
+		this.cancelled = true;
+		if (this.successor != null) {
+			this.successor.abandon();
+		}
+		if (!this.begun) {
+			giveBack();
+		}
+	}
+
+	/**
+	 * Releases the gate first, so that the next reader does not take it for that of a
+	 * writer to which it has already given way.
+	 */
+	private void giveBack() {
+		this.over = true;
+		this.locks.retire(this);
+		List<Runnable> open = List.copyOf(this.requests);
+		this.requests.clear();
+		open.forEach(Runnable::run);
+		if (this.gate != null) {
+			this.gate.release(0);
+		}
+		this.locks.rules().toRelease(this.seats, this.begun).forEach((seat) -> seat.release(0));
+		if (this.lease != null && !this.begun) {
+			this.lease.release(0);
+		}
+	}
+
+	/** Limits the hand-offs between writers, because another request waits. */
+	void wanted() {
+		this.contended = true;
+		if (this.begun && this.lease != null) {
+			this.lease.notifyHolder();
+		}
+	}
+
+	private void partEnded(QuorumLease ended) {
+		QuorumLease whole = this.lease;
+		if (!this.begun) {
+			restart();
+		}
+		else if (whole != null && !this.over && this.locks.rules().vital(this.seats).contains(ended)) {
+			whole.isHeldWith(ended);
+		}
+	}
+
+	/** The tie of the gate and of each seat. */
+	private final class Part implements Tie {
+
+		@Override
+		public void ended(QuorumLease ended) {
+			Writer.this.locks.thread().run(() -> partEnded(ended));
+		}
+
+		@Override
+		public void wanted() {
+			Writer.this.wanted();
+		}
+
+	}
+
+	/** The tie of the lock itself. */
+	private final class Whole implements Tie {
+
+		private final List<QuorumLease> vital;
+
+		Whole(List<QuorumLease> vital) {
+			this.vital = vital;
+		}
+
+		@Override
+		public List<QuorumLease> seats() {
+			return this.vital;
+		}
+
+		/**
+		 * Releases the parts ahead of the lock itself, so that all of them are free when
+		 * the nodes have confirmed the writer's release.
+		 */
+		@Override
+		public void ended(QuorumLease ended) {
+			Writer.this.locks.thread().run(Writer.this::giveBack);
+		}
+
+	}
+
+}
