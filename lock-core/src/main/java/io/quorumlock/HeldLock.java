@@ -15,9 +15,22 @@ import java.util.List;
  * @param nodes how many nodes have granted the lock. If that is less than a quorum,
  * nobody holds the lock yet
  * @param waiting the instances that wait for the lock, in the order in which they get it
+ * @param readers the instances that hold the lock as {@link LockAccess#SHARED}, the
+ * earliest first. The holder and the token are then those of the first of them
  */
 public record HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-		List<Claim> waiting) {
+		List<Claim> waiting, List<Claim> readers) {
+
+	/** Creates the entry of a lock that has a single holder. */
+	public HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
+			List<Claim> waiting) {
+		this(lock, holder, token, remaining, nodes, waiting, List.of());
+	}
+
+	/** Returns the readers, or else the single holder. */
+	public List<Claim> holders() {
+		return this.readers.isEmpty() ? List.of(new Claim(this.holder, this.token.value())) : this.readers;
+	}
 
 	/**
 	 * Returns the time at which the holder asked the store for the lock, by the holder's

@@ -1,6 +1,8 @@
 package io.quorumlock;
 
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Names the ordinary locks of which a read-write lock consists, besides the lock itself:
@@ -35,6 +37,11 @@ public final class LockParts {
 	 */
 	public static LockName seat(LockName lock, int number) {
 		return renamed(lock, lock.name() + "@" + SEAT + number);
+	}
+
+	/** Returns all seats of a lock, in the order of their numbers. */
+	public static List<LockName> seats(LockName lock) {
+		return IntStream.rangeClosed(1, SEATS).mapToObj((number) -> seat(lock, number)).toList();
 	}
 
 	/** Returns whether a lock is a gate or a seat. */

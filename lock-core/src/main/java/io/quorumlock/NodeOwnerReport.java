@@ -32,7 +32,13 @@ public record NodeOwnerReport(String node, State state, @Nullable String holder,
 		QUARANTINED,
 
 		/** The node did not answer in time, or could not be asked. */
-		NO_ANSWER
+		NO_ANSWER,
+
+		/**
+		 * An instance reads under a read-write lock. The node has one such report for
+		 * each instance that does.
+		 */
+		SHARED
 
 	}
 

@@ -19,12 +19,12 @@ import io.quorumlock.NodeStatistics;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.HeldLockQuery;
-import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.LockQueues;
+import io.quorumlock.quorum.readwrite.OneLockView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,10 +89,12 @@ public final class LockMonitor {
 	 * the engine thread once all nodes have answered or timed out
 	 */
 	public CompletionStage<List<NodeOwnerReport>> queryOwner(LockName lock) {
-		String name = this.engine.settings().fullName(lock);
+		// Refuses a lock with several keys on the caller's thread
+		this.engine.settings().fullName(lock);
 		CompletableFuture<List<NodeOwnerReport>> result = new CompletableFuture<>();
 		this.engine.thread()
-			.run(() -> new OwnerQuery(this.nodes).startForEach(name, result::complete), () -> result.cancel(false));
+			.run(() -> OneLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
+					() -> result.cancel(false));
 		return result;
 	}
 
@@ -116,13 +118,14 @@ public final class LockMonitor {
 		this.engine.thread()
 			.run(() -> new HeldLockQuery(this.nodes, this.engine.settings()).start(result::complete),
 					() -> result.cancel(false));
-		return result.thenApplyAsync((found) -> HeldLockQuery.combine(found, this.nodes.quorum()),
+		return result.thenApplyAsync((found) -> OneLockView.fold(HeldLockQuery.combine(found, this.nodes.quorum())),
 				this.engine::callBack);
 	}
 
 	/**
 	 * Takes a lock away from its holder on this instance, and releases it. The holder
-	 * sees its lease as lost.
+	 * sees its lease as lost. The readers of this instance share a token, and all lose
+	 * their leases.
 	 * @return a stage that tells whether this instance held the lock with that token
 	 */
 	public CompletionStage<Boolean> forceRelease(LockName lock, FencingToken token) {

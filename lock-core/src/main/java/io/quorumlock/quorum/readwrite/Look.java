@@ -33,8 +33,8 @@ record Look(long sentAt, FreeLockFinder.Survey survey) {
 	static void take(LockName lock, boolean withSeats, ReadWriteLocks locks, Consumer<Look> seen,
 			Consumer<AcquireResult> failed) {
 		List<LockName> parts = new ArrayList<>(List.of(lock, LockParts.gate(lock)));
-		for (int seat = 1; withSeats && seat <= LockParts.SEATS; seat++) {
-			parts.add(LockParts.seat(lock, seat));
+		if (withSeats) {
+			parts.addAll(LockParts.seats(lock));
 		}
 		long sentAt = locks.thread().nanos();
 		locks.finder().survey(parts, (survey) -> seen.accept(new Look(sentAt, survey)), failed);

@@ -2,7 +2,6 @@ package io.quorumlock.quorum.readwrite;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.LockParts;
@@ -18,7 +17,7 @@ public class ReadWriteRules {
 
 	/** Returns the seats that a writer takes. */
 	List<LockName> seatsOfWriter(LockName lock) {
-		return IntStream.rangeClosed(1, LockParts.SEATS).mapToObj((seat) -> LockParts.seat(lock, seat)).toList();
+		return LockParts.seats(lock);
 	}
 
 	/**

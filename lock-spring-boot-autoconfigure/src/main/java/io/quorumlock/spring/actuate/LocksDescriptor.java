@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.LockAccess;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -30,9 +31,17 @@ public record LocksDescriptor(String instanceId, String namespace, int quorum, i
 	 *
 	 * @param holder the thread that asked for the lock
 	 * @param wantedElsewhere whether another instance has asked for the lock
+	 * @param holders how many calls on this instance hold the lock. Only readers can be
+	 * several, and the other components then describe the reader that began first
 	 */
 	public record HoldingDescriptor(long token, String holder, Instant since, Duration held, Duration remaining,
-			boolean wantedElsewhere) {
+			boolean wantedElsewhere, LockAccess access, int holders) {
+
+		/** Creates the description of a plain lock. */
+		public HoldingDescriptor(long token, String holder, Instant since, Duration held, Duration remaining,
+				boolean wantedElsewhere) {
+			this(token, holder, since, held, remaining, wantedElsewhere, LockAccess.PLAIN, 1);
+		}
 
 	}
 

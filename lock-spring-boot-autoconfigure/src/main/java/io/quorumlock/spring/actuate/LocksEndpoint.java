@@ -82,7 +82,7 @@ public class LocksEndpoint {
 	private HoldingDescriptor describe(Holding holding) {
 		Instant now = this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS);
 		return new HoldingDescriptor(holding.token().value(), holding.holder(), now.minus(holding.held()),
-				holding.held(), holding.remaining(), holding.wantedElsewhere());
+				holding.held(), holding.remaining(), holding.wantedElsewhere(), holding.access(), holding.holders());
 	}
 
 	/**

@@ -69,7 +69,8 @@ final class ConsolePage {
 		Stream<String> holders = overview.locks()
 			.locks()
 			.stream()
-			.flatMap((lock) -> Stream.concat(Stream.of(lock.holder()), lock.waiting().stream().map(Claim::instanceId)));
+			.flatMap((lock) -> Stream.concat(lock.holders().stream(), lock.waiting().stream()))
+			.map(Claim::instanceId);
 		Stream<String> candidates = overview.roles()
 			.stream()
 			.flatMap((role) -> Stream.concat(Stream.ofNullable(role.leader()).map(Leader::instanceId),
@@ -253,19 +254,33 @@ final class ConsolePage {
 			.map((each) -> badge(each.instanceId())
 					+ (this.isOfJob.test(lock.lock()) ? " stands by" : " for " + since(each.askedAt())))
 			.collect(Collectors.joining(", "));
-		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.escape(name) + global + missing,
-				badge(lock.holder()), since(lock.askedAt()) + " ago", waiting, release(lock, name));
+		String shared = lock.readers().isEmpty() ? "" : " <small>shared</small>";
+		String holders = lock.holders()
+			.stream()
+			.map((holder) -> badge(holder.instanceId()))
+			.collect(Collectors.joining(" "));
+		String buttons = lock.holders()
+			.stream()
+			.map((holder) -> release(lock, holder, name))
+			.collect(Collectors.joining(" "));
+		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.escape(name) + global + shared + missing,
+				holders, since(lock.askedAt()) + " ago", waiting, buttons.strip());
 	}
 
-	private String release(HeldLock held, String name) {
+	private String release(HeldLock held, Claim holder, String name) {
 		if (this.overview.release() == null) {
 			return "";
 		}
 		LockName lock = held.lock();
 		String key = lock.keys().isEmpty() ? "" : " data-arg-key=\"" + Html.escape(lock.keys().get(0)) + '"';
-		return Html.button("Take away", name, this.overview.release() + "/" + lock.name(),
-				"Take " + name + " away from " + held.holder() + "? Its method may still be running.",
-				"data-arg-token=\"" + held.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
+		String instance = holder.instanceId();
+		boolean shared = !held.readers().isEmpty();
+		return Html.button(shared ? "Take away from " + Html.escape(instance) : "Take away", name,
+				this.overview.release() + "/" + lock.name(),
+				"Take " + name + " away from " + instance
+						+ (shared ? "? All its readers lose the lock, and may still be running."
+								: "? Its method may still be running."),
+				"data-arg-token=\"" + holder.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
 	}
 
 	private String waits() {

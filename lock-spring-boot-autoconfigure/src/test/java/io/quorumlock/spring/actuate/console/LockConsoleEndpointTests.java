@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -94,6 +95,33 @@ class LockConsoleEndpointTests {
 				.post(asked, "/actuator/leadership/reports",
 						"{\"action\": \"stepDown\", \"expectedTerm\": \"" + term + "\"}")
 				.statusCode()).isEqualTo(202);
+		}, UNRESTRICTED);
+	}
+
+	@Test
+	void readWriteLockIsOneRowWhoseReadersCanBeTakenAwayByInstance() {
+		runBoth((holder, asked) -> {
+			LeaseRequest read = LeaseRequest.of("tenant", "7").withAccess(LockAccess.SHARED);
+			Lease there = acquire(holder, read);
+			Lease here = acquire(asked, read);
+			CompletionStage<Lease> writer = holder.getBean(LockManager.class)
+				.acquireAsync(read.withAccess(LockAccess.EXCLUSIVE));
+			String row = "<tr data-lock=\"tenant/7\">.*?</tr>";
+			Await.until("the writer", () -> find(row, page(asked), ">holder</span> for") != null);
+			assertThat(find(row, page(asked), "<small>shared</small>")).contains("Take away from holder",
+					"Take away from asked", "data-arg-token=\"" + there.fencingToken() + '"');
+			assertThat(Requests.get(asked, "/actuator/locks").join().body())
+				.contains("\"access\":\"SHARED\",\"holders\":1");
+			String owners = Requests.get(asked, "/actuator/locks/tenant?key=7").join().body();
+			assertThat(owners).contains("\"state\":\"SHARED\",\"holder\":\"holder\"",
+					"\"state\":\"SHARED\",\"holder\":\"asked\"");
+			assertThat(page(asked) + owners).doesNotContain("@seat", "@gate");
+			assertThat(Requests
+				.post(asked, "/actuator/locks/tenant", "{\"key\": \"7\", \"token\": \"" + here.fencingToken() + "\"}")
+				.statusCode()).isEqualTo(200);
+			assertThat(here.isHeld()).isFalse();
+			there.close();
+			writer.toCompletableFuture().join().close();
 		}, UNRESTRICTED);
 	}
 
