@@ -1,8 +1,11 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
@@ -130,11 +133,27 @@ class AnnotatedMethodConfiguration {
 					}
 
 					@Override
+					public void declare(String name, LockAccess access) {
+						// A plain lock is no reason to create a lazy lock manager now
+						if (access != LockAccess.PLAIN || hasLockManagerYet(beanFactory)) {
+							// A mock has no engine
+							Optional.ofNullable(manager.getIfUnique())
+								.map(QuorumLockManager::engine)
+								.ifPresent((engine) -> engine.readWrite().kinds().declare(name, access));
+						}
+					}
+
+					@Override
 					public void require(Duration leaseTime) {
 						manager.ifAvailable((each) -> each.engine().settings().requireLeaseTime(leaseTime));
 					}
 
 				}, policy, isObserving(environment) ? null : coordinator);
+	}
+
+	private static boolean hasLockManagerYet(ConfigurableListableBeanFactory beanFactory) {
+		return Stream.of(beanFactory.getBeanNamesForType(QuorumLockManager.class, false, false))
+			.anyMatch(beanFactory::containsSingleton);
 	}
 
 	@Bean

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
@@ -55,6 +56,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 */
 	private final Map<String, Map<String, Supplier<LockTimes>>> used = new TreeMap<>();
 
+	private final AccessCheck access = new AccessCheck();
+
 	private final Set<String> skippingListeners = new TreeSet<>();
 
 	/**
@@ -89,6 +92,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		BiConsumer<String, String> here = (problem, remedy) -> mistakes
 			.accept(InvalidAnnotation.of(type, method, problem, remedy));
 		checkPolicy(definition, here);
+		this.access.check(definition, InvalidAnnotation.describe(type, method), here);
+		this.manager.declare(definition.name(), definition.access());
 		if ((definition.onContention() == OnContention.SKIP || definition.onUnavailable() == OnUnavailable.SKIP)
 				&& ListenerKind.of(type, method) != ListenerKind.NONE) {
 			this.skippingListeners.add(InvalidAnnotation.describe(type, method));
@@ -153,8 +158,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	@Override
 	protected void found(LockDefinition definition, String bean, Class<?> type, Method method) {
-		// Permits are accepted beside a disabled cron, but switching it on makes no job
-		if (definition.job() != null && this.coordinator != null && definition.permits() == 1
+		// Any lock is accepted beside a disabled cron, but switching it on makes no job
+		if (definition.job() != null && this.coordinator != null && definition.suitsJob()
 				&& !definition.name().isEmpty()) {
 			this.coordinator.add(definition.job(), definition.jobLock(), new BeanMethod(bean, method));
 		}
@@ -216,6 +221,9 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		boolean exists();
 
 		boolean fencesTransactions();
+
+		/** Makes the lock manager refuse requests of the other kind for a name. */
+		void declare(String name, LockAccess access);
 
 		/**
 		 * Checks that a lease time is long enough to be renewed in time, and no longer

@@ -88,7 +88,7 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 		}
 		Function<ScheduledCall, LeaseSource> once = (scheduled) -> new LockSource(this.locks.get(),
 				LockDefinition.scheduled(request, scheduled), keys.formerKeys(), definition, null);
-		LockName exclusive = (definition.permits() == 1) ? definition.jobLock().lock() : null;
+		LockName exclusive = definition.suitsJob() ? definition.jobLock().lock() : null;
 		return (job != null && isJob) ? ScheduledSource.of(job, call, this.coordinator, locked, once)
 				: ScheduledSource.of(this.coordinator.get().claimFromCode(call, exclusive), locked, once);
 	}

@@ -12,12 +12,15 @@ import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseScope;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 
 /**
  * A lease that is lost when the test says so.
  */
 public class FakeLease implements Lease {
+
+	LockAccess access = LockAccess.PLAIN;
 
 	private final LockName lock;
 
@@ -70,6 +73,11 @@ public class FakeLease implements Lease {
 	 */
 	public int releases() {
 		return this.releases;
+	}
+
+	@Override
+	public LockAccess access() {
+		return this.access;
 	}
 
 	@Override

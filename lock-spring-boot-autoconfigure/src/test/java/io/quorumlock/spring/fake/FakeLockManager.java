@@ -129,6 +129,7 @@ public class FakeLockManager implements LockManager {
 			return Optional.empty();
 		}
 		FakeLease lease = new FakeLease(request.lock(), ++this.tokens, this.releaseFailure, this::released);
+		lease.access = request.access();
 		this.held.put(request.lock(), lease);
 		this.leases.add(lease);
 		return Optional.of(lease);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.quorumlock.LockAccess;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.quorum.LockPolicy;
@@ -235,6 +236,10 @@ class InvalidAnnotationTests {
 			@Override
 			public boolean exists() {
 				return lockManager;
+			}
+
+			@Override
+			public void declare(String name, LockAccess access) {
 			}
 
 			@Override

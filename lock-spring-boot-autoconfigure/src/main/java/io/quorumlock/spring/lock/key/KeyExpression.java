@@ -54,7 +54,12 @@ public final class KeyExpression {
 	/** The position of the argument for each variable that the expression uses. */
 	private final Map<String, Integer> variables;
 
-	private KeyExpression(String where, Method method, SpelExpression expression, Map<String, Integer> variables) {
+	/** Whether the declared types already show that the expression gives several keys. */
+	private final boolean several;
+
+	private KeyExpression(String where, Method method, SpelExpression expression, Map<String, Integer> variables,
+			boolean several) {
+		this.several = several;
 		this.where = where;
 		this.method = method;
 		this.expression = expression;
@@ -76,9 +81,9 @@ public final class KeyExpression {
 		SpelParserConfiguration configuration = new SpelParserConfiguration(COMPILER, type.getClassLoader());
 		try {
 			SpelExpression expression = new SpelExpressionParser(configuration).parseRaw(text);
-			Map<String, Integer> variables = KeySyntax.check(expression.getAST(),
-					new KeyVariables(type, method, annotated));
-			return new KeyExpression(InvalidAnnotation.describe(type, method), method, expression, variables);
+			KeyVariables known = new KeyVariables(type, method, annotated);
+			return new KeyExpression(InvalidAnnotation.describe(type, method), method, expression,
+					KeySyntax.check(expression.getAST(), known), KeySyntax.givesSeveral(expression.getAST(), known));
 		}
 		catch (ParseException | IllegalStateException ex) {
 			throw new IllegalArgumentException(
@@ -111,6 +116,31 @@ public final class KeyExpression {
 		}
 	}
 
+	/** Returns whether the expression is known to give a collection of keys. */
+	public boolean givesSeveral() {
+		return this.several;
+	}
+
+	/**
+	 * Evaluates the expression for a read-write lock, which has one key. That is the
+	 * canonical form, because no earlier version has such locks.
+	 * @throws IllegalLockKeyException if the result cannot be a single key
+	 */
+	public LockName singleKey(String name, MethodCall call) {
+		Object value = ObjectUtils.unwrapOptional(value(context(call)));
+		try {
+			String text = text("", value);
+			boolean asItIs = value instanceof Number || value instanceof UUID || ArrayKeys.keyOf(value) != null;
+			return LockName.of(name, asItIs ? text : canonical(text, value, call));
+		}
+		catch (IllegalLockKeyException ex) {
+			throw ex;
+		}
+		catch (IllegalArgumentException ex) {
+			throw refused("is refused: " + ex.getMessage(), ex);
+		}
+	}
+
 	/**
 	 * Adds the canonical form of each key, which is the same on all instances (see
 	 * {@link KeyText}). The original keys stay, because instances of earlier versions
@@ -122,16 +152,18 @@ public final class KeyExpression {
 		}
 		List<String> texts = lock.keys();
 		Set<String> keys = new HashSet<>(texts);
-		for (String text : texts) {
-			// The expression may have joined arguments into one string, so the arguments
-			// are searched too
-			keys.add(KeyText.canonical(text,
-					() -> Stream
-						.concat(Stream.ofNullable(value),
-								this.variables.values().stream().map((position) -> call.arguments()[position]))
-						.toList()));
-		}
+		texts.forEach((text) -> keys.add(canonical(text, value, call)));
 		return (keys.size() > texts.size() && keys.size() <= LockName.MAX_KEYS) ? LockName.of(lock.name(), keys) : lock;
+	}
+
+	private String canonical(String text, @Nullable Object value, MethodCall call) {
+		// The expression may have joined arguments into one string, so the arguments are
+		// searched too
+		return KeyText.canonical(text,
+				() -> Stream
+					.concat(Stream.ofNullable(value),
+							this.variables.values().stream().map((position) -> call.arguments()[position]))
+					.toList());
 	}
 
 	private EvaluationContext context(MethodCall call) {

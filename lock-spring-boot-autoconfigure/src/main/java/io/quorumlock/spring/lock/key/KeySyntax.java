@@ -1,8 +1,10 @@
 package io.quorumlock.spring.lock.key;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.Assign;
 import org.springframework.expression.spel.ast.BeanReference;
@@ -10,6 +12,7 @@ import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.ConstructorReference;
 import org.springframework.expression.spel.ast.FunctionReference;
 import org.springframework.expression.spel.ast.Indexer;
+import org.springframework.expression.spel.ast.InlineList;
 import org.springframework.expression.spel.ast.InlineMap;
 import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.expression.spel.ast.OpDec;
@@ -45,17 +48,24 @@ final class KeySyntax {
 		}
 		KeySyntax syntax = new KeySyntax(variables);
 		syntax.visit(expression, true, false);
-		syntax.checkResult(expression);
+		KeyText.check(resultType(expression, variables));
 		return Map.copyOf(syntax.used);
 	}
 
-	private void checkResult(SpelNode node) {
+	/** Returns whether a checked expression is known to give a collection of keys. */
+	static boolean givesSeveral(SpelNode expression, KeyVariables variables) {
+		Class<?> type = resultType(expression, variables).toClass();
+		return expression instanceof InlineList || Collection.class.isAssignableFrom(type)
+				|| (type.isArray() && type != byte[].class && type != char[].class);
+	}
+
+	/** Returns the declared type of an argument or of a path that begins with one. */
+	private static ResolvableType resultType(SpelNode node, KeyVariables variables) {
 		if (node instanceof VariableReference) {
-			KeyText.check(this.variables.type(node.toStringAST().substring(1)));
+			return variables.type(node.toStringAST().substring(1));
 		}
-		else if (node instanceof CompoundExpression path && path.getChild(0) instanceof VariableReference start) {
-			KeyText.check(KeyPath.check(path, this.variables.type(start.toStringAST().substring(1))));
-		}
+		return (node instanceof CompoundExpression path && path.getChild(0) instanceof VariableReference start)
+				? KeyPath.check(path, variables.type(start.toStringAST().substring(1))) : ResolvableType.NONE;
 	}
 
 	/**
