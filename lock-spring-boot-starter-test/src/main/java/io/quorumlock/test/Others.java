@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -33,21 +34,28 @@ final class Others {
 				application.storeTimeout());
 	}
 
-	boolean hold(LockName lock) {
-		return this.leases.values().stream().anyMatch((lease) -> lease.isHeld() && lease.lock().covers(lock));
+	private boolean hold(LockName lock, LockAccess access) {
+		return this.leases.values()
+			.stream()
+			.anyMatch((lease) -> lease.isHeld() && lease.lock().covers(lock) && lease.access() == access);
 	}
 
-	void take(LockName lock) {
-		if (hold(lock)) {
+	void take(LockName lock, LockAccess access) {
+		if (hold(lock, access)) {
 			return;
 		}
-		// With virtual time, the callback runs before acquire() returns
-		this.engine.acquire(LeaseRequest.of(lock), Duration.ZERO, (result) -> {
-			if (result instanceof AcquireResult.Acquired acquired) {
-				this.leases.put(lock, acquired.lease());
-			}
-		});
-		if (!hold(lock)) {
+		letGoIfHeld(lock);
+		// With virtual time, the callback runs before acquire() returns. The wait time
+		// only
+		// makes the application give up a lease that it retains.
+		Runnable withdrawal = this.engine.acquire(LeaseRequest.of(lock).withAccess(access), Duration.ofSeconds(1),
+				(result) -> {
+					if (result instanceof AcquireResult.Acquired acquired) {
+						this.leases.put(lock, acquired.lease());
+					}
+				});
+		if (!hold(lock, access)) {
+			withdrawal.run();
 			throw new IllegalStateException(
 					"The other instance cannot take lock '" + lock + "'. If you called loseQuorum(), call "
 							+ "restoreQuorum() first. If it already holds one of the keys, call letGo(). If the "

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipListener;
@@ -126,7 +128,8 @@ public final class TestLocks implements AutoCloseable {
 
 	/**
 	 * Lets another instance take a lock and keep it until you call {@link #letGo}. If the
-	 * application holds the lock, it loses its lease.
+	 * application holds the lock, it loses its lease. The other instance takes a
+	 * read-write lock as its writer.
 	 * @param lock the lock, such as {@code orders/42}, or only its name if you pass keys
 	 * @param keys the keys of the lock, if they are not part of the first argument
 	 */
@@ -167,7 +170,36 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	/**
-	 * Lets the other instance release a lock that it took with {@link #holdElsewhere}.
+	 * Lets another instance read under a read-write lock until you call {@link #letGo}.
+	 * The application's readers go on, and its writers have to wait. If the application
+	 * holds the lock as a writer, it loses its lease.
+	 * @param lock the lock, such as {@code tenant/42}
+	 * @since 0.5.0
+	 */
+	public void shareElsewhere(String lock) {
+		shareElsewhere(parse(lock));
+	}
+
+	/**
+	 * Lets another instance read under a read-write lock, as
+	 * {@link #shareElsewhere(String)} does.
+	 * @param lock the lock
+	 * @throws IllegalStateException if the application uses the name as a plain lock
+	 * @since 0.5.0
+	 */
+	public void shareElsewhere(LockName lock) {
+		cause(() -> {
+			this.lockManager.engine().readWrite().requireKind(LeaseRequest.of(lock).withAccess(LockAccess.SHARED));
+			leases().stream()
+				.filter((lease) -> lease.lock().equals(lock) && lease.access() != LockAccess.SHARED)
+				.forEach(this::revoke);
+			this.others.take(lock, LockAccess.SHARED);
+		});
+	}
+
+	/**
+	 * Lets the other instance release a lock that it took with {@link #holdElsewhere} or
+	 * {@link #shareElsewhere}.
 	 * @param lock the lock, such as {@code orders/42}, or only its name if you pass keys
 	 * @param keys the keys of the lock, if they are not part of the first argument
 	 * @throws IllegalStateException if the other instance does not hold the lock
@@ -177,7 +209,8 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	/**
-	 * Lets the other instance release a lock that it took with {@link #holdElsewhere}.
+	 * Lets the other instance release a lock that it took with {@link #holdElsewhere} or
+	 * {@link #shareElsewhere}.
 	 * @param lock the lock
 	 * @throws IllegalStateException if the other instance does not hold the lock
 	 */
@@ -343,7 +376,8 @@ public final class TestLocks implements AutoCloseable {
 
 	private void takeAway(LockName lock) {
 		leases().stream().filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock)).forEach(this::revoke);
-		this.others.take(lock);
+		boolean readWrite = this.lockManager.engine().readWrite().kinds().isReadWrite(lock.name());
+		this.others.take(lock, readWrite ? LockAccess.EXCLUSIVE : LockAccess.PLAIN);
 	}
 
 	private boolean revoke(LockName lock) {

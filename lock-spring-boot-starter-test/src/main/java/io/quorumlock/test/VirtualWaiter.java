@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.Waiter;
@@ -43,8 +44,10 @@ final class VirtualWaiter implements Waiter {
 		}
 		this.time.lock();
 		try {
-			long timeout = awaitThreads(lock, wait.toNanos(), () -> false);
+			// Whether readers are in the caller's way shows only after it has asked
+			long timeout = awaitThreads(lock, wait.toNanos(), () -> isOnlyRead(lock));
 			Future<AcquireResult> result = start.get();
+			timeout = awaitThreads(lock, timeout, result::isDone);
 			while (!result.isDone()) {
 				if (!this.time.step()) {
 					throw new IllegalStateException("The wait for lock '" + lock + "' would never end");
@@ -67,11 +70,16 @@ final class VirtualWaiter implements Waiter {
 		return this.time.awaitWhile(() -> !over.getAsBoolean() && isHeldByAnotherThread(lock), timeout);
 	}
 
+	private List<Lease> leasesOn(LockName lock) {
+		return this.engine.leases().stream().filter((lease) -> conflictsWith(lease.lock(), lock)).toList();
+	}
+
+	private boolean isOnlyRead(LockName lock) {
+		return leasesOn(lock).stream().allMatch((lease) -> lease.access() == LockAccess.SHARED);
+	}
+
 	private boolean isHeldByAnotherThread(LockName lock) {
-		List<Lease> barring = this.engine.leases()
-			.stream()
-			.filter((lease) -> conflictsWith(lease.lock(), lock))
-			.toList();
+		List<Lease> barring = leasesOn(lock);
 		return !barring.isEmpty()
 				&& barring.stream().noneMatch((lease) -> this.holders.get(lease) == Thread.currentThread());
 	}
