@@ -1,8 +1,10 @@
 package io.quorumlock;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Names the ordinary locks of which a read-write lock consists, besides the lock itself:
@@ -21,7 +23,10 @@ public final class LockParts {
 
 	private static final String SEAT = "seat-";
 
-	private static final Pattern PART = Pattern.compile(GATE + "|" + SEAT + "[1-9][0-9]?");
+	/** What may follow the {@code @} in a name. */
+	private static final Set<String> PARTS = Stream
+		.concat(Stream.of(GATE), IntStream.rangeClosed(1, SEATS).mapToObj((number) -> SEAT + number))
+		.collect(Collectors.toUnmodifiableSet());
 
 	private LockParts() {
 	}
@@ -57,8 +62,7 @@ public final class LockParts {
 	/** Removes the ending that makes a name that of a gate or a seat, if it has one. */
 	static String withoutPart(String name) {
 		int mark = name.indexOf('@');
-		return (mark > 0 && PART.matcher(name).region(mark + 1, name.length()).matches()) ? name.substring(0, mark)
-				: name;
+		return (mark > 0 && PARTS.contains(name.substring(mark + 1))) ? name.substring(0, mark) : name;
 	}
 
 	private static LockName renamed(LockName lock, String name) {

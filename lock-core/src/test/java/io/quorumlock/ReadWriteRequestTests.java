@@ -55,7 +55,7 @@ class ReadWriteRequestTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "a@", "a@seat-", "a@seat-0", "a@gates", "a@gate@gate", "@gate", "a b@gate" })
+	@ValueSource(strings = { "a@", "a@seat-", "a@seat-0", "a@seat-33", "a@gates", "a@gate@gate", "@gate", "a b@gate" })
 	void nothingElseMayContainTheMarkOfAPart(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new LockName(name, List.of(), LockScope.APPLICATION));
 	}

@@ -141,7 +141,7 @@ final class SeatSearch implements RoundListener {
 		this.request = null;
 		this.over = true;
 		this.locks.prefer(this.number);
-		this.share.seated(lease);
+		this.share.seated(lease, this.taken);
 	}
 
 	private void failed(AcquireResult result) {

@@ -2,6 +2,7 @@ package io.quorumlock.quorum.readwrite;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * uses this class, unless a method says otherwise.
  */
 final class Share {
+
+	/** How long a share without readers remembers the writer that it has overtaken. */
+	private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final LockName lock;
 
@@ -226,7 +230,14 @@ final class Share {
 		}
 	}
 
-	void seated(QuorumLease lease) {
+	/**
+	 * Takes the seat that the search has got.
+	 * @param waited whether the seat had another holder since the readers' last turn
+	 */
+	void seated(QuorumLease lease, boolean waited) {
+		if (waited) {
+			this.overtaken = 0;
+		}
 		Seat held = new Seat(lease, this, this.locks);
 		lease.tieTo(held);
 		this.seat = held;
@@ -266,7 +277,7 @@ final class Share {
 		this.makingWay = isAwaited && (enters || !hasTurn);
 		if (writer && this.makingWay) {
 			this.overtaken = look.gateToken();
-			this.rememberUntil = this.thread.nanos() + rules.openNanos();
+			this.rememberUntil = this.thread.nanos() + MEMORY_NANOS;
 		}
 		held.openUntil(look.sentAt() + ((enters && !isAwaited) ? rules.openNanos() : 0));
 		if (enters) {

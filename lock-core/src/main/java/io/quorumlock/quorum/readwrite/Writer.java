@@ -226,8 +226,8 @@ final class Writer {
 	}
 
 	/**
-	 * Releases the gate first, so that the next reader does not take it for that of a
-	 * writer to which it has already given way.
+	 * Releases the gate after the seats. Otherwise, the next writer could ask for a seat
+	 * before all nodes have passed it on to the readers that wait for it.
 	 */
 	private void giveBack() {
 		this.over = true;
@@ -235,10 +235,10 @@ final class Writer {
 		List<Runnable> open = List.copyOf(this.requests);
 		this.requests.clear();
 		open.forEach(Runnable::run);
+		this.locks.rules().toRelease(this.seats, this.begun).forEach((seat) -> seat.release(0));
 		if (this.gate != null) {
 			this.gate.release(0);
 		}
-		this.locks.rules().toRelease(this.seats, this.begun).forEach((seat) -> seat.release(0));
 		if (this.lease != null && !this.begun) {
 			this.lease.release(0);
 		}
