@@ -38,6 +38,8 @@ final class RollCallHistory {
 
 	private final Oracle oracle;
 
+	private final SimulatedReadersAndWriters readersAndWriters;
+
 	private final List<Fault> faults;
 
 	private int started;
@@ -53,6 +55,8 @@ final class RollCallHistory {
 			this.hosts.add(new SimulatedHost(node));
 		}
 		this.oracle = new Oracle(this.world, this.hosts, QuorumSettings.majority(plan.nodes()), plan, null);
+		this.readersAndWriters = new SimulatedReadersAndWriters(variant.readWriteLoad(plan), this.world,
+				new ReadWriteOracle(this.world, plan, this.oracle));
 		this.faults = plan.faults().stream().sorted().toList();
 	}
 
@@ -104,6 +108,7 @@ final class RollCallHistory {
 		});
 		this.instances.add(instance);
 		instance.work(this.oracle);
+		this.readersAndWriters.work(process, instance.engine());
 		if (this.random.nextInt(3) == 0) {
 			// A fault right at the start
 			this.world.runFor(this.random.nextLong(20 * MILLI));

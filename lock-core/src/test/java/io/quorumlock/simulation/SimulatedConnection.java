@@ -57,6 +57,8 @@ public final class SimulatedConnection implements LeaseNode {
 
 	private boolean deaf;
 
+	private boolean channelsRefused;
+
 	private long lastArrival;
 
 	private long lastReply;
@@ -110,6 +112,12 @@ public final class SimulatedConnection implements LeaseNode {
 	/** From now on, all published messages are lost on this connection. */
 	public void deafen() {
 		this.deaf = true;
+	}
+
+	/** From now on, the node refuses subscriptions, and so knows that nobody listens. */
+	void refuseChannels() {
+		this.deaf = true;
+		this.channelsRefused = true;
 	}
 
 	public void hearAgain() {
@@ -198,7 +206,7 @@ public final class SimulatedConnection implements LeaseNode {
 	 * Whether the node has a connection to a listening process; a dead one has none.
 	 */
 	private boolean listens(String channel) {
-		return this.subscribed && this.channels.containsKey(channel) && !this.client.isDead();
+		return this.subscribed && !this.channelsRefused && this.channels.containsKey(channel) && !this.client.isDead();
 	}
 
 	private void announced(String channel, String text) {

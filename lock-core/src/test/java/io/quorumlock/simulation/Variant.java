@@ -116,6 +116,11 @@ public interface Variant {
 		return new History(plan, this, trace).run();
 	}
 
+	/** Returns how the instances of a history use a read-write lock. */
+	default ReadWriteLoad readWriteLoad(Plan plan) {
+		return ReadWriteLoad.NONE;
+	}
+
 	/** How many permits callers ask for if a lock has so many. */
 	default int permits(int agreed) {
 		return agreed;

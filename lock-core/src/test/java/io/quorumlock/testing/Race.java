@@ -42,6 +42,7 @@ public final class Race {
 				"quorum.lease.LeaseGroup", "quorum.queue.LockQueue", "quorum.queue.LockQueues",
 				"quorum.queue.QueuedCaller", "quorum.queue.WaitingCallers", "quorum.queue.RetainedLease",
 				"quorum.queue.StoreTrouble", "quorum.acquire.AcquisitionRegistry", "quorum.RelayWaiter",
+				"quorum.readwrite.Seat", "quorum.readwrite.Share", "quorum.readwrite.ReadWriteLocks",
 				"election.term.LeaderGate", "election.term.WorkLease", "testing.SteppedTimers", "testing.WatchedLease")
 		.map("io.quorumlock."::concat)
 		.toList();

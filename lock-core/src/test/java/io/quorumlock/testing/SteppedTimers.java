@@ -59,6 +59,11 @@ public final class SteppedTimers implements Timers {
 		}
 	}
 
+	/** Runs the first task that is queued as the engine thread, and no further tasks. */
+	public void runNextTask() {
+		asEngine(this.tasks.remove());
+	}
+
 	/** Holds up the next thread that queues a task, while an action runs. */
 	public void beforeNextTask(Runnable action) {
 		this.beforeNextTask = action;
