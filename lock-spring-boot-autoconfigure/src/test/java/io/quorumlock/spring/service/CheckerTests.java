@@ -31,6 +31,10 @@ class CheckerTests {
 			1 a GRANTED x 2 0; 2 a HELD x 2 0; 3 b GRANTED x 2 0; 4 b HELD x 2 0 | A token did not rise
 			1 a GRANTED x 2 0; 3 b GRANTED x 1 2                                 | A token did not rise
 			1 a GRANTED x 2 0; 2 a HELD x 2 0; 3 b GRANTED x 1 0; 4 b LOST x 1 0 |
+			1 a GRANTED reading- 2 0; 4 a HELD reading- 2 0; 2 b GRANTED reading- 1 0; 3 b HELD reading- 1 0 |
+			1 a GRANTED reading- 1 0; 2 a HELD reading- 1 0; 3 b GRANTED writing 2 0; 4 b HELD writing 2 0 |
+			1 a GRANTED reading- 1 0; 4 a HELD reading- 1 0; 2 b GRANTED writing 2 0; 3 b HELD writing 2 0 | Two holders
+			2 a GRANTED reading- 2 0; 3 a HELD reading- 2 0; 1 a GRANTED writing 1 0; 4 a HELD writing 1 0 | Two holders
 			""")
 	void findsViolations(String events, @Nullable String expected) {
 		assertThat(Safety.violations(events(events))).map((violation) -> violation.split(":", -1)[0])

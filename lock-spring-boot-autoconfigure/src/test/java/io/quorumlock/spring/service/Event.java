@@ -28,6 +28,15 @@ record Event(long time, String instance, Kind kind, String lock, long token, lon
 	/** With the name of an instance appended, a role that no other instance wants. */
 	static final String OWN_ROLE = "role-of-";
 
+	/** The write side of a read-write lock, which only the present version uses. */
+	static final String WRITING = "writing";
+
+	/** With the number of a thread appended, the read side of that lock. */
+	static final String READING = "reading-";
+
+	/** A lock that is plain in the released versions and exclusive in the present one. */
+	static final String CONVERTED = "converted";
+
 	/** The end of a line, by which one that was cut short is recognized. */
 	static final String END = " .";
 
@@ -44,6 +53,15 @@ record Event(long time, String instance, Kind kind, String lock, long token, lon
 
 	boolean is(Kind kind, String lock) {
 		return this.kind == kind && this.lock.equals(lock);
+	}
+
+	boolean isOfReader() {
+		return this.lock.startsWith(READING);
+	}
+
+	/** Returns whether the lock has no equal in the released versions. */
+	boolean isOfReadWriteLock() {
+		return isOfReader() || this.lock.equals(WRITING) || this.lock.equals(CONVERTED);
 	}
 
 	enum Kind {

@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockException;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.RoleSettings;
@@ -75,6 +77,17 @@ final class HistoryWorker {
 		repeat(() -> call(Event.HOT, 100, 2));
 		repeat(() -> call(Event.LONG, leaseTime.toMillis() * 3 / 2, 200));
 		repeat(() -> call(Event.OWN_LOCK + this.name, 0, 250));
+		if (hasReadWriteLocks()) {
+			LeaseRequest tenant = LeaseRequest.of("tenant", "7");
+			repeat(() -> call(Event.READING + 0, tenant.withAccess(LockAccess.SHARED), 300, 100));
+			repeat(() -> call(Event.READING + 1, tenant.withAccess(LockAccess.SHARED), 100, 200));
+			repeat(() -> call(Event.WRITING, tenant.withAccess(LockAccess.EXCLUSIVE), 100, 1500));
+			repeat(() -> call(Event.CONVERTED, LeaseRequest.of(Event.CONVERTED).withAccess(LockAccess.EXCLUSIVE), 200,
+					1500));
+		}
+		else {
+			repeat(() -> call(Event.CONVERTED, 200, 500));
+		}
 		for (String role : List.of(Event.ROLE, Event.OWN_ROLE + this.name)) {
 			Leadership leadership = election.campaign(role);
 			repeat(() -> watch(leadership));
@@ -89,6 +102,10 @@ final class HistoryWorker {
 		this.threads.forEach(Thread::interrupt);
 		election.stop().toCompletableFuture().join();
 		this.locks.close();
+	}
+
+	private static boolean hasReadWriteLocks() {
+		return Stream.of(Lease.class.getMethods()).anyMatch((method) -> method.getName().equals("access"));
 	}
 
 	private void repeat(Task task) {
@@ -109,8 +126,14 @@ final class HistoryWorker {
 	}
 
 	private void call(String lock, long holdMillis, long pauseMillis) throws InterruptedException {
+		call(lock, LeaseRequest.of(lock), holdMillis, pauseMillis);
+	}
+
+	/** Makes one call, whose events have {@code lock} as the name of their lock. */
+	private void call(String lock, LeaseRequest request, long holdMillis, long pauseMillis)
+			throws InterruptedException {
 		long askedAt = System.nanoTime();
-		try (Lease lease = this.locks.acquire(LeaseRequest.of(lock))) {
+		try (Lease lease = this.locks.acquire(request)) {
 			report(System.nanoTime(), Kind.GRANTED, lock, lease.fencingToken().value(), askedAt);
 			hold(lease, lock, holdMillis);
 		}

@@ -132,6 +132,7 @@ final class Run {
 				measuredUntil = System.nanoTime();
 				heal();
 				awaitService();
+				awaitReadersAndWriters(measuredUntil);
 			}
 			finally {
 				this.seats.values().forEach(WorkerJvm::close);
@@ -198,6 +199,20 @@ final class Run {
 		this.seats.values().forEach((instance) -> instance.awaitLockAfter(now));
 		Await.sparinglyUntil("there is a leader, see " + this.folder,
 				() -> this.seats.values().stream().anyMatch((instance) -> instance.hasLedAfter(now)));
+	}
+
+	/** Waits until each instance that has read-write locks has read and written again. */
+	private void awaitReadersAndWriters(long time) {
+		for (WorkerJvm instance : this.seats.values()) {
+			if (instance.name().endsWith(PRESENT)) {
+				for (String side : List.of(Event.READING + 0, Event.WRITING)) {
+					Await.sparinglyUntil(instance.name() + " is granted '" + side + "', see " + this.folder,
+							() -> this.events.stream()
+								.anyMatch((event) -> event.is(Event.Kind.GRANTED, side) && event.time() > time
+										&& event.instance().equals(instance.name())));
+				}
+			}
+		}
 	}
 
 	/**

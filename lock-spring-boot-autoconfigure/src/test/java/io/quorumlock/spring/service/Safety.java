@@ -3,6 +3,7 @@ package io.quorumlock.spring.service;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,7 +11,10 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.spring.service.Event.Kind;
 
-/** Checks that no two instances held a lock or role at once, and that tokens rose. */
+/**
+ * Checks that no two instances held a lock or role at once, that no reader ran beside a
+ * writer, and that tokens rose.
+ */
 final class Safety {
 
 	static final String TWO_HOLDERS = "Two holders";
@@ -23,19 +27,33 @@ final class Safety {
 	/** Returns a sentence for each violation. The events may come in any order. */
 	static List<String> violations(List<Event> events) {
 		List<String> violations = new ArrayList<>();
-		events.stream()
+		Map<Event, Long> ofReaders = new LinkedHashMap<>();
+		Map<String, List<Event>> byLock = events.stream()
 			.sorted(Comparator.comparingLong(Event::time))
-			.collect(Collectors.groupingBy(Event::lock, TreeMap::new, Collectors.toList()))
-			.values()
-			.forEach((ofOneLock) -> {
+			.collect(Collectors.groupingBy(Event::lock, TreeMap::new, Collectors.toList()));
+		for (List<Event> ofOneLock : byLock.values()) {
+			if (ofOneLock.get(0).isOfReader()) {
+				ofReaders.putAll(ends(ofOneLock));
+			}
+			else {
 				checkHolds(ofOneLock, violations);
 				checkGrants(ofOneLock, violations);
-			});
+			}
+		}
+		ends(byLock.getOrDefault(Event.WRITING, List.of()))
+			.forEach((writer, written) -> ofReaders.forEach((reader, read) -> {
+				if (reader.time() < written && writer.time() < read) {
+					violations.add(describe(TWO_HOLDERS, writer, reader));
+				}
+			}));
 		return violations;
 	}
 
-	/** A lease is surely held from its grant until it was last seen to be valid. */
-	private static void checkHolds(List<Event> events, List<String> violations) {
+	/**
+	 * Returns for each grant of one lock until when it was surely held, which is when the
+	 * lease was last seen to be valid.
+	 */
+	private static Map<Event, Long> ends(List<Event> events) {
 		Map<String, Event> latestGrants = new HashMap<>();
 		Map<Event, Long> ends = new HashMap<>();
 		for (Event event : events) {
@@ -47,6 +65,11 @@ final class Safety {
 				ends.put(grant, event.time());
 			}
 		}
+		return ends;
+	}
+
+	private static void checkHolds(List<Event> events, List<String> violations) {
+		Map<Event, Long> ends = ends(events);
 		Event longest = null;
 		Event previous = null;
 		for (Event grant : events.stream().filter(ends::containsKey).toList()) {

@@ -35,7 +35,7 @@ record Service(Map<String, Long> shares, double evenness, long failedCalls, long
 	/** Evaluates the events between two times. */
 	static Service of(List<Event> all, long from, long until, Duration leaseTime) {
 		List<Event> events = all.stream()
-			.filter((event) -> event.time() >= from && event.time() <= until)
+			.filter((event) -> event.time() >= from && event.time() <= until && !event.isOfReadWriteLock())
 			.sorted(Comparator.comparingLong(Event::time))
 			.toList();
 		Map<String, Long> shares = new TreeMap<>();

@@ -74,6 +74,10 @@ final class WorkerJvm implements AutoCloseable {
 		return true;
 	}
 
+	String name() {
+		return this.name;
+	}
+
 	void awaitStart() {
 		Await.sparinglyUntil(this.name + " has started, see " + this.log, () -> isAlive() && this.started);
 	}
