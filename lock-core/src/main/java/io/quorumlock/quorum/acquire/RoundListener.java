@@ -1,5 +1,8 @@
 package io.quorumlock.quorum.acquire;
 
+import io.quorumlock.Claim;
+import org.jspecify.annotations.Nullable;
+
 /** Receives the intermediate results of an acquisition, on the engine thread. */
 public interface RoundListener {
 
@@ -7,8 +10,11 @@ public interface RoundListener {
 	RoundListener NONE = new RoundListener() {
 	};
 
-	/** Called when the nodes have answered that another caller holds the lock. */
-	default void foundTaken() {
+	/**
+	 * Called when the nodes have answered that another caller holds the lock.
+	 * @param holder the holder that a quorum names, or {@code null}
+	 */
+	default void foundTaken(@Nullable Claim holder) {
 	}
 
 	/**

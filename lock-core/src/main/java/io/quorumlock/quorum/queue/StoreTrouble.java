@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.queue;
 
+import io.quorumlock.Claim;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.RoundListener;
 import io.quorumlock.time.Ticker;
@@ -23,6 +24,8 @@ final class StoreTrouble implements RoundListener {
 
 	private boolean wasTaken;
 
+	private @Nullable Claim holder;
+
 	/** When the lock was last known to have a holder, on the monotonic clock. */
 	private long takenAt;
 
@@ -31,7 +34,8 @@ final class StoreTrouble implements RoundListener {
 	}
 
 	@Override
-	public synchronized void foundTaken() {
+	public synchronized void foundTaken(@Nullable Claim holder) {
+		this.holder = holder;
 		this.refusal = null;
 		this.wasTaken = true;
 		this.takenAt = this.ticker.nanos();
@@ -41,6 +45,11 @@ final class StoreTrouble implements RoundListener {
 	public synchronized void foundUnavailable(AcquireResult refusal, boolean overdue) {
 		this.refusal = refusal;
 		this.overdue = overdue;
+	}
+
+	/** Returns the holder that the nodes named last, or {@code null} if it is unknown. */
+	synchronized @Nullable Claim holder() {
+		return this.holder;
 	}
 
 	/**
