@@ -1,18 +1,25 @@
 package io.quorumlock;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when another caller still holds the lock at the end of the wait time. The store
  * is working, and this is the normal result of contention. Try again later, or set a
- * longer wait time.
+ * longer wait time. If the call holds other locks, the message names them, because the
+ * call may have been in a deadlock, which no wait time resolves.
  */
 public final class LockNotAcquiredException extends LockException {
 
 	private static final long serialVersionUID = 1L;
+
+	private static final int MAX_SHOWN = 16;
 
 	private final @Nullable String holder;
 
@@ -33,9 +40,55 @@ public final class LockNotAcquiredException extends LockException {
 	 * unknown
 	 */
 	public LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder) {
-		super("Lock '" + lock + "' is held by another caller; gave up after " + elapsed.toMillis()
-				+ " ms. Try again later, or set a longer wait time", lock, elapsed);
+		this(lock, elapsed, holder, List.of());
+	}
+
+	/**
+	 * Creates an exception for a call that may hold other locks.
+	 * @param lock the requested lock
+	 * @param elapsed how long the caller waited
+	 * @param holder the id of the instance that holds the lock, or {@code null} if it is
+	 * unknown
+	 * @param held the locks that the call held while it waited
+	 * @since 0.5.0
+	 */
+	public LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder, List<LockName> held) {
+		super(message(lock, elapsed, holder, held), lock, elapsed);
 		this.holder = holder;
+	}
+
+	private static String message(LockName lock, Duration elapsed, @Nullable String holder, List<LockName> held) {
+		List<String> sentences = new ArrayList<>();
+		sentences.add("Lock '" + lock + "' is held by another caller; gave up after " + elapsed.toMillis() + " ms");
+		if (holder != null) {
+			sentences.add("The holder is on instance '" + holder + "'");
+		}
+		if (!held.isEmpty()) {
+			sentences.add("This call holds " + list(held));
+		}
+		sentences.add(advice(lock, held));
+		return String.join(". ", sentences);
+	}
+
+	private static String list(List<LockName> locks) {
+		return locks.stream().limit(MAX_SHOWN).map((lock) -> "'" + lock + "'").collect(Collectors.joining(", "))
+				+ ((locks.size() > MAX_SHOWN) ? " and " + (locks.size() - MAX_SHOWN) + " more" : "");
+	}
+
+	private static String advice(LockName lock, List<LockName> held) {
+		if (held.isEmpty()) {
+			return "Try again later, or set a longer wait time";
+		}
+		if (held.stream().anyMatch((each) -> overlap(each, lock))) {
+			return "It has requested a lock that it already holds. Nest such calls with execute() or "
+					+ "@DistributedLock, which are reentrant";
+		}
+		return "If the holder needs such a lock, the two calls deadlock. Take locks in the same order everywhere";
+	}
+
+	private static boolean overlap(LockName one, LockName other) {
+		return one.equals(other) || (one.name().equals(other.name()) && one.scope() == other.scope()
+				&& !Collections.disjoint(one.keys(), other.keys()));
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +17,28 @@ import org.jspecify.annotations.Nullable;
  * @param names the patterns of the allowed lock names. An empty list allows all names
  * @param declared tests whether a lock name is declared, or is {@code null} to allow
  * undeclared names. Any thread may call it
+ * @param order what happens to a call that takes locks in an order that can deadlock
  */
 public record LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime, List<NamePattern> names,
-		@Nullable Predicate<String> declared) {
+		@Nullable Predicate<String> declared, LockOrderPolicy order) {
 
-	/** The policy that allows every lock. */
+	/** The policy that allows every lock, and only warns about their order. */
 	public static final LockPolicy NONE = new LockPolicy(null, null, List.of(), null);
 
 	/** Creates a policy with a copy of the patterns. */
 	public LockPolicy {
 		names = List.copyOf(names);
+	}
+
+	/** Creates a policy that only warns about the order of locks. */
+	public LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime, List<NamePattern> names,
+			@Nullable Predicate<String> declared) {
+		this(maxLeaseTime, maxWaitTime, names, declared, LockOrderPolicy.WARN);
+	}
+
+	/** Returns a copy of this policy that treats the order of locks differently. */
+	public LockPolicy withOrder(LockOrderPolicy other) {
+		return new LockPolicy(this.maxLeaseTime, this.maxWaitTime, this.names, this.declared, other);
 	}
 
 	/**

@@ -22,7 +22,8 @@
  * A call passes through the subpackages in this order: {@code queue} lines up the callers
  * of this instance, {@code acquire} collects the votes, and {@code link} talks to the
  * nodes. Then {@code lease} tracks the granted lease, and {@code session} keeps it alive.
- * Beside them, {@code rollcall} ends the quarantine of a restarted node early.
+ * Beside them, {@code rollcall} ends the quarantine of a restarted node early. Before all
+ * of them, {@code order} notices calls that take locks in opposite orders.
  */
 @NullMarked
 package io.quorumlock.quorum;

@@ -14,6 +14,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipListener;
 import io.quorumlock.election.RoleSettings;
@@ -105,9 +106,21 @@ public final class TestLocks implements AutoCloseable {
 	 * @return test locks in which every lock is free
 	 */
 	public static TestLocks create() {
+		return create(LockOrderPolicy.WARN);
+	}
+
+	/**
+	 * Creates test locks like {@link #create()}, with a policy for the order of locks.
+	 * With {@link LockOrderPolicy#REFUSE}, a call fails if it takes locks in the opposite
+	 * order to an earlier call, even if {@link #reset()} was called in between.
+	 * @param order what happens to a call that takes locks in an order that can deadlock
+	 * @return test locks in which every lock is free
+	 * @since 0.5.0
+	 */
+	public static TestLocks create(LockOrderPolicy order) {
 		return new TestLocks(QuorumSettings.defaults("test", "this-instance", 2), 3, (role) -> RoleSettings.defaults(),
 				(event) -> {
-				}, LockPolicy.NONE);
+				}, LockPolicy.NONE.withOrder(order));
 	}
 
 	/**

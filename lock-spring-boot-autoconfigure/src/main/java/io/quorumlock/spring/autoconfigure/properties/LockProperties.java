@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.election.OnGrantedFailure;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.spring.lock.LockMode;
@@ -12,6 +13,7 @@ import io.quorumlock.spring.transaction.WithinTransaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -164,9 +166,24 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * @param refuseUndeclared Whether to refuse lock names that appear neither in an
 	 * annotation nor under 'lock.locks'. Enable it to catch misspelled or generated names
 	 * in calls of the LockManager.
+	 * @param order What happens to a call that takes locks in the opposite order to an
+	 * earlier call, which can deadlock. 'warn' logs each such order once. 'refuse' fails
+	 * each such call, and is meant for tests. In observe mode, 'refuse' only warns.
 	 */
 	public record Policy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime,
-			@DefaultValue List<String> names, @DefaultValue("false") boolean refuseUndeclared) {
+			@DefaultValue List<String> names, @DefaultValue("false") boolean refuseUndeclared,
+			@DefaultValue("warn") LockOrderPolicy order) {
+
+		/** Creates the settings. */
+		@ConstructorBinding
+		public Policy {
+		}
+
+		/** Creates settings that only warn about the order of locks. */
+		public Policy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime, List<String> names,
+				boolean refuseUndeclared) {
+			this(maxLeaseTime, maxWaitTime, names, refuseUndeclared, LockOrderPolicy.WARN);
+		}
 
 	}
 

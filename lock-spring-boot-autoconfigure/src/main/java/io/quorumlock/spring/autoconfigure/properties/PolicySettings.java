@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.Require;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.NamePattern;
+import io.quorumlock.spring.lock.LockMode;
 import io.quorumlock.spring.method.DeclaredNames;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +39,16 @@ public record PolicySettings(LockProperties properties) {
 			waitTimes(maxWaitTime);
 		}
 		LockPolicy result = new LockPolicy(maxLeaseTime, maxWaitTime, names(policy.names()),
-				policy.refuseUndeclared() ? declared : null);
+				policy.refuseUndeclared() ? declared : null, order());
 		this.properties.locks().keySet().forEach((name) -> requireName(name, result));
 		return result;
+	}
+
+	/** In observe mode, an order is at most reported, because no call may fail there. */
+	private LockOrderPolicy order() {
+		LockOrderPolicy order = this.properties.policy().order();
+		return (order == LockOrderPolicy.REFUSE && this.properties.mode() == LockMode.OBSERVE) ? LockOrderPolicy.WARN
+				: order;
 	}
 
 	private void leaseTimes(Duration longest) {

@@ -1,0 +1,34 @@
+package io.quorumlock.quorum.order;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A request whose order contradicts that of earlier calls.
+ *
+ * @param now the pair that the request would add
+ * @param earlier the pairs that lead from its second lock back to its first lock
+ * @param remedy what the user should change
+ */
+record Inversion(Sighting now, List<Sighting> earlier, String remedy) {
+
+	private static final int MAX_SHOWN = 10;
+
+	static Inversion ofNames(Sighting now, List<Sighting> earlier) {
+		return new Inversion(now, earlier, "Take these locks in the same order everywhere");
+	}
+
+	static Inversion ofKeys(Sighting now, Sighting earlier) {
+		return new Inversion(now, List.of(earlier),
+				"Lock both keys at once, as in key = \"{#from, #to}\", or sort the keys before you lock them");
+	}
+
+	String problem() {
+		int omitted = this.earlier.size() - MAX_SHOWN;
+		return "Locks are taken in opposite orders, which can deadlock. This call takes " + this.now
+				+ ", but earlier calls took "
+				+ this.earlier.stream().limit(MAX_SHOWN).map(Sighting::toString).collect(Collectors.joining(", and "))
+				+ ((omitted > 0) ? ", and so on for a ring of " + (this.earlier.size() + 1) + " locks" : "");
+	}
+
+}

@@ -1,0 +1,167 @@
+package io.quorumlock.quorum.order;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import io.quorumlock.LockName;
+import io.quorumlock.LockOrderPolicy;
+import io.quorumlock.LockPolicyException;
+import io.quorumlock.SharedLease;
+import io.quorumlock.quorum.lease.CallerLease;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Learns in which order the calls of one lock manager take locks, and reports a call that
+ * takes them in the opposite order, whether or not it deadlocks this time.
+ * <p>
+ * Different names are compared without their keys, as Linux's lockdep compares classes of
+ * locks. A new pair that closes a ring in the {@link NameGraph} is an inversion. Two keys
+ * of one name are an inversion only if {@link RecentKeys} has the same two keys in the
+ * opposite order. Demanding a fixed order would blame code that sorts ids as numbers.
+ * <p>
+ * This class is thread-safe. It is not final, so that a measurement can switch it off.
+ */
+public class LockOrder {
+
+	static final int MAX_WARNINGS = 1000;
+
+	/** Keeps one request with many keys from displacing all recent pairs. */
+	private static final int MAX_KEY_PAIRS_OF_REQUEST = 100;
+
+	private static final Logger logger = LoggerFactory.getLogger(LockOrder.class);
+
+	private final LockOrderPolicy policy;
+
+	private final CallerLocks callers;
+
+	private final NameGraph names = new NameGraph();
+
+	private final RecentKeys keys = new RecentKeys();
+
+	/**
+	 * The pairs of names that have had their warning. A name that is paired with itself
+	 * stands for all its keys, because each new pair of keys would repeat the warning.
+	 */
+	private final Set<Pair> warned = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Creates a check that knows no order yet.
+	 * @param kept supplies the leases that the calling thread's transaction keeps
+	 */
+	public LockOrder(LockOrderPolicy policy, Supplier<List<SharedLease>> kept) {
+		this.policy = policy;
+		this.callers = new CallerLocks(kept);
+	}
+
+	/**
+	 * Checks a request of the calling thread.
+	 * @param waits whether the request has a wait time, without which it cannot deadlock
+	 * @return the locks that the caller holds
+	 * @throws LockPolicyException if the policy refuses the order
+	 */
+	public List<LockName> check(LockName wanted, boolean waits) {
+		List<LockName> held = this.callers.held();
+		if (!held.isEmpty() && waits && this.policy != LockOrderPolicy.IGNORE && CallerLocks.counts(wanted)) {
+			check(held, wanted);
+		}
+		return held;
+	}
+
+	/** Notes that the calling thread has waited for a lease, and now holds it. */
+	public void acquired(CallerLease lease) {
+		this.callers.add(lease);
+	}
+
+	private void check(List<LockName> held, LockName wanted) {
+		LockName name = withKeys(wanted, List.of());
+		Set<Pair> namePairs = new LinkedHashSet<>();
+		List<Pair> keyPairs = new ArrayList<>();
+		for (int i = held.size() - 1; i >= 0; i--) {
+			LockName each = held.get(i);
+			Pair pair = new Pair(withKeys(each, List.of()), name);
+			boolean hasSameName = pair.first().equals(name);
+			if (hasSameName && (each.equals(wanted) || !Collections.disjoint(each.keys(), wanted.keys()))) {
+				// A request for what the call already holds says nothing about an order
+				return;
+			}
+			if (hasSameName && !this.warned.contains(pair)) {
+				addKeyPairs(each, wanted, keyPairs);
+			}
+			else if (!hasSameName && this.names.isNews(pair) && !this.warned.contains(pair)) {
+				namePairs.add(pair);
+			}
+		}
+		if (!namePairs.isEmpty() || !keyPairs.isEmpty()) {
+			learn(namePairs, keyPairs, CodePlace.here()).forEach(this::report);
+		}
+	}
+
+	private static void addKeyPairs(LockName held, LockName wanted, List<Pair> pairs) {
+		for (int i = 0; i < Math.max(1, held.keys().size()); i++) {
+			for (int j = 0; j < Math.max(1, wanted.keys().size()); j++) {
+				if (pairs.size() == MAX_KEY_PAIRS_OF_REQUEST) {
+					return;
+				}
+				pairs.add(new Pair(withKey(held, i), withKey(wanted, j)));
+			}
+		}
+	}
+
+	/**
+	 * Compares and stores the pairs in one step, so that two calls that deadlock at their
+	 * first meeting do not miss each other.
+	 * @return the inversions to report
+	 */
+	private synchronized List<Inversion> learn(Set<Pair> namePairs, List<Pair> keyPairs, CodePlace place) {
+		List<Inversion> found = new ArrayList<>();
+		for (Pair pair : namePairs) {
+			List<Sighting> back = this.names.path(pair.then(), pair.first());
+			if (!back.isEmpty() && isToReport(pair)) {
+				found.add(Inversion.ofNames(new Sighting(pair, place), back));
+			}
+		}
+		for (Pair pair : keyPairs) {
+			Sighting opposite = this.keys.opposite(pair);
+			if (opposite != null && isToReport(pair)) {
+				found.add(Inversion.ofKeys(new Sighting(pair, place), opposite));
+			}
+		}
+		// A refused call takes nothing. Its pairs would make the right order look wrong
+		if (found.isEmpty() || this.policy != LockOrderPolicy.REFUSE) {
+			namePairs.forEach((pair) -> this.names.add(new Sighting(pair, place)));
+			keyPairs.forEach((pair) -> this.keys.add(new Sighting(pair, place)));
+		}
+		return found;
+	}
+
+	/** A warning that cannot be remembered is left out, or it would repeat for ever. */
+	private boolean isToReport(Pair pair) {
+		return this.policy == LockOrderPolicy.REFUSE || (this.warned.size() < MAX_WARNINGS
+				&& this.warned.add(new Pair(withKeys(pair.first(), List.of()), withKeys(pair.then(), List.of()))));
+	}
+
+	private void report(Inversion inversion) {
+		if (this.policy == LockOrderPolicy.REFUSE) {
+			throw new LockPolicyException(inversion.problem(),
+					inversion.remedy() + ". If the order is harmless, set lock.policy.order to warn");
+		}
+		logger.atWarn()
+			.addKeyValue("lock", inversion.now().pair().then().name())
+			.log("{}. {}", inversion.problem(), inversion.remedy());
+	}
+
+	private static LockName withKey(LockName lock, int index) {
+		return (lock.keys().size() <= 1) ? lock : withKeys(lock, List.of(lock.keys().get(index)));
+	}
+
+	private static LockName withKeys(LockName lock, List<String> keys) {
+		return lock.keys().equals(keys) ? lock : new LockName(lock.name(), keys, lock.scope());
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Notices calls that take locks in opposite orders, which can deadlock. Begin with
+ * {@link LockOrder}. The check runs on the caller's thread and never asks the store. All
+ * types are internal.
+ */
+@NullMarked
+package io.quorumlock.quorum.order;
+
+import org.jspecify.annotations.NullMarked;
