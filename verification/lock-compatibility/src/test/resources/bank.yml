@@ -73,6 +73,7 @@ lock:
     max-wait-time: 10s
     names: [accounts, rates, interest]
     refuse-undeclared: true
+    order: warn
   shedlock:
     also: false
   leader:

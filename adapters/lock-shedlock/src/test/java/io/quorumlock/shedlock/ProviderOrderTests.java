@@ -33,6 +33,7 @@ class ProviderOrderTests {
 	}
 
 	private static SimpleLock lock(LockProvider provider, String name) {
+		// Holds at any speed: the lock lasts for an hour, and no test runs that long
 		return provider.lock(new LockConfiguration(Instant.now(), name, Duration.ofHours(1), Duration.ZERO))
 			.orElseThrow();
 	}

@@ -210,8 +210,8 @@ class LockOrderTests {
 				other.start();
 				until(() -> one.stock(() -> left.meet(right, () -> reserve(one))), left.holds);
 				other.join();
-				assertThat(left.failure.join()).hasMessageMatching(timeout("prices", "shop-2", "stock"));
-				assertThat(right.failure.join()).hasMessageMatching(timeout("stock", "shop-1", "prices"));
+				assertThat(left.failure.join()).hasMessageMatching(toldOf("prices", "shop-2", "stock"));
+				assertThat(right.failure.join()).hasMessageMatching(toldOf("stock", "shop-1", "prices"));
 			}));
 	}
 
@@ -239,7 +239,7 @@ class LockOrderTests {
 		}
 	}
 
-	private static String timeout(String wanted, String holder, String held) {
+	private static String toldOf(String wanted, String holder, String held) {
 		return "Lock '" + wanted + "' is held by another caller; gave up after \\d+ ms. The holder is on instance '"
 				+ holder + "'. This call holds '" + held + "'. If the holder needs such a lock, the two calls "
 				+ "deadlock. Take locks in the same order everywhere";
