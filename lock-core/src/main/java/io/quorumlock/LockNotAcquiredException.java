@@ -40,28 +40,39 @@ public final class LockNotAcquiredException extends LockException {
 	 * unknown
 	 */
 	public LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder) {
-		this(lock, elapsed, holder, List.of());
+		this(lock, elapsed, holder, null, List.of());
+	}
+
+	private LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder,
+			@Nullable String explanation, List<LockName> held) {
+		super(message(lock, elapsed, holder, explanation, held), lock, elapsed);
+		this.holder = holder;
 	}
 
 	/**
-	 * Creates an exception for a call that may hold other locks.
+	 * Creates an exception with all that is known about a call. This method is internal.
 	 * @param lock the requested lock
 	 * @param elapsed how long the caller waited
 	 * @param holder the id of the instance that holds the lock, or {@code null} if it is
 	 * unknown
+	 * @param explanation a sentence about the state of a read-write lock, or {@code null}
 	 * @param held the locks that the call held while it waited
-	 * @since 0.5.0
+	 * @return the exception
 	 */
-	public LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder, List<LockName> held) {
-		super(message(lock, elapsed, holder, held), lock, elapsed);
-		this.holder = holder;
+	public static LockNotAcquiredException ofCall(LockName lock, Duration elapsed, @Nullable String holder,
+			@Nullable String explanation, List<LockName> held) {
+		return new LockNotAcquiredException(lock, elapsed, holder, explanation, held);
 	}
 
-	private static String message(LockName lock, Duration elapsed, @Nullable String holder, List<LockName> held) {
+	private static String message(LockName lock, Duration elapsed, @Nullable String holder,
+			@Nullable String explanation, List<LockName> held) {
 		List<String> sentences = new ArrayList<>();
 		sentences.add("Lock '" + lock + "' is held by another caller; gave up after " + elapsed.toMillis() + " ms");
 		if (holder != null) {
 			sentences.add("The holder is on instance '" + holder + "'");
+		}
+		if (explanation != null) {
+			sentences.add(explanation);
 		}
 		if (!held.isEmpty()) {
 			sentences.add("This call holds " + list(held));

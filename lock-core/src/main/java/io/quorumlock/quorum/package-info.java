@@ -23,7 +23,8 @@
  * of this instance, {@code acquire} collects the votes, and {@code link} talks to the
  * nodes. Then {@code lease} tracks the granted lease, and {@code session} keeps it alive.
  * Beside them, {@code rollcall} ends the quarantine of a restarted node early. Before all
- * of them, {@code order} notices calls that take locks in opposite orders.
+ * of them, {@code order} notices calls that take locks in opposite orders, and
+ * {@code readwrite} builds read-write locks from ordinary locks.
  */
 @NullMarked
 package io.quorumlock.quorum;

@@ -73,9 +73,14 @@ record Look(long sentAt, FreeLockFinder.Survey survey) {
 			return new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, this.survey.holders().apply(LOCK),
 					"A writer holds the lock");
 		}
-		return isGateFree() ? NO_SEAT
-				: new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, this.survey.holders().apply(GATE),
-						"A writer waits for earlier readers, and new readers wait behind it");
+		if (isGateFree()) {
+			return NO_SEAT;
+		}
+		// The writer at the gate does not hold the lock yet
+		Claim writer = this.survey.holders().apply(GATE);
+		return new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
+				"A writer " + ((writer != null) ? "on instance '" + writer.instanceId() + "' " : "")
+						+ "waits for earlier readers, and new readers wait behind it");
 	}
 
 }

@@ -2,6 +2,7 @@ package io.quorumlock.quorum.readwrite;
 
 import java.time.Duration;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockParts;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -154,7 +155,7 @@ final class SeatSearch implements RoundListener {
 	}
 
 	@Override
-	public void foundTaken() {
+	public void foundTaken(@Nullable Claim holder) {
 		if (!this.taken) {
 			this.taken = true;
 			this.share.advanceSoon();

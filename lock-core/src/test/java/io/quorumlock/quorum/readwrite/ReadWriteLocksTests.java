@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
+import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.LockParts;
 import io.quorumlock.LossCause;
 import io.quorumlock.node.Operation;
@@ -31,6 +32,7 @@ import static io.quorumlock.quorum.readwrite.Tenants.READ;
 import static io.quorumlock.quorum.readwrite.Tenants.WRITE;
 import static io.quorumlock.quorum.readwrite.Tenants.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -213,7 +215,8 @@ class ReadWriteLocksTests {
 		assertThat(refusal(this.tenants.ask(this.ann, WRITE, Duration.ZERO)).holder().instanceId())
 			.isEqualTo("client-2");
 		Call writer = this.tenants.ask(this.cyd, WRITE);
-		assertThat(refusal(this.tenants.ask(this.bob, READ, Duration.ZERO)).explanation()).startsWith("A writer waits");
+		assertThat(refusal(this.tenants.ask(this.bob, READ, Duration.ZERO)).explanation())
+			.startsWith("A writer on instance 'client-3' waits");
 		this.tenants.release(reading);
 		this.tenants.release(writer.lease());
 		this.tenants.assertNothingIsLeft(this.ann, this.bob, this.cyd);
@@ -235,8 +238,14 @@ class ReadWriteLocksTests {
 			.limit(LockParts.SEATS)
 			.map((client) -> this.tenants.ask(client, READ, Duration.ZERO).lease())
 			.toList();
-		assertThat(refusal(this.tenants.ask(this.ann, READ, Duration.ZERO)).explanation())
-			.contains("readers on at most 32 instances");
+		CompletableFuture<Lease> refused = this.ann.manager()
+			.acquireAsync(READ.withWaitTime(Duration.ofSeconds(1)))
+			.toCompletableFuture();
+		this.cluster.pass(Duration.ofSeconds(2));
+		assertThatException().isThrownBy(() -> refused.getNow(null))
+			.havingCause()
+			.isInstanceOf(LockNotAcquiredException.class)
+			.withMessageContaining("readers on at most 32 instances");
 		Call waiting = this.tenants.ask(this.ann, READ);
 		this.cluster.pass(Duration.ofSeconds(5));
 		assertThat(waiting.result()).isNull();
