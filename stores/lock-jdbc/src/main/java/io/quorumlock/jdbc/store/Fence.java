@@ -41,11 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fence {
 
-	/** The savepoint between raising the tokens and the work of a new transaction. */
-	private static final String BEGINNING = "begun_under_lock";
-
-	private static final String MARK = "savepoint " + BEGINNING;
-
 	private static final int MAX_REMEMBERED = 1000;
 
 	private static final int MAX_TRIES = 10;
@@ -99,8 +94,8 @@ public final class Fence {
 
 	/** Fails unless the table exists and has our columns. */
 	public void requireTable(Connection connection) throws SQLException {
-		token(new Entry(named("lock_fence"), connection, Dialect.of(connection), State.RUNNING, 0),
-				"select token, raised_at from lock_fence where name = ?", List.of(""));
+		new FenceEntry(named("lock_fence"), connection, State.RUNNING, 0)
+			.query("select token, raised_at from lock_fence where name = ?", List.of(""));
 	}
 
 	/**
@@ -163,23 +158,20 @@ public final class Fence {
 
 	Outcome enter(String table, Connection connection, State state, String name, long token, int seconds)
 			throws SQLException {
-		Entry entry = new Entry(table, connection, Dialect.of(connection), state, seconds);
+		FenceEntry entry = new FenceEntry(table, connection, state, seconds);
 		String key = NameColumn.of(name, connection);
 		for (int i = 0; i < MAX_TRIES; i++) {
-			Outcome known = (i > 0 || isRaised(table, key, token)) ? read(entry, Guard.NONE, key, token, i > 0) : null;
+			Outcome known = (i > 0 || isRaised(table, key, token)) ? read(entry, FenceGuard.NONE, key, token, i > 0)
+					: null;
 			if (known != null) {
 				return known;
 			}
-			boolean raised = raise(entry, Guard.NONE, key, token);
+			boolean raised = raise(entry, FenceGuard.NONE, key, token);
 			if (raised || state == State.ONE_OF_SEVERAL) {
 				noteRaised(table, key, token);
 			}
 			if (state == State.ONE_OF_SEVERAL) {
-				PostgresTenant tenant = (entry.dialect == Dialect.POSTGRESQL) ? PostgresTenant.of(connection) : null;
-				connection.commit();
-				if (tenant != null) {
-					tenant.restore(connection);
-				}
+				entry.commit();
 				return Outcome.COMMITTED;
 			}
 			if (raised) {
@@ -196,15 +188,10 @@ public final class Fence {
 				&& (state != State.ONE_OF_SEVERAL || isRaised(table.sql(), NameColumn.of(name, connection), token));
 	}
 
-	/**
-	 * Enters the shared table without looking the tables up first. The statements have no
-	 * effect if the connection may also have a fence table of its own.
-	 * @param before statements to send first in the same round trip, on PostgreSQL
-	 * @return the outcome, or empty if the tables have to be looked up
-	 */
+	/** Does the work of {@link FenceRows#tryEnter} for a single row. */
 	Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection, State state, String name,
 			long token, int seconds) throws SQLException {
-		Entry entry = new Entry(table.sql(), connection, Dialect.of(connection), state, seconds);
+		FenceEntry entry = new FenceEntry(table.sql(), connection, state, seconds);
 		String key = NameColumn.of(name, connection);
 		if (state == State.ONE_OF_SEVERAL || isRaised(table.sql(), key, token)) {
 			return Optional.ofNullable(read(entry, guard(entry, table, before), key, token, false));
@@ -216,35 +203,35 @@ public final class Fence {
 		return Optional.ofNullable(read(entry, guard(entry, table, ""), key, token, true));
 	}
 
-	private Guard guard(Entry entry, FenceTable table, String before) {
+	private FenceGuard guard(FenceEntry entry, FenceTable table, String before) {
 		if (namesSchema()) {
-			return new Guard(before, "", List.of());
+			return new FenceGuard(before, "", List.of());
 		}
-		return (entry.dialect == Dialect.POSTGRESQL)
-				? new Guard(before, "coalesce(to_regclass(?) = to_regclass(?), true)",
+		return (entry.dialect() == Dialect.POSTGRESQL)
+				? new FenceGuard(before, "coalesce(to_regclass(?) = to_regclass(?), true)",
 						List.of(named("lock_fence"), table.sql()))
-				: new Guard(before, "cast(database() as binary) = cast(? as binary)", List.of(table.schema()));
+				: new FenceGuard(before, "cast(database() as binary) = cast(? as binary)", List.of(table.schema()));
 	}
 
 	/**
 	 * Locks the row and compares its token with the given token.
 	 * @return the outcome, or {@code null} if the token has yet to be raised
 	 */
-	private @Nullable Outcome read(Entry entry, Guard guard, String key, long token, boolean mark) throws SQLException {
-		Long present = token(entry,
-				guard.before + "select token from lock_fence where name = ?"
-						+ (guard.condition.isEmpty() ? "" : " and " + guard.condition)
-						+ ((entry.state == State.ONE_OF_SEVERAL) ? entry.dialect.shared() : entry.dialect.sharedRow()),
+	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean mark)
+			throws SQLException {
+		List<Long> found = entry.query(guard.before() + "select token from lock_fence where name = ?"
+				+ (guard.condition().isEmpty() ? "" : " and " + guard.condition())
+				+ ((entry.state() == State.ONE_OF_SEVERAL) ? entry.dialect().shared() : entry.dialect().sharedRow()),
 				guard.after(key));
-		if (present == null || present < token) {
+		if (found.isEmpty() || found.get(0) < token) {
 			return null;
 		}
-		if (present > token) {
+		if (found.get(0) > token) {
 			return Outcome.REFUSED;
 		}
-		noteRaised(entry.table, key, token);
+		noteRaised(entry.table(), key, token);
 		if (mark) {
-			mark(entry);
+			entry.mark();
 		}
 		return Outcome.ENTERED;
 	}
@@ -275,7 +262,7 @@ public final class Fence {
 	public static void rollBackTheRest(Connection connection) throws SQLException {
 		try (Autosave ignored = Autosave.suspend(connection, Dialect.of(connection));
 				Statement statement = connection.createStatement()) {
-			statement.execute("rollback to savepoint " + BEGINNING);
+			statement.execute("rollback to savepoint " + FenceEntry.BEGINNING);
 		}
 		connection.commit();
 	}
@@ -296,86 +283,35 @@ public final class Fence {
 	 * Raises the row to the given token. Returns {@code false} if the row was not raised,
 	 * or if the update count does not prove that it was.
 	 */
-	private static boolean raise(Entry entry, Guard guard, String key, long token) throws SQLException {
-		String row = guard.condition.isEmpty() ? "values (?, ?)" : "select ?, ?"
-				+ ((entry.dialect == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition;
-		return switch (entry.dialect) {
-			case POSTGRESQL -> change(entry,
-					guard.before + "insert into lock_fence as f (token, name) " + row + " on conflict (name) "
-							+ "do update set token = excluded.token, raised_at = current_timestamp "
-							+ "where f.token < excluded.token" + ((entry.state == State.NEW) ? "; " + MARK : ""),
+	private static boolean raise(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
+		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ?"
+				+ ((entry.dialect() == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition();
+		return switch (entry.dialect()) {
+			case POSTGRESQL -> entry.change(guard.before() + "insert into lock_fence as f (token, name) " + row
+					+ " on conflict (name) " + "do update set token = excluded.token, raised_at = current_timestamp "
+					+ "where f.token < excluded.token" + ((entry.state() == State.NEW) ? "; " + FenceEntry.MARK : ""),
 					guard.after(token, key)) > 0;
 			// One statement: with two, transactions would lock the gap for a new name and
 			// block each other there
-			case MYSQL, MARIADB -> change(entry,
-					"insert into lock_fence (token, name) " + row + " on duplicate key update "
-							+ "raised_at = if(token < values(token), current_timestamp, raised_at), "
-							+ "token = greatest(token, values(token))",
-					guard.after(token, key)) > 1 && mark(entry);
-			case H2 ->
-				(change(entry,
-						"update lock_fence set raised_at = current_timestamp, token = ? where name = ? "
-								+ "and token < " + token,
-						List.of(token, key)) > 0 || insert(entry, key, token)) && mark(entry);
+			case MYSQL,
+					MARIADB ->
+				entry.change("insert into lock_fence (token, name) " + row + " on duplicate key update "
+						+ "raised_at = if(token < values(token), current_timestamp, raised_at), "
+						+ "token = greatest(token, values(token))", guard.after(token, key)) > 1 && entry.mark();
+			case H2 -> (entry.change("update lock_fence set raised_at = current_timestamp, token = ? where name = ? "
+					+ "and token < " + token, List.of(token, key)) > 0 || insert(entry, key, token)) && entry.mark();
 		};
 	}
 
-	private static boolean mark(Entry entry) throws SQLException {
-		if (entry.state == State.NEW) {
-			try (Statement statement = entry.connection.createStatement()) {
-				statement.execute(MARK);
-			}
-		}
-		return true;
-	}
-
-	private static boolean insert(Entry entry, String key, long token) throws SQLException {
+	private static boolean insert(FenceEntry entry, String key, long token) throws SQLException {
 		try {
-			return change(entry, "insert into lock_fence (token, name) values (?, ?)", List.of(token, key)) > 0;
+			return entry.change("insert into lock_fence (token, name) values (?, ?)", List.of(token, key)) > 0;
 		}
 		catch (SQLException ex) {
 			if (SqlRunner.breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;
-		}
-	}
-
-	private static @Nullable Long token(Entry entry, String sql, List<Object> values) throws SQLException {
-		try (PreparedStatement statement = entry.connection.prepareStatement(sql.replace("lock_fence", entry.table))) {
-			execute(statement, entry, sql, values);
-			try (ResultSet row = statement.getResultSet()) {
-				return row.next() ? row.getLong(1) : null;
-			}
-		}
-		catch (SQLException ex) {
-			throw ForeignTableException.explain(entry.table, ex);
-		}
-	}
-
-	private static int change(Entry entry, String sql, List<Object> values) throws SQLException {
-		try (PreparedStatement statement = entry.connection.prepareStatement(sql.replace("lock_fence", entry.table))) {
-			execute(statement, entry, sql, values);
-			return statement.getUpdateCount();
-		}
-		catch (SQLException ex) {
-			throw ForeignTableException.explain(entry.table, ex);
-		}
-	}
-
-	/** Runs a statement, and skips the result of a savepoint ahead of it. */
-	private static void execute(PreparedStatement statement, Entry entry, String sql, List<Object> values)
-			throws SQLException {
-		// See H2LockTimeout
-		if (entry.dialect != Dialect.H2) {
-			statement.setQueryTimeout(entry.seconds);
-		}
-		for (int i = 0; i < values.size(); i++) {
-			statement.setObject(i + 1, values.get(i));
-		}
-		statement.execute();
-		if (sql.startsWith("savepoint")) {
-			statement.getMoreResults();
 		}
 	}
 
@@ -416,27 +352,6 @@ public final class Fence {
 		 * rows. The caller must enter again with each lock.
 		 */
 		COMMITTED
-
-	}
-
-	/**
-	 * A transaction that enters. {@code seconds} limits each statement, unless it is 0.
-	 */
-	private record Entry(String table, Connection connection, Dialect dialect, State state, int seconds) {
-	}
-
-	/**
-	 * The SQL to send ahead of a statement, and an extra condition with its parameters.
-	 */
-	private record Guard(String before, String condition, List<Object> values) {
-
-		static final Guard NONE = new Guard("", "", List.of());
-
-		List<Object> after(Object... first) {
-			List<Object> all = new ArrayList<>(List.of(first));
-			all.addAll(this.values);
-			return all;
-		}
 
 	}
 

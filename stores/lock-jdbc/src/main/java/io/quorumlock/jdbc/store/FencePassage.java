@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 
 import io.quorumlock.jdbc.store.Fence.Outcome;
@@ -66,28 +67,31 @@ public final class FencePassage {
 	 * locked the row. They are skipped, because this transaction would wait forever
 	 * @throws UnreachableFenceException if the connection reaches no table
 	 */
-	@SuppressWarnings("try")
 	public Outcome enter(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
+		return enter(new SingleRow(this.fence, state, name, token, this.seconds), passed);
+	}
+
+	@SuppressWarnings("try")
+	private Outcome enter(FenceRows rows, Collection<FenceTable> passed) throws SQLException {
 		try (Autosave ignored = Autosave.suspend(this.connection, this.dialect)) {
-			return enterAll(state, name, token, passed);
+			return enterAll(rows, passed);
 		}
 	}
 
-	private Outcome enterAll(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
+	private Outcome enterAll(FenceRows rows, Collection<FenceTable> passed) throws SQLException {
 		try (H2LockTimeout timeout = new H2LockTimeout(this.connection)) {
 			if (this.dialect == Dialect.H2) {
 				timeout.lowerTo(this.seconds.getAsInt());
 			}
 			if (this.tables.isEmpty()) {
-				Outcome outcome = passed.isEmpty() ? tryUsualTable(state, name, token) : null;
+				Outcome outcome = passed.isEmpty() ? tryUsualTable(rows) : null;
 				if (outcome != null) {
 					return outcome;
 				}
 				this.tables = lookUp();
 			}
 			for (FenceTable table : this.tables) {
-				Outcome outcome = passed.stream().anyMatch(table::isSameAs) ? Outcome.ENTERED
-						: enter(table, state, name, token);
+				Outcome outcome = passed.stream().anyMatch(table::isSameAs) ? Outcome.ENTERED : enter(table, rows);
 				if (outcome != Outcome.ENTERED) {
 					return outcome;
 				}
@@ -105,15 +109,13 @@ public final class FencePassage {
 		}
 	}
 
-	private @Nullable Outcome tryUsualTable(State state, String name, long token) throws SQLException {
+	private @Nullable Outcome tryUsualTable(FenceRows rows) throws SQLException {
 		FenceTable usual = this.source.usual(this.connection);
-		if (usual == null || !this.fence.canTry(usual, this.connection, state, name, token)) {
+		if (usual == null || !rows.canTry(usual, this.connection)) {
 			return null;
 		}
 		try {
-			Outcome outcome = this.fence
-				.tryEnter(usual, savepoint(), this.connection, state, name, token, this.seconds.getAsInt())
-				.orElse(null);
+			Outcome outcome = rows.tryEnter(usual, savepoint(), this.connection).orElse(null);
 			this.tables = (outcome != null) ? List.of(usual) : List.of();
 			return outcome;
 		}
@@ -158,12 +160,11 @@ public final class FencePassage {
 		return List.copyOf(usable);
 	}
 
-	private Outcome enter(FenceTable table, State state, String name, long token) throws SQLException {
+	private Outcome enter(FenceTable table, FenceRows rows) throws SQLException {
 		try {
 			String role = (table.access() == Access.AS_LOGIN) ? PostgresTenant.leaveRole(this.connection) : null;
 			// A failure aborts the transaction, so nothing else runs without the role
-			Outcome outcome = this.fence.enter(table.sql(), this.connection, state, name, token,
-					this.seconds.getAsInt());
+			Outcome outcome = rows.enter(table, this.connection);
 			if (role != null) {
 				PostgresTenant.takeRole(this.connection, role);
 			}
@@ -202,6 +203,29 @@ public final class FencePassage {
 				statement.execute("rollback to " + SAVEPOINT);
 			}
 		}
+	}
+
+	/** The row of a plain lock or a role. */
+	private record SingleRow(Fence fence, State state, String name, long token,
+			IntSupplier seconds) implements FenceRows {
+
+		@Override
+		public boolean canTry(FenceTable table, Connection connection) throws SQLException {
+			return this.fence.canTry(table, connection, this.state, this.name, this.token);
+		}
+
+		@Override
+		public Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection) throws SQLException {
+			return this.fence.tryEnter(table, before, connection, this.state, this.name, this.token,
+					this.seconds.getAsInt());
+		}
+
+		@Override
+		public Outcome enter(FenceTable table, Connection connection) throws SQLException {
+			return this.fence.enter(table.sql(), connection, this.state, this.name, this.token,
+					this.seconds.getAsInt());
+		}
+
 	}
 
 }

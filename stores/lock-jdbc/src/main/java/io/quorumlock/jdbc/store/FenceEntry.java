@@ -1,0 +1,96 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quorumlock.jdbc.store.Fence.State;
+
+/**
+ * A transaction that enters one table of the {@link Fence}. It runs statements that call
+ * the table {@code lock_fence}.
+ *
+ * @param table the real name of the table
+ * @param connection the connection of the transaction
+ * @param dialect the dialect of the connection
+ * @param state what the transaction has done so far
+ * @param seconds the limit for each statement, or 0 for none
+ */
+record FenceEntry(String table, Connection connection, Dialect dialect, State state, int seconds) {
+
+	/** The savepoint between raising the tokens and the work of a new transaction. */
+	static final String BEGINNING = "begun_under_lock";
+
+	static final String MARK = "savepoint " + BEGINNING;
+
+	FenceEntry(String table, Connection connection, State state, int seconds) throws SQLException {
+		this(table, connection, Dialect.of(connection), state, seconds);
+	}
+
+	/** Sets the savepoint if the transaction is new, and returns {@code true}. */
+	boolean mark() throws SQLException {
+		if (this.state == State.NEW) {
+			try (Statement statement = this.connection.createStatement()) {
+				statement.execute(MARK);
+			}
+		}
+		return true;
+	}
+
+	/** Commits, and keeps the schema and the role of the tenant. */
+	void commit() throws SQLException {
+		PostgresTenant tenant = (this.dialect == Dialect.POSTGRESQL) ? PostgresTenant.of(this.connection) : null;
+		this.connection.commit();
+		if (tenant != null) {
+			tenant.restore(this.connection);
+		}
+	}
+
+	/** Returns the first column of each row that a query finds. */
+	List<Long> query(String sql, List<Object> values) throws SQLException {
+		try (PreparedStatement statement = this.connection.prepareStatement(sql.replace("lock_fence", this.table))) {
+			execute(statement, sql, values);
+			List<Long> found = new ArrayList<>();
+			try (ResultSet rows = statement.getResultSet()) {
+				while (rows.next()) {
+					found.add(rows.getLong(1));
+				}
+			}
+			return found;
+		}
+		catch (SQLException ex) {
+			throw ForeignTableException.explain(this.table, ex);
+		}
+	}
+
+	/** Returns the update count of a statement. */
+	int change(String sql, List<Object> values) throws SQLException {
+		try (PreparedStatement statement = this.connection.prepareStatement(sql.replace("lock_fence", this.table))) {
+			execute(statement, sql, values);
+			return statement.getUpdateCount();
+		}
+		catch (SQLException ex) {
+			throw ForeignTableException.explain(this.table, ex);
+		}
+	}
+
+	/** Runs a statement, and skips the result of a savepoint ahead of it. */
+	private void execute(PreparedStatement statement, String sql, List<Object> values) throws SQLException {
+		// See H2LockTimeout
+		if (this.dialect != Dialect.H2) {
+			statement.setQueryTimeout(this.seconds);
+		}
+		for (int i = 0; i < values.size(); i++) {
+			statement.setObject(i + 1, values.get(i));
+		}
+		statement.execute();
+		if (sql.startsWith("savepoint")) {
+			statement.getMoreResults();
+		}
+	}
+
+}
