@@ -42,7 +42,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * </ul>
  * <p>
  * Roles and locks with several permits are left alone, because their calls run side by
- * side anyway. Thread-safe.
+ * side anyway. A reader of a read-write lock is refreshed, because it must see what the
+ * last writer has written. Thread-safe.
  */
 public final class EarlierReads {
 
@@ -96,7 +97,7 @@ public final class EarlierReads {
 	}
 
 	private static boolean mayBeOutdated(boolean acquired) {
-		return !TransactionSynchronizationManager.getResourceMap().isEmpty() && isExclusive(Lease.current())
+		return !TransactionSynchronizationManager.getResourceMap().isEmpty() && followsOtherHolders(Lease.current())
 				&& (acquired || OwedRefresh.exists());
 	}
 
@@ -117,7 +118,7 @@ public final class EarlierReads {
 		return null;
 	}
 
-	private static boolean isExclusive(Lease lease) {
+	private static boolean followsOtherHolders(Lease lease) {
 		return lease != LeaseScope.unlocked() && !lease.lock().isRole() && lease.permits() == 1;
 	}
 

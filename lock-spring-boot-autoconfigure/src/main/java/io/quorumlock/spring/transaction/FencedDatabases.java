@@ -185,8 +185,13 @@ final class FencedDatabases {
 
 	private void tidy(DataSource dataSource) {
 		try {
-			withConnection(dataSource,
-					(connection) -> this.fence.forget(connection, this.ticker.now().minus(RETENTION)));
+			withConnection(dataSource, (connection) -> {
+				// Each key of a writer leaves a row for every seat
+				boolean more = true;
+				while (more) {
+					more = this.fence.forget(connection, this.ticker.now().minus(RETENTION));
+				}
+			});
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("Could not delete old rows of the fence table; will retry", ex);

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 import com.mongodb.MongoException;
 import com.mongodb.client.ClientSession;
@@ -61,6 +62,8 @@ public final class MongoTransactionFence implements FurtherFence {
 
 	/** How the transactions are fenced, for each database that has been prepared. */
 	private final Map<Database, Fencing> prepared = new ConcurrentHashMap<>();
+
+	private final LateReaders lateReaders = new LateReaders();
 
 	private final MongoFence fence;
 
@@ -168,10 +171,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		Transaction transaction = new Transaction(factory, MongoSessions.of(execution));
 		this.open.get().add(transaction);
 		TransactionSynchronizationManager.registerSynchronization(transaction);
-		List<Lease> leases = LeaseScope.all()
-			.stream()
-			.filter((lease) -> lease != LeaseScope.unlocked() && lease.permits() == 1)
-			.toList();
+		List<Lease> leases = LeaseScope.all().stream().filter(LeaseTokens::canFence).toList();
 		try {
 			if (!leases.isEmpty() && prepare(factory)) {
 				raiseAndEnter(transaction, leases);
@@ -196,10 +196,10 @@ public final class MongoTransactionFence implements FurtherFence {
 		if (isRouted) {
 			// Nothing else refuses a former holder before its method runs, or lets a
 			// restarted shard look up the fence collection
-			entries.forEach((entry) -> entry.slot().forget());
+			entries.forEach((entry) -> entry.slots().forget());
 		}
 		// The first statement takes the snapshot, which must show all raised tokens
-		entries.forEach((entry) -> raise(entry, outside, wait));
+		entries.forEach((entry) -> requireLatest(entry, wait, (seconds) -> entry.slots().raise(outside, seconds)));
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
 		if (isRouted && !transaction.isCommitting) {
 			transaction.atCommit.add(() -> entries
@@ -213,7 +213,7 @@ public final class MongoTransactionFence implements FurtherFence {
 	private void enter(Entry entry, MongoDatabase inside, MongoDatabase outside, FenceWait wait) {
 		RuntimeException failure;
 		try {
-			if (entry.slot().enter(inside)) {
+			if (entry.slots().enter(inside)) {
 				return;
 			}
 			failure = new ConcurrencyFailureException("The token of lock '" + entry.lease().lock()
@@ -223,21 +223,25 @@ public final class MongoTransactionFence implements FurtherFence {
 			if (!MongoFence.isConflict(ex)) {
 				throw ex;
 			}
-			entry.slot().forget();
+			entry.slots().forget();
 			failure = ex;
 		}
-		// Throws if a later holder is the reason
-		raise(entry, outside, wait);
+		requireLatest(entry, wait, (seconds) -> !entry.slots().isOvertaken(outside, seconds));
 		throw failure;
 	}
 
-	private void raise(Entry entry, MongoDatabase outside, FenceWait wait) {
+	/**
+	 * Sends a request that may wait for former holders, and throws if it finds a later
+	 * holder.
+	 * @param isLatest the request, which gets the seconds that it may take
+	 */
+	private void requireLatest(Entry entry, FenceWait wait, IntPredicate isLatest) {
 		Runnable cancel = this.later.run(() -> logger.warn(
 				"A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
 						+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'",
 				entry.lease().lock()));
 		try {
-			if (!entry.slot().raise(outside, wait.secondsLeft())) {
+			if (!isLatest.test(wait.secondsLeft())) {
 				throw lost(entry.lease());
 			}
 		}
@@ -255,11 +259,11 @@ public final class MongoTransactionFence implements FurtherFence {
 
 	/**
 	 * A role is skipped, because the leader's other transactions would have to wait for
-	 * these transactions.
+	 * these transactions. A reader is skipped for the same reason, with a warning.
 	 */
 	@Override
 	public void join(Lease lease) {
-		if (LeaseTransactionListener.isCommitting() || lease.lock().isRole() || lease.permits() != 1) {
+		if (LeaseTransactionListener.isCommitting() || lease.lock().isRole() || !LeaseTokens.canFence(lease)) {
 			return;
 		}
 		for (Transaction transaction : this.open.get()) {
@@ -281,6 +285,10 @@ public final class MongoTransactionFence implements FurtherFence {
 	}
 
 	private void join(Transaction transaction, Lease lease) {
+		if (LeaseTokens.isReader(lease)) {
+			this.lateReaders.warn(lease);
+			return;
+		}
 		boolean isRouted = fencingOf(transaction.factory) == Fencing.ROUTED;
 		if (isRouted && transaction.hasNoRouterYet()) {
 			raiseAndEnter(transaction, List.of(lease));
@@ -289,9 +297,9 @@ public final class MongoTransactionFence implements FurtherFence {
 		MongoDatabase inside = MongoDatabaseUtils.getDatabase(transaction.factory);
 		for (Entry entry : transaction.reserve(inside.getName(), lease)) {
 			if (isRouted) {
-				entry.slot().locate(transaction.factory.getMongoDatabase());
+				entry.slots().locate(transaction.factory.getMongoDatabase());
 			}
-			if (!entry.slot().join(inside)) {
+			if (!entry.slots().join(inside)) {
 				throw lost(lease);
 			}
 			transaction.joined.add(entry.token());
@@ -319,11 +327,11 @@ public final class MongoTransactionFence implements FurtherFence {
 	private record Database(MongoDatabaseFactory factory, String name) {
 	}
 
-	/** The token of one stored name in one database. */
-	private record Token(String database, String name, long value) {
+	/** The token of one stored name, or all tokens of a writer, in one database. */
+	private record Token(String database, Map<String, Long> values) {
 	}
 
-	private record Entry(Lease lease, Token token, MongoFence.Slot slot) {
+	private record Entry(Lease lease, Token token, MongoFence.Slots slots) {
 	}
 
 	/** An open transaction, which frees its slots when it ends. */
@@ -369,14 +377,13 @@ public final class MongoTransactionFence implements FurtherFence {
 		 */
 		private List<Entry> reserve(String database, Lease lease) {
 			List<Entry> added = new ArrayList<>();
-			for (String name : MongoTransactionFence.this.names.apply(lease.lock())) {
-				Token token = new Token(database, name, lease.fencingToken().value());
+			for (Map<String, Long> tokens : LeaseTokens.of(lease, MongoTransactionFence.this.names)) {
+				Token token = new Token(database, tokens);
 				if (this.entries.stream().noneMatch((entry) -> entry.token().equals(token))
 						&& MongoTransactionFence.this.open.get()
 							.stream()
 							.noneMatch((other) -> other.joined.contains(token))) {
-					Entry entry = new Entry(lease, token,
-							MongoTransactionFence.this.fence.reserve(database, name, token.value()));
+					Entry entry = new Entry(lease, token, MongoTransactionFence.this.fence.reserve(database, tokens));
 					this.entries.add(entry);
 					added.add(entry);
 				}
@@ -412,7 +419,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		@Override
 		public void afterCompletion(int status) {
 			if (MongoTransactionFence.this.open.get().remove(this)) {
-				this.entries.forEach((entry) -> entry.slot().release());
+				this.entries.forEach((entry) -> entry.slots().release());
 			}
 		}
 

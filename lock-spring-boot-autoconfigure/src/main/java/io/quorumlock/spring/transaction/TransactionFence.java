@@ -3,8 +3,11 @@ package io.quorumlock.spring.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -18,7 +21,9 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
 import io.quorumlock.jdbc.store.FencePassage;
 import io.quorumlock.jdbc.store.FenceTable;
+import io.quorumlock.jdbc.store.SeatToken;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
+import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +50,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * </ul>
  * <p>
  * Read-only transactions do not enter. Neither do locks with several permits, whose
- * tokens do not order their holders. A transaction enters only once with each lease,
- * which {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits
- * for former holders.
+ * tokens do not order their holders. {@link LeaseTokens} has the rules for readers and
+ * writers. A transaction enters only once with each lease, which
+ * {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits for
+ * former holders.
  * <p>
  * {@link FencedDatabases} knows which databases are fenced and where their tables are,
  * and {@link BoundConnections} finds the connections of this thread.
@@ -78,6 +84,11 @@ public final class TransactionFence {
 	private final FencedTransactions fenced = new FencedTransactions();
 
 	private final UnfencedTransactions unfenced = new UnfencedTransactions();
+
+	private final LateReaders lateReaders = new LateReaders();
+
+	/** The token that the readers of each seat share, for as long as the seat is used. */
+	private final Map<QuorumLease, SeatToken> seatTokens = Collections.synchronizedMap(new WeakHashMap<>());
 
 	/**
 	 * Creates a fence for transactions.
@@ -124,7 +135,7 @@ public final class TransactionFence {
 	void begin(TransactionExecution transaction) {
 		List<Lease> leases = LeaseScope.all()
 			.stream()
-			.filter((lease) -> lease != LeaseScope.unlocked() && lease.permits() == 1)
+			.filter(LeaseTokens::canFence)
 			.distinct()
 			.sorted(Comparator.comparing((lease) -> lease.lock().toString()))
 			.toList();
@@ -139,13 +150,20 @@ public final class TransactionFence {
 	 * Fences the running transactions of this thread with a lock that it has just taken.
 	 * Transactions that are read-only or already committing are skipped. So is a role,
 	 * because the leader's other transactions would have to wait for these transactions.
+	 * A reader is skipped for the same reason, with a warning.
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& !LeaseTransactionListener.isCommitting() && !lease.lock().isRole() && lease.permits() == 1) {
-			this.unfenced.checkRunning();
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || LeaseTransactionListener.isCommitting()
+				|| lease.lock().isRole() || !LeaseTokens.canFence(lease)) {
+			return;
+		}
+		this.unfenced.checkRunning();
+		if (!LeaseTokens.isReader(lease)) {
 			fenced().forEach((dataSource) -> pass(List.of(lease), false, dataSource));
+		}
+		else if (fenced().findAny().isPresent()) {
+			this.lateReaders.warn(lease);
 		}
 	}
 
@@ -153,6 +171,10 @@ public final class TransactionFence {
 	 * Commits the tokens that a transaction has raised, before its work is rolled back.
 	 */
 	void keepRaised(TransactionExecution transaction) {
+		if (LeaseScope.all().stream().allMatch(LeaseTokens::isReader)) {
+			// The token of a reader is committed already
+			return;
+		}
 		BoundConnections.dataSources()
 			.filter((dataSource) -> BoundConnections.isOf(transaction, dataSource)
 					&& this.fenced.contains(BoundConnections.holder(dataSource)))
@@ -232,12 +254,12 @@ public final class TransactionFence {
 	private boolean enter(Lease lease, FencePassage passage, Transaction transaction, JdbcFenceWait wait)
 			throws SQLException {
 		Fence.State ofNew = lease.lock().isRole() ? Fence.State.ONE_OF_SEVERAL : Fence.State.NEW;
+		Fence.State state = transaction.isNew() ? ofNew : Fence.State.RUNNING;
 		List<FenceTable> passed = this.fenced.tables(lease, transaction.bean());
 		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
 		try {
-			for (String name : this.names.apply(lease.lock())) {
-				Fence.Outcome outcome = passage.enter(transaction.isNew() ? ofNew : Fence.State.RUNNING, name,
-						lease.fencingToken().value(), passed);
+			for (Map<String, Long> tokens : LeaseTokens.of(lease, this.names)) {
+				Fence.Outcome outcome = enter(lease, tokens, state, passage, passed);
 				if (outcome == Fence.Outcome.REFUSED) {
 					throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
 							"has ended, as a later holder has begun a transaction");
@@ -251,6 +273,19 @@ public final class TransactionFence {
 		finally {
 			cancel.run();
 		}
+	}
+
+	private Fence.Outcome enter(Lease lease, Map<String, Long> tokens, Fence.State state, FencePassage passage,
+			List<FenceTable> passed) throws SQLException {
+		if (tokens.size() > 1) {
+			return passage.enterAsWriter(state, tokens, passed);
+		}
+		Map.Entry<String, Long> only = tokens.entrySet().iterator().next();
+		if (LeaseTokens.isReader(lease)) {
+			return passage.enterAsReader(this.seatTokens.computeIfAbsent(LeaseTokens.seats(lease).get(0),
+					(seat) -> new SeatToken(only.getKey(), only.getValue())), passed);
+		}
+		return passage.enter(state, only.getKey(), only.getValue(), passed);
 	}
 
 	private static DataAccessException translate(Lease lease, SQLException failure) {

@@ -128,9 +128,9 @@ class TransactionFenceTests {
 		return h2;
 	}
 
-	private void use(String database, String isolation, boolean fenced) throws SQLException {
-		this.dataSource = dataSource(database);
-		this.waiting = switch (database) {
+	/** Returns a query for the number of transactions that wait for another one. */
+	static String waitingOn(String database) {
+		return switch (database) {
 			case "postgresql" -> "select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
 					+ "and datname = current_database()";
 			case "mariadb" -> "select variable_value from information_schema.global_status "
@@ -139,6 +139,11 @@ class TransactionFenceTests {
 			default -> "select count(*) from information_schema.sessions where session_id <> session_id() "
 					+ "and executing_statement like '%lock_fence%'";
 		};
+	}
+
+	private void use(String database, String isolation, boolean fenced) throws SQLException {
+		this.dataSource = dataSource(database);
+		this.waiting = waitingOn(database);
 		this.jdbc = new JdbcTemplate(this.dataSource);
 		this.observer = new JdbcTemplate(dataSource(database));
 		this.jdbc.execute("drop table if exists account");

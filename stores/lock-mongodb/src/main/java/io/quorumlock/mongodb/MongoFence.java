@@ -1,5 +1,6 @@
 package io.quorumlock.mongodb;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import com.mongodb.ErrorCategory;
 import com.mongodb.MongoBulkWriteException;
@@ -25,6 +27,7 @@ import com.mongodb.client.model.UpdateManyModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
+import com.mongodb.client.model.WriteModel;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -46,6 +49,10 @@ import org.bson.conversions.Bson;
  * own. A holder writes its slot before it visits all other slots of the lock. So of two
  * holders, either the later one raises the slot of the former one, or the former one
  * finds a higher token.
+ * <p>
+ * The readers of a read-write lock use the slots of their seat, as a leader uses those of
+ * its role. A writer has a slot of the lock itself and one of each seat. Its
+ * {@link Slots} take as many requests as a single slot.
  * <p>
  * Thread-safe. The class remembers which slots it has raised, but the documents alone
  * decide whether a transaction may enter.
@@ -74,7 +81,7 @@ public final class MongoFence {
 	private final Ticker ticker;
 
 	/** The holders in this process, beginning with the one that was used longest ago. */
-	private final Map<Holder, Slots> holders = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<Holder, Usage> holders = new LinkedHashMap<>(16, 0.75f, true);
 
 	/** Creates a fence, which all transactions of a process have to share. */
 	public MongoFence(Ticker ticker) {
@@ -86,7 +93,7 @@ public final class MongoFence {
 		return failure instanceof MongoServerException answer && MongoFailures.isForbidden(answer);
 	}
 
-	/** Returns whether a failure means that {@link Slot#raise} has run out of time. */
+	/** Returns whether a failure means that {@link Slots#raise} has run out of time. */
 	public static boolean isTimeout(RuntimeException failure) {
 		return failure instanceof MongoOperationTimeoutException || failure instanceof MongoExecutionTimeoutException
 				|| (failure instanceof MongoBulkWriteException bulk && bulk.getWriteErrors()
@@ -95,7 +102,7 @@ public final class MongoFence {
 	}
 
 	/**
-	 * Returns whether a failure of {@link Slot#enter} means that the slot has changed
+	 * Returns whether a failure of {@link Slots#enter} means that the slot has changed
 	 * since the transaction took its snapshot.
 	 */
 	public static boolean isConflict(RuntimeException failure) {
@@ -132,22 +139,26 @@ public final class MongoFence {
 	}
 
 	/**
-	 * Reserves a slot for one transaction, without a request.
+	 * Reserves the slots for one transaction, without a request.
 	 * @param database the name of the transaction's database
-	 * @param name the stored name of the lock
+	 * @param tokens the tokens by stored name. Only a writer has more than one
 	 */
-	public synchronized Slot reserve(String database, String name, long token) {
-		Holder holder = new Holder(database, name, token);
-		Slots slots = this.holders.computeIfAbsent(holder, (key) -> new Slots());
-		int number = slots.reserved.nextClearBit(0);
-		slots.reserved.set(number);
-		Iterator<Slots> oldest = this.holders.values().iterator();
+	public synchronized Slots reserve(String database, Map<String, Long> tokens) {
+		List<Slot> slots = new ArrayList<>();
+		tokens.forEach((name, token) -> {
+			Holder holder = new Holder(database, name, token);
+			Usage usage = this.holders.computeIfAbsent(holder, (key) -> new Usage());
+			int number = usage.reserved.nextClearBit(0);
+			usage.reserved.set(number);
+			slots.add(new Slot(holder, usage, number));
+		});
+		Iterator<Usage> oldest = this.holders.values().iterator();
 		while (this.holders.size() > MAX_REMEMBERED && oldest.hasNext()) {
 			if (oldest.next().reserved.isEmpty()) {
 				oldest.remove();
 			}
 		}
-		return new Slot(holder, slots, number);
+		return new Slots(slots);
 	}
 
 	/** Whose the collection with the name {@link #COLLECTION} is. */
@@ -168,8 +179,8 @@ public final class MongoFence {
 	private record Holder(String database, String name, long token) {
 	}
 
-	/** The slots of one holder. The fence's monitor guards them. */
-	private static final class Slots {
+	/** How one holder uses its slots. The fence's monitor guards it. */
+	private static final class Usage {
 
 		private final BitSet reserved = new BitSet();
 
@@ -177,43 +188,74 @@ public final class MongoFence {
 
 	}
 
-	/** The document of one transaction. One thread at a time uses it. */
-	public final class Slot {
+	/** One document of one transaction. */
+	private record Slot(Holder holder, Usage usage, int number) {
 
-		private final Holder holder;
+		boolean isRaised(long now) {
+			Long raisedAt = this.usage.raisedAt.get(this.number);
+			return raisedAt != null && now - raisedAt < REMEMBER_NANOS;
+		}
 
-		private final Slots slots;
+		/** Returns the writes that raise this slot, and then all others of its name. */
+		List<WriteModel<BsonDocument>> raise() {
+			List<BsonDocument> raise = List.of(BsonDocument.parse(RAISE.formatted(this.holder.token())));
+			Bson others = Filters.and(all(), Filters.ne("token", this.holder.token()));
+			return List.of(
+					new UpdateOneModel<>(Filters.eq("_id", id(this.number)), raise, new UpdateOptions().upsert(true)),
+					new UpdateManyModel<>(others, raise));
+		}
 
-		private final int number;
+		Bson unchanged() {
+			return Filters.and(Filters.eq("_id", id(this.number)), Filters.eq("token", this.holder.token()));
+		}
 
-		private Slot(Holder holder, Slots slots, int number) {
-			this.holder = holder;
+		Bson overtaken() {
+			return Filters.and(all(), Filters.gt("token", this.holder.token()));
+		}
+
+		Bson all() {
+			return Filters.and(Filters.gte("_id", id(0)), Filters.lte("_id", id(Integer.MAX_VALUE)));
+		}
+
+		private BsonDocument id(int slot) {
+			return new BsonDocument("lock", new BsonString(this.holder.name())).append("slot", new BsonInt32(slot));
+		}
+
+	}
+
+	/**
+	 * The documents with which one transaction enters together. One thread at a time uses
+	 * them.
+	 */
+	public final class Slots {
+
+		private final List<Slot> slots;
+
+		private Slots(List<Slot> slots) {
 			this.slots = slots;
-			this.number = number;
 		}
 
 		/**
-		 * Raises the token before the first statement of a transaction, and waits for the
-		 * open transactions of former holders.
+		 * Raises the tokens before the first statement of a transaction, and waits for
+		 * the open transactions of former holders.
 		 * @param database the database without a session
 		 * @param seconds how long to wait, unless the client has a shorter timeout
-		 * @return {@code false} if a later holder has raised the token
+		 * @return {@code false} if a later holder has raised a token
 		 */
 		public boolean raise(MongoDatabase database, int seconds) {
 			long now = MongoFence.this.ticker.nanos();
+			List<Slot> due;
 			synchronized (MongoFence.this) {
-				Long raisedAt = this.slots.raisedAt.get(this.number);
-				if (raisedAt != null && now - raisedAt < REMEMBER_NANOS) {
-					return true;
-				}
+				due = this.slots.stream().filter((slot) -> !slot.isRaised(now)).toList();
 			}
-			Long own = database.getTimeout(TimeUnit.MILLISECONDS);
-			long millis = Math.min(seconds * 1000L, (own != null && own > 0) ? own : Long.MAX_VALUE);
-			if (!raiseIn(outside(database).withTimeout(millis, TimeUnit.MILLISECONDS))) {
+			if (due.isEmpty()) {
+				return true;
+			}
+			if (!raiseIn(limited(database, seconds), due)) {
 				return false;
 			}
 			synchronized (MongoFence.this) {
-				this.slots.raisedAt.put(this.number, now);
+				due.forEach((slot) -> slot.usage().raisedAt.put(slot.number(), now));
 			}
 			return true;
 		}
@@ -221,21 +263,38 @@ public final class MongoFence {
 		/**
 		 * Enters with a transaction after {@link #raise}.
 		 * @param database the database with the session of the transaction
-		 * @return {@code false} if the slot does not have the token any more
+		 * @return {@code false} if a slot does not have its token any more
 		 */
 		public boolean enter(MongoDatabase database) {
-			Bson unchanged = Filters.and(Filters.eq("_id", id(this.number)), Filters.eq("token", this.holder.token()));
-			if (inside(database).updateOne(unchanged, USE).getMatchedCount() == 1) {
+			MongoCollection<BsonDocument> fence = inside(database);
+			Bson unchanged = anyOf(Slot::unchanged);
+			long matched = (isSingle() ? fence.updateOne(unchanged, USE) : fence.updateMany(unchanged, USE))
+				.getMatchedCount();
+			if (matched == this.slots.size()) {
 				return true;
 			}
 			forget();
 			return false;
 		}
 
+		/**
+		 * Returns whether a later holder is the reason why {@link #enter} has failed.
+		 * @param database the database without a session
+		 * @param seconds how long to wait, unless the client has a shorter timeout
+		 */
+		public boolean isOvertaken(MongoDatabase database, int seconds) {
+			// Raising several slots would wait for the failed transaction itself, which
+			// may
+			// have changed some of them. An update needs no right to read
+			return isSingle() ? !raise(database, seconds)
+					: limited(database, seconds).updateMany(anyOf(Slot::overtaken), FenceCollection.NO_CHANGE)
+						.getMatchedCount() > 0;
+		}
+
 		/** Makes the next {@link #raise} ask the database. */
 		public void forget() {
 			synchronized (MongoFence.this) {
-				this.slots.raisedAt.remove(this.number);
+				this.slots.forEach((slot) -> slot.usage().raisedAt.remove(slot.number()));
 			}
 		}
 
@@ -245,41 +304,43 @@ public final class MongoFence {
 		 * @param database the database without a session
 		 */
 		public void locate(MongoDatabase database) {
-			outside(database).withWriteConcern(WriteConcern.W1).updateMany(allSlots(), FenceCollection.NO_CHANGE);
+			outside(database).withWriteConcern(WriteConcern.W1).updateMany(anyOf(Slot::all), FenceCollection.NO_CHANGE);
 		}
 
 		/**
-		 * Raises the token within a running transaction, whose snapshot would not show a
+		 * Raises the tokens within a running transaction, whose snapshot would not show a
 		 * write from outside. Instead of waiting, it fails with a write conflict.
 		 * @param database the database with the session of the transaction
-		 * @return {@code false} if a later holder has raised the token
+		 * @return {@code false} if a later holder has raised a token
 		 */
 		public boolean join(MongoDatabase database) {
-			return raiseIn(inside(database));
+			return raiseIn(inside(database), this.slots);
 		}
 
-		private boolean raiseIn(MongoCollection<BsonDocument> fence) {
-			List<BsonDocument> raise = List.of(BsonDocument.parse(RAISE.formatted(this.holder.token())));
-			Bson others = Filters.and(allSlots(), Filters.ne("token", this.holder.token()));
-			BulkWriteResult result = fence.bulkWrite(List.of(
-					new UpdateOneModel<>(Filters.eq("_id", id(this.number)), raise, new UpdateOptions().upsert(true)),
-					new UpdateManyModel<>(others, raise)));
-			return result.getMatchedCount() == result.getModifiedCount();
-		}
-
-		private Bson allSlots() {
-			return Filters.and(Filters.gte("_id", id(0)), Filters.lte("_id", id(Integer.MAX_VALUE)));
-		}
-
-		private BsonDocument id(int slot) {
-			return new BsonDocument("lock", new BsonString(this.holder.name())).append("slot", new BsonInt32(slot));
-		}
-
-		/** Frees the slot after its transaction has ended. Call this method once. */
+		/** Frees the slots after their transaction has ended. Call this method once. */
 		public void release() {
 			synchronized (MongoFence.this) {
-				this.slots.reserved.clear(this.number);
+				this.slots.forEach((slot) -> slot.usage().reserved.clear(slot.number()));
 			}
+		}
+
+		private boolean isSingle() {
+			return this.slots.size() == 1;
+		}
+
+		private Bson anyOf(Function<Slot, Bson> filter) {
+			return isSingle() ? filter.apply(this.slots.get(0)) : Filters.or(this.slots.stream().map(filter).toList());
+		}
+
+		private static MongoCollection<BsonDocument> limited(MongoDatabase database, int seconds) {
+			Long own = database.getTimeout(TimeUnit.MILLISECONDS);
+			long millis = Math.min(seconds * 1000L, (own != null && own > 0) ? own : Long.MAX_VALUE);
+			return outside(database).withTimeout(millis, TimeUnit.MILLISECONDS);
+		}
+
+		private static boolean raiseIn(MongoCollection<BsonDocument> fence, List<Slot> slots) {
+			BulkWriteResult result = fence.bulkWrite(slots.stream().flatMap((slot) -> slot.raise().stream()).toList());
+			return result.getMatchedCount() == result.getModifiedCount();
 		}
 
 	}

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * later transactions of the former holder find a higher token. Only the row locks of the
  * database order the transactions, so no clock is involved.
  * <p>
+ * A read-write lock has a further row for each seat. A reader enters the row of its seat
+ * with a {@link SeatToken}, and a writer enters all {@link WriterRows}.
+ * <p>
  * The statements for entering run on the application's thread, in the application's
  * transaction. The class is thread-safe. Its only state is a cache that chooses which
  * statement to try first. The row alone decides the outcome.
@@ -119,8 +122,9 @@ public final class Fence {
 	 * Deletes the rows whose token was last raised before the given time. It deletes and
 	 * commits them one by one, because a database may lock all rows that a statement
 	 * scans. Its query names all columns, so that it fails on a foreign table.
+	 * @return whether further old rows may be left for another call
 	 */
-	public void forget(Connection connection, Instant oldest) throws SQLException {
+	public boolean forget(Connection connection, Instant oldest) throws SQLException {
 		try (PreparedStatement old = connection
 			.prepareStatement(named("select name, token from lock_fence where raised_at < ?"));
 				PreparedStatement delete = connection
@@ -138,11 +142,13 @@ public final class Fence {
 					names.add(rows.getString(1));
 				}
 			}
+			int deleted = 0;
 			for (String name : names) {
 				delete.setString(1, name);
-				delete.executeUpdate();
+				deleted += delete.executeUpdate();
 				Commits.commit(connection);
 			}
+			return deleted > 0 && names.size() == MAX_FORGOTTEN;
 		}
 	}
 
@@ -158,8 +164,18 @@ public final class Fence {
 
 	Outcome enter(String table, Connection connection, State state, String name, long token, int seconds)
 			throws SQLException {
-		FenceEntry entry = new FenceEntry(table, connection, state, seconds);
-		String key = NameColumn.of(name, connection);
+		Outcome outcome = enter(new FenceEntry(table, connection, state, seconds), NameColumn.of(name, connection),
+				token);
+		if (outcome == null) {
+			throw keptChanging(name);
+		}
+		return outcome;
+	}
+
+	/** Enters one row. Returns {@code null} if other transactions keep changing it. */
+	@Nullable Outcome enter(FenceEntry entry, String key, long token) throws SQLException {
+		String table = entry.table();
+		State state = entry.state();
 		for (int i = 0; i < MAX_TRIES; i++) {
 			Outcome known = (i > 0 || isRaised(table, key, token)) ? read(entry, FenceGuard.NONE, key, token, i > 0)
 					: null;
@@ -178,7 +194,11 @@ public final class Fence {
 				return Outcome.ENTERED;
 			}
 		}
-		throw new SQLException("The token of lock '" + name + "' could not be stored in the fence table, "
+		return null;
+	}
+
+	static SQLException keptChanging(String name) {
+		return new SQLException("The token of lock '" + name + "' could not be stored in the fence table, "
 				+ "because other transactions kept changing its row. Repeat the transaction");
 	}
 
@@ -203,7 +223,7 @@ public final class Fence {
 		return Optional.ofNullable(read(entry, guard(entry, table, ""), key, token, true));
 	}
 
-	private FenceGuard guard(FenceEntry entry, FenceTable table, String before) {
+	FenceGuard guard(FenceEntry entry, FenceTable table, String before) {
 		if (namesSchema()) {
 			return new FenceGuard(before, "", List.of());
 		}
@@ -213,12 +233,24 @@ public final class Fence {
 				: new FenceGuard(before, "cast(database() as binary) = cast(? as binary)", List.of(table.schema()));
 	}
 
+	/** Like {@link #compare}, and remembers a token with which the transaction enters. */
+	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean mark)
+			throws SQLException {
+		Outcome outcome = compare(entry, guard, key, token);
+		if (outcome == Outcome.ENTERED) {
+			noteRaised(entry.table(), key, token);
+			if (mark) {
+				entry.mark();
+			}
+		}
+		return outcome;
+	}
+
 	/**
 	 * Locks the row and compares its token with the given token.
 	 * @return the outcome, or {@code null} if the token has yet to be raised
 	 */
-	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean mark)
-			throws SQLException {
+	static @Nullable Outcome compare(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
 		List<Long> found = entry.query(guard.before() + "select token from lock_fence where name = ?"
 				+ (guard.condition().isEmpty() ? "" : " and " + guard.condition())
 				+ ((entry.state() == State.ONE_OF_SEVERAL) ? entry.dialect().shared() : entry.dialect().sharedRow()),
@@ -226,14 +258,7 @@ public final class Fence {
 		if (found.isEmpty() || found.get(0) < token) {
 			return null;
 		}
-		if (found.get(0) > token) {
-			return Outcome.REFUSED;
-		}
-		noteRaised(entry.table(), key, token);
-		if (mark) {
-			entry.mark();
-		}
-		return Outcome.ENTERED;
+		return (found.get(0) > token) ? Outcome.REFUSED : Outcome.ENTERED;
 	}
 
 	/**
@@ -267,13 +292,13 @@ public final class Fence {
 		connection.commit();
 	}
 
-	private boolean isRaised(String table, String key, long token) {
+	boolean isRaised(String table, String key, long token) {
 		synchronized (this.raised) {
 			return Long.valueOf(token).equals(this.raised.get(table + " " + key));
 		}
 	}
 
-	private void noteRaised(String table, String key, long token) {
+	void noteRaised(String table, String key, long token) {
 		synchronized (this.raised) {
 			this.raised.put(table + " " + key, token);
 		}
@@ -283,7 +308,7 @@ public final class Fence {
 	 * Raises the row to the given token. Returns {@code false} if the row was not raised,
 	 * or if the update count does not prove that it was.
 	 */
-	private static boolean raise(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
+	static boolean raise(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
 		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ?"
 				+ ((entry.dialect() == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition();
 		return switch (entry.dialect()) {

@@ -6,6 +6,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -69,6 +70,25 @@ public final class FencePassage {
 	 */
 	public Outcome enter(State state, String name, long token, Collection<FenceTable> passed) throws SQLException {
 		return enter(new SingleRow(this.fence, state, name, token, this.seconds), passed);
+	}
+
+	/**
+	 * Enters all fence tables of a new transaction as a reader.
+	 * @see #enter(State, String, long, Collection)
+	 */
+	public Outcome enterAsReader(SeatToken token, Collection<FenceTable> passed) throws SQLException {
+		return enter(token.rowFor(this.fence, this.seconds), passed);
+	}
+
+	/**
+	 * Enters all fence tables of the transaction as a writer.
+	 * @param tokens the tokens by stored name: that of the lock itself, and then those of
+	 * all seats, in the same order on every instance
+	 * @see #enter(State, String, long, Collection)
+	 */
+	public Outcome enterAsWriter(State state, Map<String, Long> tokens, Collection<FenceTable> passed)
+			throws SQLException {
+		return enter(new WriterRows(this.fence, state, tokens, this.connection, this.seconds), passed);
 	}
 
 	@SuppressWarnings("try")

@@ -1,0 +1,178 @@
+package io.quorumlock.spring.transaction;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LeaseScope;
+import io.quorumlock.LockAccess;
+import io.quorumlock.LockName;
+import io.quorumlock.SharedLease;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
+import io.quorumlock.spring.method.call.ForwardingLease;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Two instances that grant real leases of read-write locks. Each lease is released before
+ * the test gets it, but claims to be held, like that of a paused holder. Only a fence can
+ * therefore stop its transactions.
+ */
+final class ReadWriteHolders implements AutoCloseable {
+
+	static final LockName TENANT = LockName.of("tenant", "7");
+
+	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+
+	private final List<AnnotationConfigApplicationContext> instances = Stream.generate(this::start).limit(2).toList();
+
+	private AnnotationConfigApplicationContext start() {
+		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+		TestPropertyValues.of(Patience.properties())
+			.and("spring.application.name=shop", "lock.nodes=datasource", "lock.restart-guard=0")
+			.applyTo(context);
+		context.registerBean(DataSource.class, () -> new DriverManagerDataSource(this.url));
+		context.register(Locks.class);
+		context.refresh();
+		return context;
+	}
+
+	List<String> names(LockName lock) {
+		return manager(0).engine().settings().fullNames(lock);
+	}
+
+	Lease reader() {
+		return reader(TENANT);
+	}
+
+	Lease reader(LockName lock) {
+		return paused(acquire(0, lock, LockAccess.SHARED).join());
+	}
+
+	Lease writer() {
+		return writer(TENANT);
+	}
+
+	Lease writer(LockName lock) {
+		return paused(acquire(1, lock, LockAccess.EXCLUSIVE).join());
+	}
+
+	/** Returns readers that have held the lock together, in turn of the two instances. */
+	List<Lease> readers(int count) {
+		List<Lease> held = IntStream.range(0, count)
+			.mapToObj((i) -> acquire(i % 2, TENANT, LockAccess.SHARED).join())
+			.toList();
+		return held.stream().map(ReadWriteHolders::paused).toList();
+	}
+
+	/** Returns two writers, of which the first has handed its seats on to the second. */
+	List<Lease> writersOnTheSameSeats() {
+		for (;;) {
+			List<CompletableFuture<Lease>> line = Stream
+				.generate(() -> acquire(1, TENANT, LockAccess.EXCLUSIVE).thenApplyAsync(ReadWriteHolders::paused,
+						ReadWriteHolders::inNewThread))
+				.limit(4)
+				.toList();
+			List<Lease> writers = line.stream().map(CompletableFuture::join).toList();
+			for (int i = 1; i < writers.size(); i++) {
+				if (LeaseTokens.seats(writers.get(i - 1)).equals(LeaseTokens.seats(writers.get(i)))) {
+					return writers.subList(i - 1, i + 1);
+				}
+			}
+		}
+	}
+
+	private CompletableFuture<Lease> acquire(int instance, LockName lock, LockAccess access) {
+		return manager(instance)
+			.acquireAsync(LeaseRequest.of(lock).withAccess(access).withWaitTime(Duration.ofMinutes(5)))
+			.toCompletableFuture();
+	}
+
+	private QuorumLockManager manager(int instance) {
+		return this.instances.get(instance).getBean(QuorumLockManager.class);
+	}
+
+	private static Lease paused(Lease lease) {
+		lease.release().toCompletableFuture().join();
+		return new ForwardingLease(lease) {
+
+			@Override
+			public void ensureHeld() {
+			}
+
+		};
+	}
+
+	static void under(Lease lease, Runnable work) {
+		LeaseScope scope = LeaseScope.open(new SharedLease(lease, lease));
+		try (scope) {
+			work.run();
+		}
+	}
+
+	static CompletableFuture<Void> inOtherThread(Runnable work) {
+		return CompletableFuture.runAsync(work, ReadWriteHolders::inNewThread);
+	}
+
+	private static void inNewThread(Runnable task) {
+		new Thread(task).start();
+	}
+
+	static void meet(CyclicBarrier barrier) {
+		try {
+			barrier.await();
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** Waits for all tasks, but not for those that a failed task has left waiting. */
+	static void joinAll(List<CompletableFuture<Void>> tasks) {
+		Await.until("all tasks have ended, or one has failed", () -> tasks.stream().allMatch(CompletableFuture::isDone)
+				|| tasks.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+		tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+	}
+
+	static void assertRefused(Runnable transaction) {
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(transaction::run)
+			.withMessageContaining("later holder")
+			.satisfies(ReadWriteHolders::assertNoInnerName);
+	}
+
+	static void assertNoInnerName(Throwable failure) {
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			assertThat(String.valueOf(cause.getMessage())).doesNotContain("@seat");
+		}
+	}
+
+	@Override
+	public void close() {
+		this.instances.forEach(AnnotationConfigApplicationContext::close);
+	}
+
+	@ImportAutoConfiguration({ LockAutoConfiguration.class, JdbcLockAutoConfiguration.class })
+	static class Locks {
+
+	}
+
+}
