@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
+import io.quorumlock.LockAccess;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,13 +91,18 @@ public final class FencedRedis {
 	 * @param key the Redis key
 	 * @param value the value
 	 * @throws LeaseLostException if a later holder has set the value
-	 * @throws IllegalStateException if the lock has more than one permit
+	 * @throws IllegalStateException if the lock has more than one permit, or is held as
+	 * {@link LockAccess#SHARED SHARED}
 	 */
 	public void set(String key, String value) {
 		Lease lease = Lease.current();
 		if (lease.permits() > 1) {
 			throw new IllegalStateException("Lock '" + lease.lock() + "' has " + lease.permits()
 					+ " permits, but fencing needs a single holder. Set '" + key + "' under a lock without permits");
+		}
+		if (lease.access() == LockAccess.SHARED) {
+			throw new IllegalStateException("Lock '" + lease.lock() + "' is held as SHARED, but fencing needs a single "
+					+ "holder. Set '" + key + "' in a call with the access EXCLUSIVE");
 		}
 		if (!set(key, value, lease.fencingToken())) {
 			throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),

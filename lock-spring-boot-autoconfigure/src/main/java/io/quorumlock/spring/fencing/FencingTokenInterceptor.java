@@ -7,6 +7,7 @@ import java.util.function.Function;
 import io.quorumlock.CombinedLease;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseScope;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 
 import org.springframework.http.HttpHeaders;
@@ -19,8 +20,8 @@ import org.springframework.http.client.ClientHttpResponse;
  * Adds the fencing token of the {@linkplain Lease#current() current lease} to each
  * request of a {@code RestClient} or {@code RestTemplate}. The receiving service can then
  * use a {@link FencingTokenFilter} to refuse requests from former holders. The
- * interceptor adds nothing if the caller holds no lock, or if the lock has more than one
- * permit.
+ * interceptor adds nothing if the caller holds no lock, if the lock has more than one
+ * permit, or if it is held as {@link LockAccess#SHARED SHARED}.
  */
 public final class FencingTokenInterceptor implements ClientHttpRequestInterceptor {
 
@@ -53,7 +54,7 @@ public final class FencingTokenInterceptor implements ClientHttpRequestIntercept
 	 */
 	void addTo(HttpHeaders headers, Lease lease) {
 		lease.ensureHeld();
-		if (lease != LeaseScope.unlocked() && lease.permits() == 1) {
+		if (lease != LeaseScope.unlocked() && lease.permits() == 1 && lease.access() != LockAccess.SHARED) {
 			List<String> values = CombinedLease.partsOf(lease)
 				.stream()
 				.map((part) -> new FencingTokenHeader(part.fencingToken(), this.names.apply(part.lock())).value())

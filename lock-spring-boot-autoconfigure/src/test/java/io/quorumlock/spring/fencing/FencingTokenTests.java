@@ -11,6 +11,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LeaseScope;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.Reentry;
 import io.quorumlock.SharedLease;
@@ -47,6 +48,7 @@ import org.springframework.web.reactive.function.client.ClientRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -182,8 +184,41 @@ class FencingTokenTests {
 		assertThat(LeaseScope.all()).isEmpty();
 	}
 
+	@Test
+	void writerSendsItsTokenAndAReaderSendsNone() {
+		for (LockAccess access : List.of(LockAccess.EXCLUSIVE, LockAccess.SHARED)) {
+			HttpHeaders headers = new HttpHeaders();
+			this.tokens.addTo(headers, lease(access));
+			assertThat(headers.getFirst(FencingTokenHeader.NAME) != null).isEqualTo(access == LockAccess.EXCLUSIVE);
+		}
+	}
+
+	@Test
+	void readerCannotSetAFencedValue() {
+		FencedRedis fenced = new FencedRedis(new StringRedisTemplate());
+		assertThatIllegalStateException()
+			.isThrownBy(() -> under(lease(LockAccess.SHARED), () -> set(fenced, "price", "7")))
+			.withMessageContaining("is held as SHARED, but fencing needs a single holder");
+	}
+
+	private static Lease lease(LockAccess access) {
+		return new FakeLease(LockName.of("orders", "42"), 7, null, (released) -> {
+		}) {
+
+			@Override
+			public LockAccess access() {
+				return access;
+			}
+
+		};
+	}
+
 	private <T> T under(long token, Supplier<T> work) {
-		LeaseScope scope = LeaseScope.open(new SharedLease(this, lease(token)));
+		return under(lease(token), work);
+	}
+
+	private <T> T under(Lease lease, Supplier<T> work) {
+		LeaseScope scope = LeaseScope.open(new SharedLease(this, lease));
 		try (scope) {
 			return work.get();
 		}
