@@ -218,6 +218,23 @@ class ReadWriteFenceTests {
 		assertThat(paid()).isEqualTo(45);
 	}
 
+	@ParameterizedTest
+	@MethodSource("servers")
+	void optionsOfTheDriverChangeNothing(String product) {
+		use(product);
+		use(connections(product.equals("postgresql") ? "&preferQueryMode=simple&stringtype=unspecified&autosave=always"
+				: "&useServerPrepStmts=true&useAffectedRows=true"), Patience.LIMIT);
+		List<Lease> writers = holders.writersOnTheSameSeats();
+		for (Lease writer : writers) {
+			pay(writer);
+			pay(writer);
+		}
+		assertRefused(() -> pay(writers.get(0)));
+		pay(holders.reader());
+		assertRefused(() -> pay(writers.get(1)));
+		assertThat(paid()).isEqualTo(5);
+	}
+
 	private DataSource connections(String options) {
 		return new DriverManagerDataSource(this.database.url() + options) {
 
