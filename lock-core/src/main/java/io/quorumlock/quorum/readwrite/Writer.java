@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writer {
 
-	private static final String READERS = "Readers hold the lock, and a writer has to wait until all of them have ended";
+	private static final String READERS = "Readers hold the lock, and a writer has to wait for all of them";
 
 	private final QuorumRequest request;
 
