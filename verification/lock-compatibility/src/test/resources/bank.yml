@@ -71,7 +71,7 @@ lock:
   policy:
     max-lease-time: 1m
     max-wait-time: 10s
-    names: [accounts, rates, interest]
+    names: [accounts, rates, interest, ledger]
     refuse-undeclared: true
     order: warn
   shedlock:

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.LockScope;
@@ -71,6 +72,11 @@ public class Accounts {
 	@DistributedLock(name = "accounts", permits = 3)
 	public long export(String account) {
 		return this.balances.getOrDefault(account, 0L);
+	}
+
+	@DistributedLock(name = "ledger", access = LockAccess.SHARED)
+	public int count() {
+		return this.balances.size();
 	}
 
 	public record InterestPaid(int year) {
