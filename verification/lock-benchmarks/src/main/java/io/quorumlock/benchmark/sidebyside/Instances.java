@@ -1,10 +1,13 @@
 package io.quorumlock.benchmark.sidebyside;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.library.LockClient;
+import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
+import io.quorumlock.benchmark.versions.ReleasedVersion;
 
 /**
  * The task of a forked JVM, given as system properties, and its clients.
@@ -20,9 +23,13 @@ record Instances(Workload workload, List<LockClient> clients) implements AutoClo
 
 	private static final String NODES = "sidebyside.nodes";
 
-	static String[] jvmOptions(Workload workload, Library library, List<String> uris) {
+	private static final String RELEASE = "sidebyside.release";
+
+	static String[] jvmOptions(Workload workload, Contestant contestant, List<String> uris) {
+		String release = contestant.release();
 		return new String[] { "-Xmx2g", "-XX:+UseParallelGC", "-Dlogback.configurationFile=logback.xml",
-				"-D" + WORKLOAD + "=" + workload, "-D" + LIBRARY + "=" + library,
+				"-D" + WORKLOAD + "=" + workload, "-D" + LIBRARY + "=" + contestant.library(),
+"-D" + RELEASE + "=" + ((release != null) ? ReleasedVersion.jar(release) : ""),
 				"-D" + NODES + "=" + String.join(",", uris) };
 	}
 
@@ -30,8 +37,11 @@ record Instances(Workload workload, List<LockClient> clients) implements AutoClo
 		Workload workload = Workload.valueOf(System.getProperty(WORKLOAD));
 		Library library = Library.valueOf(System.getProperty(LIBRARY));
 		List<String> uris = List.of(System.getProperty(NODES).split(",", -1));
+		String jar = System.getProperty(RELEASE, "");
+		BiFunction<Library, List<String>, LockClient> connector = jar.isEmpty() ? Library::connect
+				: new ReleaseLoader(jar)::connect;
 		return new Instances(workload,
-				Stream.generate(() -> library.connect(uris)).limit(workload.instances()).toList());
+				Stream.generate(() -> connector.apply(library, uris)).limit(workload.instances()).toList());
 	}
 
 	@Override

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
+import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
@@ -84,7 +85,7 @@ final class Nodes implements AutoCloseable {
 		return nanos[PINGS / 10];
 	}
 
-	List<String> uris(Workload workload, int count) {
+	List<String> uris(Workload workload, Contestant contestant) {
 		if (workload.isOnMariaDb()) {
 			this.mariaDb = Objects.requireNonNullElseGet(this.mariaDb, InstalledServer::mariaDb);
 			return List.of(this.mariaDb.url());
@@ -96,8 +97,10 @@ final class Nodes implements AutoCloseable {
 		boolean far = workload.isFar();
 		List<String> all = far ? this.proxies.stream().map((proxy) -> "redis://127.0.0.1:" + proxy.port()).toList()
 				: this.quorum.uris();
-		// Instances with different sets of nodes must not share one
-		return (count == 1) ? all.subList(COUNT, COUNT + 1) : all.subList(0, count);
+		// Instances with different sets of nodes must not share one. Different versions
+		// could, but a node does more work for such a mix
+		int count = contestant.nodes();
+		return (count == 1 && contestant.release() == null) ? all.subList(COUNT, COUNT + 1) : all.subList(0, count);
 	}
 
 	double roundTripMillis() {

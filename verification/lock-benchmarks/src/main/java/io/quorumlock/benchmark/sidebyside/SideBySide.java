@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -93,11 +93,11 @@ public final class SideBySide {
 		}
 		else if (workload.isOnRecords()) {
 			try (RecordServers servers = RecordServers.start(workload)) {
-				measureInTurns(workload, (count) -> List.of(servers.uri()), figures);
+				measureInTurns(workload, (contestant) -> List.of(servers.uri()), figures);
 			}
 		}
 		else {
-			measureInTurns(workload, (count) -> nodes.uris(workload, count), figures);
+			measureInTurns(workload, (contestant) -> nodes.uris(workload, contestant), figures);
 			nodes.clear();
 		}
 		if (workload.isOnDatabase() || workload.isOnRecords() || workload == Workload.PERMITS) {
@@ -116,13 +116,13 @@ public final class SideBySide {
 						.toList()));
 	}
 
-	private void measureInTurns(Workload workload, IntFunction<List<String>> uris,
+	private void measureInTurns(Workload workload, Function<Contestant, List<String>> uris,
 			Map<String, Map<String, List<Double>>> figures) {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (Turns turns = new Turns()) {
 			Map<String, CompletableFuture<RunResult>> runs = new LinkedHashMap<>();
 			for (Contestant contestant : workload.contestants()) {
-				Options options = options(PairBenchmark.class, workload, contestant, uris.apply(contestant.nodes()))
+				Options options = options(PairBenchmark.class, workload, contestant, uris.apply(contestant))
 					.warmupIterations((workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS)
 					.warmupTime(TimeValue.seconds(1))
 					.measurementIterations(this.rounds)
@@ -154,7 +154,7 @@ public final class SideBySide {
 	/** Memory does not depend on the load of the machine, so one round is enough. */
 	private Map<String, List<Double>> measureHeap(Contestant contestant, Nodes nodes) {
 		RunResult run = run(
-				options(HeldBenchmark.class, Workload.HELD, contestant, nodes.uris(Workload.HELD, contestant.nodes()))
+				options(HeldBenchmark.class, Workload.HELD, contestant, nodes.uris(Workload.HELD, contestant))
 					.warmupIterations(0)
 					.measurementIterations(1)
 					.build());
@@ -170,7 +170,7 @@ public final class SideBySide {
 			.forks(1)
 			.threads(workload.threads())
 			.measurementTime(this.length)
-			.jvmArgsAppend(Instances.jvmOptions(workload, contestant.library(), uris));
+			.jvmArgsAppend(Instances.jvmOptions(workload, contestant, uris));
 	}
 
 	private static RunResult run(Options options) {

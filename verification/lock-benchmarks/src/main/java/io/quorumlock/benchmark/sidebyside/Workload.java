@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work that each contestant does.
@@ -130,7 +131,9 @@ enum Workload {
 	 */
 	List<Contestant> contestants() {
 		if (this == PERMITS) {
-			return onOneNode(Library.QUORUM_LOCK, Library.REDISSON);
+			// Version 0.3 was the first with permits, and searched for them in another way
+			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1),
+					new Contestant(Library.QUORUM_LOCK, 1, "0.3"));
 		}
 		if (isOnMongoDb()) {
 			return onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
@@ -166,12 +169,19 @@ enum Workload {
 	 *
 	 * @param library the library
 	 * @param nodes the number of nodes
+	 * @param release a released version of this library, or {@code null} for the version
+	 * on the class path
 	 */
-	record Contestant(Library library, int nodes) {
+	record Contestant(Library library, int nodes, @Nullable String release) {
+
+		Contestant(Library library, int nodes) {
+			this(library, nodes, null);
+		}
 
 		String label() {
-			return this.library.isOnDatabase() ? this.library.title()
-					: this.library.title() + ((this.nodes == 1) ? ", 1 node" : ", " + this.nodes + " nodes");
+			String title = this.library.title() + ((this.release != null) ? " " + this.release : "");
+			return this.library.isOnDatabase() ? title
+					: title + ((this.nodes == 1) ? ", 1 node" : ", " + this.nodes + " nodes");
 		}
 
 	}

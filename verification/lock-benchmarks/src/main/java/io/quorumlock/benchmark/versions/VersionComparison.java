@@ -2,8 +2,6 @@ package io.quorumlock.benchmark.versions;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +41,7 @@ public final class VersionComparison {
 	public static void run(int rounds, double seconds, Report report) {
 		String present = System.getProperty("java.class.path");
 		// What comes first counts
-		String released = released() + ":" + present;
+		String released = ReleasedVersion.jar(RELEASED) + ":" + present;
 		Map<String, Supplier<Server>> stores = new LinkedHashMap<>();
 		stores.put("Redis", VersionComparison::redis);
 		stores.put("PostgreSQL", VersionComparison::postgres);
@@ -73,25 +71,6 @@ public final class VersionComparison {
 			new Cost(present.call / released.call, present.server / released.server).addTo(rows, "ratio");
 		}
 		return rows;
-	}
-
-	private static String released() {
-		ProcessBuilder script = new ProcessBuilder(System.getProperty("released"), RELEASED,
-				System.getProperty("target", "target"), "core", "redis", "jdbc")
-			.redirectError(ProcessBuilder.Redirect.INHERIT);
-		script.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-		script.environment().put("JAVA_HOME", System.getProperty("java.home"));
-		try {
-			Process build = script.start();
-			String jar = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-			if (build.onExit().join().exitValue() != 0) {
-				throw new IllegalStateException("Version " + RELEASED + " could not be built, see above");
-			}
-			return jar;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 	private static Server redis() {
