@@ -110,13 +110,22 @@ final class QueuedAttempt extends Attempt {
 
 	/**
 	 * Proposes a higher token after a node has dropped this attempt from its queue
-	 * because the token had become too low.
+	 * because the token had become too low. It was the attempt's turn, so it takes the
+	 * lowest possible token, which puts it at the head of the queue again.
 	 */
 	void passedOver(NodeMessage.Refused message) {
-		if (this.state == State.ASKING && message.token() == this.lease.token() && this.roundsLeft > 0
-				&& Votes.isCredible(message.highestToken())) {
+		if (this.state != State.ASKING || message.token() != this.lease.token()
+				|| !Votes.isCredible(message.highestToken())) {
+			return;
+		}
+		if (this.acquisition.hasWaitTimeLeft()) {
+			// Otherwise the attempt may stay out of the queue until its timer fires
+			this.roundsLeft = MAX_ROUNDS;
+		}
+		if (this.roundsLeft > 0) {
 			this.acquisition.sawToken(message.highestToken() + distance(message.highestToken(), 0));
-			proposeToken();
+			this.acquisition.assignLowestToken(this.lease);
+			askNodes();
 		}
 	}
 
