@@ -6,10 +6,10 @@ import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 
 /**
- * Decides when a {@code LockQueue} may hand a lease from one caller of this instance to
- * the next caller. A hand-off saves a round trip to the store, but it lets the next
- * caller overtake other instances that wait. The rules are overridable methods so that
- * the simulation can break each rule and show that it is needed.
+ * Decides when a queue may hand a lease from one caller of this instance to the next
+ * caller. A hand-off saves a round trip to the store, but it lets the next caller
+ * overtake other instances that wait. The rules are overridable methods so that the
+ * simulation can break each rule and show that it is needed.
  * <p>
  * The design follows Dice, Marathe and Shavit, "Lock Cohorting: A General Technique for
  * Designing NUMA Locks" (PPoPP 2012).
@@ -56,6 +56,25 @@ public class HandOverPolicy {
 			return 1 + MAX_BYPASSES;
 		}
 		return contended ? MANY : FEW;
+	}
+
+	/**
+	 * Returns how many tokens to reserve with a permit, which limits its hand-offs.
+	 * @param callers how many callers of this instance hold or want one of the permits
+	 */
+	int tokensOfPermit(int callers) {
+		return (callers > 1) ? 1 + MAX_BYPASSES : 1;
+	}
+
+	/**
+	 * Returns whether the next caller may take over a permit. A permit is treated as if
+	 * another instance had been waiting since the grant, so fairness needs no messages.
+	 * @param ageNanos how long ago the nodes granted the permit
+	 */
+	boolean mayHandOffPermit(CallerLease ended, long ageNanos) {
+		QuorumLease lease = ended.lease();
+		return ended.keptNanos() <= 0 && nextToken(ended) <= lease.highestToken()
+				&& isWithinBudget((int) (ended.token() - lease.token()), ageNanos) && isLongEnough(lease);
 	}
 
 	/** Returns whether the lease has enough time left for the next holder. */

@@ -36,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  * wait time left, it waits for all permits at once.
  * <p>
  * A request belongs to a permit and not to a caller. A granted permit goes to the first
- * caller in line, or is released if no caller is left. Every event updates the fields and
- * then calls {@link #advance()}, which derives the next step from them. Only the engine
- * thread changes the queue. The package documentation lists the states of a permit.
+ * caller in line, or is released if no caller is left. For a short time after its grant,
+ * the callers hand it off to each other. Every event updates the fields and then calls
+ * {@link #advance()}, which derives the next step from them. Only the engine thread
+ * changes the queue. The package documentation lists the states of a permit.
  */
 final class PermitQueue {
 
@@ -317,6 +318,9 @@ final class PermitQueue {
 
 		private long highestToken;
 
+		/** When the nodes granted the current lease. */
+		private long grantedAt;
+
 		/** Counts the requests, so that {@link #ask} can recognize the latest request. */
 		private long requests;
 
@@ -340,10 +344,12 @@ final class PermitQueue {
 		void ask(long waitNanos) {
 			this.state = (waitNanos > 0) ? State.WAITING : State.TRYING;
 			long request = ++this.requests;
+			int tokens = PermitQueue.this.queues.policy()
+				.tokensOfPermit(PermitQueue.this.callers.size() + count(State.HELD));
 			Runnable cancellation = PermitQueue.this.queues.acquisitions()
 				.acquire(
 						new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
-								this.highestToken, 1, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
+								this.highestToken, tokens, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
 						this::granted, this::failed);
 			// The request may have failed at once, and a newer request may be running
 			if (request == this.requests) {
@@ -362,18 +368,23 @@ final class PermitQueue {
 			available();
 			this.highestToken = lease.highestToken();
 			this.takenAt = NEVER;
+			this.grantedAt = now();
 			QueuedCaller caller = PermitQueue.this.callers.takeFirst();
 			this.state = (caller != null) ? State.HELD : State.IDLE;
 			if (caller != null) {
-				CallerLease begun = new CallerLease(lease, lease.token(), caller.request(), this, caller.holder());
-				this.holder = begun;
-				lease.begin(begun);
-				caller.tell(new AcquireResult.Acquired(begun));
+				handTo(caller, lease, lease.token());
 			}
 			else {
 				lease.release(0);
 			}
 			advance();
+		}
+
+		private void handTo(QueuedCaller caller, QuorumLease lease, long token) {
+			CallerLease begun = new CallerLease(lease, token, caller.request(), this, caller.holder());
+			this.holder = begun;
+			lease.begin(begun);
+			caller.tell(new AcquireResult.Acquired(begun));
 		}
 
 		private void failed(AcquireResult result) {
@@ -397,12 +408,24 @@ final class PermitQueue {
 
 		@Override
 		public void ended(CallerLease ended) {
-			Runnable release = () -> ended.lease().release(ended.keptNanos());
-			// One task does both, so the release and the next request share a batch
-			PermitQueue.this.queues.thread().run(() -> {
-				release.run();
+			PermitQueue.this.queues.thread().run(() -> pass(ended), () -> ended.lease().release(ended.keptNanos()));
+		}
+
+		/** Hands off or releases the lease that its holder has ended. */
+		private void pass(CallerLease ended) {
+			HandOverPolicy policy = PermitQueue.this.queues.policy();
+			boolean mayStay = ended == this.holder && policy.mayHandOffPermit(ended, now() - this.grantedAt);
+			QueuedCaller next = mayStay ? PermitQueue.this.callers.takeFirst() : null;
+			if (next != null) {
+				handTo(next, ended.lease(), policy.nextToken(ended));
+				ended.confirmReleased();
+				advance();
+			}
+			else {
+				// One task does both, so the release and the next request share a batch
+				ended.lease().release(ended.keptNanos());
 				vacate(ended);
-			}, release);
+			}
 		}
 
 		@Override

@@ -22,15 +22,16 @@
  * another instance waits. It then releases the lease after a short <em>turn</em> in any
  * case.
  * <p>
- * A {@code PermitQueue} neither hands off nor retains leases. Each of its permits is an
- * ordinary lock on the nodes, and is in one of four states for this instance:
+ * A {@code PermitQueue} retains no leases, and hands off only within that small budget.
+ * Each of its permits is an ordinary lock on the nodes, and is in one of four states for
+ * this instance:
  *
  * <pre>
  * State    Meaning                                   Next state
  * IDLE     not held or requested by this instance    TRYING or WAITING
  * TRYING   requested without a wait time             HELD or IDLE
  * WAITING  requested, in the queues of the nodes     HELD or IDLE
- * HELD     held by a caller of this instance         IDLE
+ * HELD     held by a caller of this instance         HELD (hand-off) or IDLE
  * </pre>
  */
 @NullMarked

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
@@ -16,6 +17,7 @@ import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
+import io.quorumlock.time.Ticker;
 
 /** A client of a simulated cluster that records what it sends to the first node. */
 public final class CountingClient {
@@ -27,6 +29,11 @@ public final class CountingClient {
 	private Duration roundTrip = Duration.ofMillis(1);
 
 	public CountingClient(Cluster cluster, String id) {
+		this(cluster, id, UnaryOperator.identity());
+	}
+
+	/** Creates a client whose engine reads the clocks through a wrapper. */
+	CountingClient(Cluster cluster, String id, UnaryOperator<Ticker> wrapper) {
 		SimulatedClock clock = new SimulatedClock(cluster.world(), 1, 0);
 		SimulatedProcess process = new SimulatedProcess(id, cluster.world(), clock);
 		List<SimulatedConnection> connections = new ArrayList<>();
@@ -38,7 +45,7 @@ public final class CountingClient {
 		nodes.set(0, new Recorder(connections.get(0)));
 		QuorumSettings settings = QuorumSettings.defaults("test", id, QuorumSettings.majority(nodes.size()));
 		this.client = new Cluster.Client(process, connections,
-				new QuorumLockManager(nodes, settings, clock, process, process, process));
+				new QuorumLockManager(nodes, settings, wrapper.apply(clock), process, process, process));
 	}
 
 	public Cluster.Client client() {
