@@ -18,6 +18,16 @@ public interface LockClient extends AutoCloseable {
 		throw new UnsupportedOperationException("No permits");
 	}
 
+	/** Waits for a read-write lock as a reader, if the library has such a lock. */
+	default Runnable acquireToRead(String name) throws InterruptedException {
+		throw new UnsupportedOperationException("No read-write locks");
+	}
+
+	/** Waits for a read-write lock as a writer, if the library has such a lock. */
+	default Runnable acquireToWrite(String name) throws InterruptedException {
+		throw new UnsupportedOperationException("No read-write locks");
+	}
+
 	@Override
 	void close();
 

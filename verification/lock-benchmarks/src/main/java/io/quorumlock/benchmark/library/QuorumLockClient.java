@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 
@@ -29,16 +30,28 @@ final class QuorumLockClient implements LockClient {
 
 	@Override
 	public Runnable acquire(String name, int permits) throws InterruptedException {
-		return this.manager.share(this.manager
-			.acquire(LeaseRequest.of(name).withPermits(permits).withWaitTime(Duration.ofMinutes(1))))::leave;
+		return acquire(this.manager, LeaseRequest.of(name).withPermits(permits));
+	}
+
+	@Override
+	public Runnable acquireToRead(String name) throws InterruptedException {
+		return acquire(this.manager, LeaseRequest.of("tenant", name).withAccess(LockAccess.SHARED));
+	}
+
+	@Override
+	public Runnable acquireToWrite(String name) throws InterruptedException {
+		return acquire(this.manager, LeaseRequest.of("tenant", name).withAccess(LockAccess.EXCLUSIVE));
 	}
 
 	/**
 	 * Acquires and releases a lock as a locked method does.
 	 */
 	static Runnable acquire(QuorumLockManager manager, String name) throws InterruptedException {
-		return manager
-			.share(manager.acquire(LeaseRequest.of("benchmark", name).withWaitTime(Duration.ofMinutes(1))))::leave;
+		return acquire(manager, LeaseRequest.of("benchmark", name));
+	}
+
+	private static Runnable acquire(QuorumLockManager manager, LeaseRequest request) throws InterruptedException {
+		return manager.share(manager.acquire(request.withWaitTime(Duration.ofMinutes(1))))::leave;
 	}
 
 	@Override

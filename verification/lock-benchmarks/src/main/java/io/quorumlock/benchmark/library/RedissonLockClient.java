@@ -34,7 +34,20 @@ final class RedissonLockClient implements LockClient {
 	@SuppressWarnings("deprecation")
 	public Runnable acquire(String name) throws InterruptedException {
 		RLock[] locks = this.clients.stream().map((client) -> client.getLock(name)).toArray(RLock[]::new);
-		RLock lock = (locks.length == 1) ? locks[0] : new RedissonRedLock(locks);
+		return acquire((locks.length == 1) ? locks[0] : new RedissonRedLock(locks));
+	}
+
+	@Override
+	public Runnable acquireToRead(String name) throws InterruptedException {
+		return acquire(this.clients.get(0).getReadWriteLock(name).readLock());
+	}
+
+	@Override
+	public Runnable acquireToWrite(String name) throws InterruptedException {
+		return acquire(this.clients.get(0).getReadWriteLock(name).writeLock());
+	}
+
+	private static Runnable acquire(RLock lock) throws InterruptedException {
 		lock.lockInterruptibly();
 		return lock::unlock;
 	}

@@ -29,7 +29,7 @@ record Instances(Workload workload, List<LockClient> clients) implements AutoClo
 		String release = contestant.release();
 		return new String[] { "-Xmx2g", "-XX:+UseParallelGC", "-Dlogback.configurationFile=logback.xml",
 				"-D" + WORKLOAD + "=" + workload, "-D" + LIBRARY + "=" + contestant.library(),
-"-D" + RELEASE + "=" + ((release != null) ? ReleasedVersion.jar(release) : ""),
+				"-D" + RELEASE + "=" + ((release != null) ? ReleasedVersion.jar(release) : ""),
 				"-D" + NODES + "=" + String.join(",", uris) };
 	}
 

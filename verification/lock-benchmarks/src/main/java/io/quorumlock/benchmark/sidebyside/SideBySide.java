@@ -1,12 +1,15 @@
 package io.quorumlock.benchmark.sidebyside;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +19,7 @@ import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.sidebyside.Workload.Contestant;
 import io.quorumlock.testkit.Programs;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -36,6 +40,11 @@ public final class SideBySide {
 
 	/** Many threads leave the compiler little of the processors, so it is done later. */
 	private static final int CROWDED_WARM_UP_SECONDS = 10;
+
+	/**
+	 * How many times longer a round with writers is, which are too rare for a short one.
+	 */
+	private static final int READ_WRITE_FACTOR = 4;
 
 	private static final String RATE = "acquire and release [/s]";
 
@@ -67,6 +76,11 @@ public final class SideBySide {
 			report.fact("distant nodes", "round trip of %.2f ms".formatted(nodes.roundTripMillis()));
 			report.fact("rounds", "%d of %s s for each contestant, after %d s to warm up, or %d s with many threads"
 				.formatted(rounds, seconds, WARM_UP_SECONDS, CROWDED_WARM_UP_SECONDS));
+			if (selected.contains(Workload.READ_WRITE.id())) {
+				report.fact("read-write lock",
+						"rounds of %s s; a writer holds the lock for 0.1 ms, and a reader releases it at once"
+							.formatted(READ_WRITE_FACTOR * seconds));
+			}
 			if (selected.stream().map(Workload::of).anyMatch(Workload::isOnRecords)) {
 				report.fact("MongoDB and etcd", Versions.ofMongoDbAndEtcd());
 				report.fact("write concern on MongoDB", "journal, and majority in a replica set, for both libraries");
@@ -100,7 +114,7 @@ public final class SideBySide {
 			measureInTurns(workload, (contestant) -> nodes.uris(workload, contestant), figures);
 			nodes.clear();
 		}
-		if (workload.isOnDatabase() || workload.isOnRecords() || workload == Workload.PERMITS) {
+		if (workload.hasRatios()) {
 			addRatios(figures, workload.contestants().get(1).label());
 		}
 		report.table(workload.title(), figures);
@@ -122,20 +136,46 @@ public final class SideBySide {
 		try (Turns turns = new Turns()) {
 			Map<String, CompletableFuture<RunResult>> runs = new LinkedHashMap<>();
 			for (Contestant contestant : workload.contestants()) {
-				Options options = options(PairBenchmark.class, workload, contestant, uris.apply(contestant))
-					.warmupIterations((workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS)
-					.warmupTime(TimeValue.seconds(1))
+				Options options = speedOptions(workload, contestant, uris.apply(contestant))
 					.measurementIterations(this.rounds)
 					.addProfiler(Turns.Taker.class.getName())
 					.jvmArgsPrepend(turns.jvmOption())
 					.build();
 				runs.put(contestant.label(), CompletableFuture.supplyAsync(() -> run(options), threads));
 			}
-			runs.forEach((label, run) -> figures.put(label, speeds(workload, run.join())));
+			runs.forEach((label, run) -> figures.put(label,
+					(workload == Workload.READ_WRITE) ? rateAndWriterWaits(run.join()) : speeds(workload, run.join())));
 		}
 		finally {
 			threads.shutdown();
 		}
+	}
+
+	private ChainedOptionsBuilder speedOptions(Workload workload, Contestant contestant, List<String> uris) {
+		if (workload != Workload.READ_WRITE) {
+			return options(PairBenchmark.class, workload, contestant, uris)
+				.warmupIterations((workload.threads() > 1) ? CROWDED_WARM_UP_SECONDS : WARM_UP_SECONDS)
+				.warmupTime(TimeValue.seconds(1));
+		}
+		// Each iteration lasts until its last writer is served, so the warm-up has only
+		// one
+		return options(ReadWriteBenchmark.class, workload, contestant, uris).addProfiler(WriterWaits.class.getName())
+			.warmupIterations(1)
+			.warmupTime(TimeValue.seconds(CROWDED_WARM_UP_SECONDS))
+			.measurementTime(TimeValue.milliseconds(READ_WRITE_FACTOR * this.length.convertTo(TimeUnit.MILLISECONDS)));
+	}
+
+	private static Map<String, List<Double>> rateAndWriterWaits(RunResult run) {
+		Collection<IterationResult> rounds = run.getAggregatedResult().getIterationResults();
+		Map<String, List<Double>> figures = new LinkedHashMap<>();
+		figures.put(RATE, rounds.stream().map((round) -> round.getPrimaryResult().getScore()).toList());
+		for (String wait : List.of(WriterWaits.MEDIAN, WriterWaits.P99)) {
+			figures.put(wait,
+					rounds.stream()
+						.map((round) -> Objects.requireNonNull(round.getSecondaryResults().get(wait)).getScore())
+						.toList());
+		}
+		return figures;
 	}
 
 	private static Map<String, List<Double>> speeds(Workload workload, RunResult run) {

@@ -27,6 +27,8 @@ enum Workload {
 
 	PERMITS("4 instances × 4 threads on 3 permits, loopback", 16),
 
+	READ_WRITE("4 instances × 8 threads on one read-write lock, 1 write in 100, 1 ms round trip", 32),
+
 	HELD("held leases, loopback", 1),
 
 	DATABASE_FAR("PostgreSQL, 1 thread, distinct keys, 1 ms round trip", 1),
@@ -79,11 +81,11 @@ enum Workload {
 	}
 
 	int instances() {
-		return (this == INSTANCES || this == PERMITS) ? 4 : 1;
+		return (this == INSTANCES || this == PERMITS || this == READ_WRITE) ? 4 : 1;
 	}
 
 	boolean isFar() {
-		return this == FAR || this == FAR_32 || this == DATABASE_FAR || this == DATABASE_FAR_32;
+		return this == FAR || this == FAR_32 || this == DATABASE_FAR || this == DATABASE_FAR_32 || this == READ_WRITE;
 	}
 
 	boolean isOnDatabase() {
@@ -127,13 +129,24 @@ enum Workload {
 	}
 
 	/**
+	 * Whether the table shows the ratio of each rate to that of the second contestant.
+	 */
+	boolean hasRatios() {
+		return isOnDatabase() || isOnRecords() || this == PERMITS || this == READ_WRITE;
+	}
+
+	/**
 	 * All libraries that can do the work, on five nodes and on one.
 	 */
 	List<Contestant> contestants() {
 		if (this == PERMITS) {
-			// Version 0.3 was the first with permits, and searched for them in another way
+			// Version 0.3 was the first with permits, and searched for them in another
+			// way
 			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1),
 					new Contestant(Library.QUORUM_LOCK, 1, "0.3"));
+		}
+		if (this == READ_WRITE) {
+			return onOneNode(Library.QUORUM_LOCK, Library.REDISSON);
 		}
 		if (isOnMongoDb()) {
 			return onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
