@@ -55,7 +55,7 @@ final class PermitQueue {
 
 	private final List<Slot> slots;
 
-	private final PermitCallers callers;
+	private final SearchingCallers callers;
 
 	/** The idle permits that this instance has released or that a survey found free. */
 	private final Deque<Slot> probablyFree = new ArrayDeque<>();
@@ -89,7 +89,7 @@ final class PermitQueue {
 		this.key = key;
 		this.queues = queues;
 		this.slots = IntStream.rangeClosed(1, key.permits()).mapToObj(Slot::new).toList();
-		this.callers = new PermitCallers(queues.thread(), queues.policy(), queues.settings(), this::expired);
+		this.callers = new SearchingCallers(queues.thread(), queues.policy(), queues.settings(), this::expired);
 		this.createdAt = queues.thread().nanos();
 	}
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the callers that wait for a lock in the order of their arrival, with one timer
  * for the wait that ends first. This class is not thread-safe. A {@link LockQueue} guards
- * it with its monitor, and {@link PermitCallers} uses it on the engine thread.
+ * it with its monitor, and {@link SearchingCallers} uses it on the engine thread.
  */
 final class WaitingCallers {
 

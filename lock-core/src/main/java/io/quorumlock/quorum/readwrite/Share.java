@@ -10,7 +10,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
-import io.quorumlock.quorum.queue.PermitCallers;
+import io.quorumlock.quorum.queue.SearchingCallers;
 import io.quorumlock.quorum.queue.QueuedCaller;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Timers;
@@ -46,7 +46,7 @@ final class Share {
 
 	private final EngineThread thread;
 
-	private final PermitCallers callers;
+	private final SearchingCallers callers;
 
 	private final Pause pause;
 
@@ -86,7 +86,7 @@ final class Share {
 		this.leaseTime = leaseTime;
 		this.locks = locks;
 		this.thread = locks.thread();
-		this.callers = new PermitCallers(this.thread, locks.policy(), locks.settings(), this::expired);
+		this.callers = new SearchingCallers(this.thread, locks.policy(), locks.settings(), this::expired);
 		this.pause = new Pause(this.thread, locks.settings());
 		this.rememberUntil = this.thread.nanos();
 	}

@@ -11,13 +11,13 @@ import io.quorumlock.time.EngineThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the callers of a {@link PermitQueue} in the order in which they get permits, and
- * watches their deadlines. A caller is <em>waiting</em> during its wait time. A caller is
- * <em>passing</em> if it has no wait time or has used it up. A passing caller stays only
- * until the search for a free permit ends, and is served after the waiting callers. Only
- * the engine thread uses this class.
+ * Keeps the callers for which a free permit or a seat is being searched, in the order in
+ * which they are served, and watches their deadlines. A caller is <em>waiting</em> during
+ * its wait time. A caller is <em>passing</em> if it has no wait time or has used it up. A
+ * passing caller stays only until the search ends, and is served after the waiting
+ * callers. Only the engine thread uses this class.
  */
-public final class PermitCallers {
+public final class SearchingCallers {
 
 	/** The round trips of a search. Even the shortest wait time allows for this many. */
 	private static final int ROUND_TRIPS = 3;
@@ -39,7 +39,7 @@ public final class PermitCallers {
 	 * @param expired called whenever a timer fires, with the callers that were removed
 	 * because their deadline has passed. The list may be empty
 	 */
-	public PermitCallers(EngineThread thread, HandOverPolicy policy, QuorumSettings settings,
+	public SearchingCallers(EngineThread thread, HandOverPolicy policy, QuorumSettings settings,
 			Consumer<List<QueuedCaller>> expired) {
 		this.waiting = new WaitingCallers(thread, policy, QueuedCaller::leftNanos, this::expire);
 		this.passing = new WaitingCallers(thread, policy, this::untilDeadline, this::expire);
