@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockStatus;
 import io.quorumlock.NodeVote.Vote;
@@ -15,6 +16,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
+import io.quorumlock.quorum.acquire.RoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Timers;
@@ -75,6 +77,9 @@ final class PermitQueue {
 
 	/** Why the store could not answer the last request, or {@code null} if it could. */
 	private @Nullable AcquireResult failure;
+
+	/** The holder of a permit that was seen last, which a refused caller is told. */
+	private @Nullable Claim lastHolder;
 
 	/** The number of pauses since the store last answered. */
 	private int pauses;
@@ -251,7 +256,7 @@ final class PermitQueue {
 			caller.refuse(this.failure);
 		}
 		else {
-			caller.refuse(Duration.ZERO, null);
+			caller.refuse(Duration.ZERO, this.lastHolder);
 		}
 	}
 
@@ -307,7 +312,7 @@ final class PermitQueue {
 	}
 
 	/** One permit, as this process sees it. */
-	private final class Slot implements CallerLease.EndHandler {
+	private final class Slot implements CallerLease.EndHandler, RoundListener {
 
 		private final int number;
 
@@ -350,7 +355,7 @@ final class PermitQueue {
 				.acquire(
 						new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
 								this.highestToken, tokens, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
-						this::granted, this::failed);
+						this::granted, this::failed, this);
 			// The request may have failed at once, and a newer request may be running
 			if (request == this.requests) {
 				this.withdrawal = cancellation;
@@ -383,8 +388,16 @@ final class PermitQueue {
 		private void handTo(QueuedCaller caller, QuorumLease lease, long token) {
 			CallerLease begun = new CallerLease(lease, token, caller.request(), this, caller.holder());
 			this.holder = begun;
+			foundTaken(new Claim(PermitQueue.this.queues.settings().instanceId(), token));
 			lease.begin(begun);
 			caller.tell(new AcquireResult.Acquired(begun));
+		}
+
+		@Override
+		public void foundTaken(@Nullable Claim named) {
+			if (named != null) {
+				PermitQueue.this.lastHolder = named;
+			}
 		}
 
 		private void failed(AcquireResult result) {

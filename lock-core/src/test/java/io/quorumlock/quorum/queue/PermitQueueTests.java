@@ -59,6 +59,17 @@ class PermitQueueTests {
 	}
 
 	@Test
+	void callerThatTimesOutIsToldAnInstanceThatHoldsAPermit() {
+		acquire(this.ann, THREE, 3);
+		for (Cluster.Client client : List.of(this.ann, this.bob)) {
+			CompletableFuture<Lease> call = acquire(client, THREE.withWaitTime(Duration.ofMillis(20)), 1).get(0);
+			this.cluster.pass(Duration.ofSeconds(1));
+			assertThatException().isThrownBy(() -> call.getNow(null))
+				.withMessageContaining("The holder is on instance 'client-1'");
+		}
+	}
+
+	@Test
 	void holderThatKnowsNoPermitsCounts() {
 		acquire(this.ann, LeaseRequest.of("partner"), 1);
 		assertThat(acquire(this.bob, THREE, 3)).filteredOn(CompletableFuture::isDone).hasSize(2);
