@@ -218,6 +218,28 @@ class ReadWriteFenceTests {
 		assertThat(paid()).isEqualTo(45);
 	}
 
+	@Test
+	void readerWhoseFirstLockHasTakenTheSnapshotEntersASeatThatWasPublishedSince() {
+		use("postgresql");
+		use(connections(""), Patience.LIMIT);
+		this.transactions.setIsolationLevelName("ISOLATION_REPEATABLE_READ");
+		pay(holders.reader());
+		pay(plain(1));
+		Lease reader = holders.reader();
+		CyclicBarrier step = new CyclicBarrier(2);
+		CompletableFuture<Void> blocker = inOtherThread(() -> run(plain(1), () -> {
+			meet(step);
+			meet(step);
+		}));
+		meet(step);
+		CompletableFuture<Void> underBoth = inOtherThread(() -> under(plain(2), () -> pay(reader)));
+		Await.until("the transaction waits at the row of its first lock", this::isWaiting);
+		pay(reader);
+		meet(step);
+		joinAll(List.of(blocker, underBoth));
+		assertThat(paid()).isEqualTo(4);
+	}
+
 	@ParameterizedTest
 	@MethodSource("servers")
 	void optionsOfTheDriverChangeNothing(String product) {

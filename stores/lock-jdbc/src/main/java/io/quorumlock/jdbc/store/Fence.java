@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * with a {@link SeatToken}, and a writer enters all {@link WriterRows}.
  * <p>
  * The statements for entering run on the application's thread, in the application's
- * transaction. The class is thread-safe. Its only state is a cache that chooses which
- * statement to try first. The row alone decides the outcome.
+ * transaction. The class is thread-safe. Its state only chooses which statement to try
+ * first. The row alone decides the outcome.
  */
 public final class Fence {
 
@@ -49,6 +50,8 @@ public final class Fence {
 	private static final int MAX_TRIES = 10;
 
 	private static final int MAX_FORGOTTEN = 10_000;
+
+	private final AtomicLong publications = new AtomicLong();
 
 	private final String prefix;
 
@@ -290,6 +293,11 @@ public final class Fence {
 			statement.execute("rollback to savepoint " + FenceEntry.BEGINNING);
 		}
 		connection.commit();
+	}
+
+	/** Returns the counter that numbers the publications of all {@link SeatToken}s. */
+	AtomicLong publications() {
+		return this.publications;
 	}
 
 	boolean isRaised(String table, String key, long token) {

@@ -40,6 +40,9 @@ public final class FencePassage {
 
 	private final boolean wantsSavepoint;
 
+	/** The last publication of a seat that the first statement, of any lock, will see. */
+	private final long visible;
+
 	private boolean hasSavepoint;
 
 	private FenceLookup.@Nullable Found found;
@@ -53,6 +56,7 @@ public final class FencePassage {
 		this.connection = connection;
 		this.dialect = Dialect.of(connection);
 		this.seconds = seconds;
+		this.visible = fence.publications().get();
 		// Only once, as many savepoints in a transaction slow the whole server down
 		this.wantsSavepoint = first && this.dialect == Dialect.POSTGRESQL && !connection.getAutoCommit();
 	}
@@ -77,7 +81,7 @@ public final class FencePassage {
 	 * @see #enter(State, String, long, Collection)
 	 */
 	public Outcome enterAsReader(SeatToken token, Collection<FenceTable> passed) throws SQLException {
-		return enter(token.rowFor(this.fence, this.seconds), passed);
+		return enter(token.rowFor(this.fence, this.seconds, this.visible), passed);
 	}
 
 	/**

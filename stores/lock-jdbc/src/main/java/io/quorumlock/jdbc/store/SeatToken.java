@@ -36,9 +36,6 @@ public final class SeatToken {
 	/** The publication in each table, by its schema and its origin. */
 	private final Map<List<String>, Publication> publications = new ConcurrentHashMap<>();
 
-	/** How many publications have been committed. */
-	private final AtomicLong published = new AtomicLong();
-
 	/**
 	 * Creates the token for one grant of a seat.
 	 * @param name the stored name of the seat
@@ -48,9 +45,12 @@ public final class SeatToken {
 		this.token = token;
 	}
 
-	/** Returns the row for a transaction that is about to send its first statement. */
-	FenceRows rowFor(Fence fence, IntSupplier seconds) {
-		return new Row(fence, seconds, this.published.get());
+	/**
+	 * Returns the row for one attempt of a transaction.
+	 * @param visible the {@link Fence#publications()} before its first statement
+	 */
+	FenceRows rowFor(Fence fence, IntSupplier seconds, long visible) {
+		return new Row(fence, seconds, visible);
 	}
 
 	private Publication publicationIn(FenceTable table) {
@@ -157,7 +157,7 @@ public final class SeatToken {
 				FenceEntry entry = entry(table, connection);
 				Fence.raise(entry, FenceGuard.NONE, key(connection), SeatToken.this.token);
 				entry.commit();
-				publication.number.set(SeatToken.this.published.incrementAndGet());
+				publication.number.set(this.fence.publications().incrementAndGet());
 				return true;
 			}
 			finally {
