@@ -81,9 +81,10 @@ public final class LockNotAcquiredException extends LockException {
 		return String.join(". ", sentences);
 	}
 
+	/** A long list may be incomplete, because a thread remembers only its last locks. */
 	private static String list(List<LockName> locks) {
 		return locks.stream().limit(MAX_SHOWN).map((lock) -> "'" + lock + "'").collect(Collectors.joining(", "))
-				+ ((locks.size() > MAX_SHOWN) ? " and " + (locks.size() - MAX_SHOWN) + " more" : "");
+				+ ((locks.size() >= MAX_SHOWN) ? ", and perhaps more" : "");
 	}
 
 	private static String advice(LockName lock, List<LockName> held) {

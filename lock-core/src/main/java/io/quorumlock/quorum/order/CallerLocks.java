@@ -2,6 +2,7 @@ package io.quorumlock.quorum.order;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Knows which locks the calling thread holds: those in its {@link LeaseScope}, and the
  * last live leases for which it has waited. The second kind covers try-with-resources and
- * the locks that a transaction keeps until its commit. This class is thread-safe.
+ * the locks that a transaction keeps until its commit. If a transaction keeps more locks
+ * than that, one lock stands for each further name. This class is thread-safe.
  */
 final class CallerLocks {
 
@@ -61,10 +63,25 @@ final class CallerLocks {
 		for (int i = scoped.size() - 1; i >= 0; i--) {
 			addIfHeld(scoped.get(i), locks);
 		}
+		if (own.size() == MAX_AWAITED) {
+			addNamesOfKept(locks);
+		}
 		for (WeakReference<CallerLease> lease : own) {
 			addIfHeld(lease.get(), locks);
 		}
 		return List.copyOf(locks);
+	}
+
+	/**
+	 * Adds only the first lock of each name, because a transaction may keep thousands.
+	 */
+	private void addNamesOfKept(Set<LockName> locks) {
+		Set<String> names = new HashSet<>();
+		for (SharedLease shared : this.kept.get()) {
+			if (names.add(shared.lease().lock().name())) {
+				addIfHeld(shared.lease(), locks);
+			}
+		}
 	}
 
 	private List<WeakReference<CallerLease>> stillAwaited() {

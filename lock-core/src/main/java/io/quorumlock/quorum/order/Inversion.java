@@ -20,7 +20,8 @@ record Inversion(Sighting now, List<Sighting> earlier, String remedy) {
 
 	static Inversion ofKeys(Sighting now, Sighting earlier) {
 		return new Inversion(now, List.of(earlier),
-				"Lock both keys at once, as in key = \"{#from, #to}\", or sort the keys before you lock them");
+				"Sort the keys before you lock them. A plain lock can also take both at once, as in "
+						+ "key = \"{#from, #to}\"");
 	}
 
 	String problem() {

@@ -217,7 +217,7 @@ class LockOrderTests {
 		}
 		List<String> last = IntStream.range(24, 40).mapToObj((i) -> "'a/" + i + "'").toList();
 		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> this.locks.acquire(briefly("taken")))
-			.withMessageContaining("This call holds " + String.join(", ", last) + ". ");
+			.withMessageContaining("This call holds " + String.join(", ", last) + ", and perhaps more. ");
 	}
 
 	@Test

@@ -162,6 +162,24 @@ class LockOrderTests {
 	}
 
 	@Test
+	void firstLockOfATransactionCountsHoweverManyItKeeps() {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setURL("jdbc:h2:mem:");
+		TransactionTemplate transactions = new TransactionTemplate(new DataSourceTransactionManager(database));
+		run((shop) -> {
+			transactions.executeWithoutResult((status) -> {
+				restock(shop);
+				for (int account = 0; account < 40; account++) {
+					pay(shop, "account-" + account);
+				}
+				reserve(shop);
+			});
+			shop.prices(() -> restock(shop));
+			assertThat(warning()).contains("earlier calls took 'stock' before 'prices'");
+		});
+	}
+
+	@Test
 	void refusalIsNeitherSkippedNorReplacedByAFallback() {
 		run((shop) -> {
 			shop.stock(() -> reserve(shop));
