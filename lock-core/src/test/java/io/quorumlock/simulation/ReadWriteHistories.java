@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 import io.quorumlock.quorum.WithRollCall;
+import io.quorumlock.quorum.readwrite.CrowdedSeats;
+import io.quorumlock.quorum.readwrite.ReadWriteRules;
 
 /**
  * The variant whose histories have readers and writers besides the other users. Three
@@ -22,14 +24,14 @@ public class ReadWriteHistories extends WithRollCall {
 		if (!isCalm(seed)) {
 			return plan;
 		}
-		Fault other = new Fault[] { Fault.DRIFT, Fault.SKEW, Fault.DEAFNESS }[Math.floorMod(seed, 3)];
+		Fault other = new Fault[] { Fault.DRIFT, Fault.SKEW, Fault.DEAFNESS }[Math.floorMod(seed / 24, 3)];
 		return plan.focused(plan.nodes(), 1, Fault.DRIFT, other);
 	}
 
 	@Override
 	public ReadWriteLoad readWriteLoad(Plan plan) {
 		if (isCalm(plan.seed())) {
-			return ReadWriteLoad.values()[1 + Math.floorMod(plan.seed() / 4, 5)];
+			return ReadWriteLoad.values()[1 + Math.floorMod(plan.seed() / 4, ReadWriteLoad.values().length - 1)];
 		}
 		return (plan.seed() % 5 == 1) ? ReadWriteLoad.BESIDE_A_PLAIN_HOLDER : ReadWriteLoad.MIXED;
 	}
@@ -42,6 +44,11 @@ public class ReadWriteHistories extends WithRollCall {
 	@Override
 	public Duration longestNeglect(Plan plan) {
 		return hasRollCall(plan) ? super.longestNeglect(plan) : plan.longestNeglect();
+	}
+
+	@Override
+	protected ReadWriteRules readWriteRules() {
+		return new CrowdedSeats();
 	}
 
 	private static boolean hasRollCall(Plan plan) {

@@ -21,13 +21,20 @@ public enum ReadWriteLoad {
 	/**
 	 * Each instance always has a writer that holds or waits, and now and then a reader.
 	 */
-	LINE_OF_WRITERS;
+	LINE_OF_WRITERS,
+
+	/** One reader never ends, and a writer gives up and tries again without a pause. */
+	RETRYING_WRITER;
 
 	/**
 	 * Returns whether the load is heavy, and each call of its weaker side must succeed.
 	 */
 	boolean isAboutStarvation() {
-		return this == BUSY_READERS || this == BUSY_READERS_WITHOUT_CHANNELS || this == LINE_OF_WRITERS;
+		return this == BUSY_READERS || this == BUSY_READERS_WITHOUT_CHANNELS || hasBusyWriters();
+	}
+
+	boolean hasBusyWriters() {
+		return this == LINE_OF_WRITERS || this == RETRYING_WRITER;
 	}
 
 }

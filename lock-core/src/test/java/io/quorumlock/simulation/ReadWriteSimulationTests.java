@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReadWriteSimulationTests {
 
 	/** The default number of histories, in which each load occurs. */
-	private static final long SAMPLE = 20;
+	private static final long SAMPLE = 24;
 
 	private static final long HISTORIES = Long.getLong("read-writes", SAMPLE);
 

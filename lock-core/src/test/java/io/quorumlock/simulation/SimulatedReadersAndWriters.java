@@ -33,6 +33,11 @@ final class SimulatedReadersAndWriters {
 
 	private final List<Caller> callers = new ArrayList<>();
 
+	/**
+	 * The caller that never ends: a reader beside the writer, or beside another reader.
+	 */
+	private final int slowReader;
+
 	private int instances;
 
 	private boolean hasStrayGrant;
@@ -43,6 +48,7 @@ final class SimulatedReadersAndWriters {
 		this.load = load;
 		this.world = world;
 		this.oracle = oracle;
+		this.slowReader = (load == ReadWriteLoad.RETRYING_WRITER) ? 1 + world.random().nextInt(2) : -1;
 	}
 
 	/** Starts the callers of one more instance. */
@@ -55,6 +61,7 @@ final class SimulatedReadersAndWriters {
 			case BUSY_READERS, BUSY_READERS_WITHOUT_CHANNELS ->
 				List.of(isFirst ? LockAccess.EXCLUSIVE : LockAccess.SHARED, LockAccess.SHARED, LockAccess.SHARED);
 			case LINE_OF_WRITERS -> List.of(LockAccess.EXCLUSIVE, LockAccess.EXCLUSIVE, LockAccess.SHARED);
+			case RETRYING_WRITER -> List.of(isFirst ? LockAccess.EXCLUSIVE : LockAccess.SHARED, LockAccess.SHARED);
 			default -> (isFirst && this.load == ReadWriteLoad.BESIDE_A_PLAIN_HOLDER) ? List.of(LockAccess.PLAIN)
 					: List.of(LockAccess.SHARED, LockAccess.SHARED, anySide(), anySide());
 		};
@@ -122,7 +129,7 @@ final class SimulatedReadersAndWriters {
 			this.engine = engine;
 			this.side = side;
 			this.random = random;
-			this.busy = isHeavy() && (side == LockAccess.EXCLUSIVE) == (load() == ReadWriteLoad.LINE_OF_WRITERS);
+			this.busy = isHeavy() && (side == LockAccess.EXCLUSIVE) == load().hasBusyWriters();
 		}
 
 		private ReadWriteLoad load() {
@@ -131,6 +138,10 @@ final class SimulatedReadersAndWriters {
 
 		private boolean isHeavy() {
 			return load().isAboutStarvation();
+		}
+
+		private boolean isRetrying() {
+			return this.busy && load() == ReadWriteLoad.RETRYING_WRITER;
 		}
 
 		void rest() {
@@ -144,7 +155,7 @@ final class SimulatedReadersAndWriters {
 			}
 			LeaseRequest plain = LeaseRequest.of("tenant", "7").withAccess(this.side);
 			LeaseRequest request = isHeavy() ? plain : vary(plain);
-			Duration wait = isHeavy() ? LONGEST_WAIT
+			Duration wait = isRetrying() ? Duration.ofSeconds(1) : isHeavy() ? LONGEST_WAIT
 					: Duration.ofMillis((this.random.nextInt(3) == 0) ? 0 : this.random.nextInt(2000));
 			ReadWriteOracle.Question question = SimulatedReadersAndWriters.this.oracle.asked(request, this.process);
 			boolean[] over = { false };
@@ -212,6 +223,9 @@ final class SimulatedReadersAndWriters {
 		}
 
 		private long holdNanos() {
+			if (SimulatedReadersAndWriters.this.callers.indexOf(this) == SimulatedReadersAndWriters.this.slowReader) {
+				return Duration.ofHours(1).toNanos();
+			}
 			if (SimulatedReadersAndWriters.this.hasStrayGrant && this.side == LockAccess.EXCLUSIVE) {
 				// Long enough for a seat to expire
 				return this.random.nextLong(6000 * MILLI);

@@ -56,10 +56,11 @@ final class Others {
 				});
 		if (!hold(lock, access)) {
 			withdrawal.run();
-			throw new IllegalStateException(
-					"The other instance cannot take lock '" + lock + "'. If you called loseQuorum(), call "
-							+ "restoreQuorum() first. If it already holds one of the keys, call letGo(). If the "
-							+ "lock is kept for its minHold, call advance()");
+			throw new IllegalStateException("The other instance cannot take lock '" + lock
+					+ "'. If you called loseQuorum(), call "
+					+ "restoreQuorum() first. If it already holds one of the keys, call letGo(). If the "
+					+ "lock is kept for its minHold, call advance(). If a call of the application waits for the lock, "
+					+ "let that call end first");
 		}
 	}
 

@@ -63,18 +63,25 @@ public final class FreeLockFinder {
 	 * Returns the refusal for a caller whose time runs out before its search has ended.
 	 */
 	public AcquireResult timedOut() {
+		return unavailable(Vote.UNREACHABLE, "no answer in time");
+	}
+
+	/** Returns the refusal for a caller whose time runs out before any node is asked. */
+	public AcquireResult notAsked(String reason) {
+		return unavailable(Vote.NOT_ASKED, reason);
+	}
+
+	private AcquireResult unavailable(Vote vote, String detail) {
 		return new AcquireResult.Unavailable(Duration.ZERO,
-				this.nodes.links()
-					.stream()
-					.map((link) -> new NodeVote(link.name(), Vote.UNREACHABLE, "no answer in time"))
-					.toList());
+				this.nodes.links().stream().map((link) -> new NodeVote(link.name(), vote, detail)).toList());
 	}
 
 	/**
 	 * What the nodes have said about several locks.
 	 *
 	 * @param free the locks that are free on a quorum of nodes, in random order
-	 * @param holders returns the likely holder of the lock at an index, or {@code null}
+	 * @param holders returns the holder that a quorum names for the lock at an index, or
+	 * {@code null}
 	 */
 	public record Survey(List<FreeLock> free, IntFunction<@Nullable Claim> holders) {
 

@@ -2,8 +2,6 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -108,17 +106,16 @@ final class FreeLockQuery {
 	}
 
 	/**
-	 * Returns the holder with the highest token that any node has named for a lock, or
-	 * {@code null} if no node has named a holder.
+	 * Returns the holder that a quorum of nodes names for the first key of a lock, or
+	 * {@code null}.
 	 */
 	@Nullable Claim holder(int index) {
-		return Arrays.stream(this.candidates.get(index).answers)
-			.flatMap(Arrays::stream)
-			.filter(Answer.Taken.class::isInstance)
-			.map(Answer.Taken.class::cast)
-			.map((taken) -> new Claim(taken.holder(), taken.token()))
-			.max(Comparator.comparingLong(Claim::token))
-			.orElse(null);
+		List<@Nullable Answer> answers = new ArrayList<>();
+		for (@Nullable
+		Answer[] ofNode : this.candidates.get(index).answers) {
+			answers.add(ofNode[0]);
+		}
+		return Votes.ofQuery(this.nodes, answers).holder();
 	}
 
 	/** A lock that is asked about, with the answers so far by node and by name. */

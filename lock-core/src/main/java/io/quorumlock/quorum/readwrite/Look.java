@@ -49,11 +49,11 @@ record Look(long sentAt, FreeLockFinder.Survey survey) {
 	}
 
 	/**
-	 * Returns the token that identifies the writer at the gate, or -1 if none is known.
+	 * Returns the token that identifies the writer at the gate, or 0 if none is known.
 	 */
 	long gateToken() {
 		Claim writer = this.survey.holders().apply(GATE);
-		return (writer != null) ? writer.token() : -1;
+		return (writer != null) ? writer.token() : 0;
 	}
 
 	/** Returns the preferred seat if it is free, or else any free seat, or else 0. */

@@ -27,6 +27,7 @@ import io.quorumlock.quorum.queue.LockQueues;
 import io.quorumlock.quorum.queue.QueuedCaller;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
+import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public final class ReadWriteLocks {
 
 	private final ReadWriteRules rules;
 
+	private final Entropy entropy;
+
 	private final LockKinds kinds = new LockKinds();
 
 	/**
@@ -53,17 +56,20 @@ public final class ReadWriteLocks {
 	/** The latest writer of each lock. Only the engine thread uses the map. */
 	private final Map<LockName, Writer> writers = new HashMap<>();
 
+	private final WriterLine writerLine = new WriterLine();
+
 	/** The seat to ask for first, because it was free the last time. */
 	private int preferredSeat;
 
 	private boolean closed;
 
 	/** Creates read-write locks whose writers follow the rules of the given queues. */
-	public ReadWriteLocks(LockQueues plain, FreeLockFinder finder, ReadWriteRules rules) {
+	public ReadWriteLocks(LockQueues plain, FreeLockFinder finder, ReadWriteRules rules, Entropy entropy) {
 		this.writerQueues = new LockQueues(plain, this::acquireForWriter);
 		this.finder = finder;
 		this.rules = rules;
-		this.preferredSeat = 1 + Math.floorMod(plain.settings().instanceId().hashCode(), LockParts.SEATS);
+		this.entropy = entropy;
+		this.preferredSeat = rules.firstSeat(plain.settings().instanceId());
 	}
 
 	/** Returns which names are read-write locks. */
@@ -171,6 +177,22 @@ public final class ReadWriteLocks {
 
 	void prefer(int seat) {
 		this.preferredSeat = seat;
+	}
+
+	/** Lets later searches begin with another seat than this one. */
+	void avoid(int seat) {
+		if (this.preferredSeat == seat) {
+			prefer(anySeatBut(seat));
+		}
+	}
+
+	/** Chooses at random, so that instances that leave one seat do not meet again. */
+	int anySeatBut(int seat) {
+		return 1 + (seat + (int) (this.entropy.fraction() * (LockParts.SEATS - 1))) % LockParts.SEATS;
+	}
+
+	WriterLine writerLine() {
+		return this.writerLine;
 	}
 
 	ReadWriteRules rules() {

@@ -15,6 +15,13 @@ public class ReadWriteRules {
 
 	private static final long OPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/**
+	 * Returns the seat that an instance asks for first. Instances should differ in it.
+	 */
+	int firstSeat(String instanceId) {
+		return 1 + Math.floorMod(instanceId.hashCode(), LockParts.SEATS);
+	}
+
 	/** Returns the seats that a writer takes. */
 	List<LockName> seatsOfWriter(LockName lock) {
 		return LockParts.seats(lock);
@@ -77,10 +84,31 @@ public class ReadWriteRules {
 	 * although a writer is at the gate. Otherwise a line of writers would starve them.
 	 * Each writer is overtaken only once, because a node does not pass the seat on to a
 	 * writer that cannot receive messages.
-	 * @param overtaken the gate's token when readers of this instance last had their turn
+	 * @param gateToken the token of the writer at the gate, or 0 if it is not known
+	 * @param lastWriter the token of the writer for which the readers last made way
 	 */
-	boolean overtakes(long gateToken, long overtaken) {
-		return gateToken != overtaken;
+	boolean overtakes(long gateToken, long lastWriter) {
+		return gateToken == 0 || gateToken != lastWriter;
+	}
+
+	/**
+	 * Returns whether a seat that still has earlier readers admits the stopped readers,
+	 * because the writer that stopped them has given up. Otherwise a writer that tries
+	 * again and again would starve them for as long as one reader is slow.
+	 * @param gateToken the token of the writer at the gate, or 0 if it is not known
+	 * @param lastWriter the token of the writer that has stopped the readers, or 0
+	 */
+	boolean hasGivenUp(long gateToken, long lastWriter) {
+		return gateToken != 0 && lastWriter != 0 && gateToken != lastWriter;
+	}
+
+	/**
+	 * Returns whether waiting readers that find their seat taken try another seat. If a
+	 * writer has gone without leaving them the seat, other readers hold it or come first.
+	 * @param writers how many writers the readers have seen at the gate while they waited
+	 */
+	boolean changesSeat(int writers) {
+		return writers > 1;
 	}
 
 	/** Returns whether a seat with so many readers may be released. */

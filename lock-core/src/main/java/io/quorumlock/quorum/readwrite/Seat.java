@@ -24,6 +24,8 @@ final class Seat implements Tie, CallerLease.EndHandler {
 
 	private final QuorumLease lease;
 
+	private final int number;
+
 	private final Share share;
 
 	private final ReadWriteLocks locks;
@@ -49,8 +51,9 @@ final class Seat implements Tie, CallerLease.EndHandler {
 
 	private boolean left;
 
-	Seat(QuorumLease lease, Share share, ReadWriteLocks locks) {
+	Seat(QuorumLease lease, int number, Share share, ReadWriteLocks locks) {
 		this.lease = lease;
+		this.number = number;
 		this.share = share;
 		this.locks = locks;
 		this.openUntil = now();
@@ -134,6 +137,10 @@ final class Seat implements Tie, CallerLease.EndHandler {
 
 	@Override
 	public void lost(CallerLease reader) {
+		// The reader's transaction may still be open. At the fence, the next holder of
+		// this
+		// seat would have to wait for it, even if that is another reader.
+		this.locks.thread().run(() -> this.locks.avoid(this.number));
 		remove(reader, false);
 		this.locks.rules().readerLost(this.lease);
 	}

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Gets a seat for the readers of a {@link Share}. It asks for the seat that this instance
  * had last. If that seat is taken, a {@link Look} tells why. Behind a writer, the search
  * stays in the seat's queue, so that it is served before the next writer. If another
- * instance reads on the seat, the search moves to a free seat.
+ * instance reads on the seat, or gets it first, the search moves to another seat.
  * <p>
  * The callbacks only note what has happened, and the share calls {@link #advance} in a
  * later task. A request must not be cancelled from within its own callback. Only the
@@ -37,6 +37,15 @@ final class SeatSearch implements RoundListener {
 
 	/** Whether the seat was found taken, so that earlier looks say nothing about now. */
 	private boolean taken;
+
+	/** How many writers have been seen at the gate while the request was waiting. */
+	private int writers;
+
+	/** The gate's token of the last of them. */
+	private long lastWriter;
+
+	/** Whether the seat was still taken after the first of them had gone. */
+	private boolean passedOver;
 
 	private boolean looking;
 
@@ -66,6 +75,11 @@ final class SeatSearch implements RoundListener {
 			judge(this.look);
 			this.look = null;
 		}
+		if (this.passedOver) {
+			withdraw();
+			choose(this.locks.anySeatBut(this.number));
+			this.pause.reset();
+		}
 		if (this.request != null && !this.taken) {
 			return 0;
 		}
@@ -87,10 +101,14 @@ final class SeatSearch implements RoundListener {
 			if (this.request == null) {
 				choose(this.locks.preferredSeat());
 			}
+			else if (seen.gateToken() > this.lastWriter) {
+				this.lastWriter = seen.gateToken();
+				this.writers++;
+			}
 		}
 		else if (this.number > 0) {
 			withdraw();
-			this.number = 0;
+			choose(0);
 		}
 		else {
 			choose(seen.freeSeat(this.locks.preferredSeat()));
@@ -101,6 +119,9 @@ final class SeatSearch implements RoundListener {
 	}
 
 	private void choose(int seat) {
+		this.passedOver = false;
+		this.writers = 0;
+		this.lastWriter = 0;
 		this.number = seat;
 		this.taken = seat == 0;
 	}
@@ -142,7 +163,7 @@ final class SeatSearch implements RoundListener {
 		this.request = null;
 		this.over = true;
 		this.locks.prefer(this.number);
-		this.share.seated(lease, this.taken);
+		this.share.seated(lease, this.number);
 	}
 
 	private void failed(AcquireResult result) {
@@ -156,10 +177,9 @@ final class SeatSearch implements RoundListener {
 
 	@Override
 	public void foundTaken(@Nullable Claim holder) {
-		if (!this.taken) {
-			this.taken = true;
-			this.share.advanceSoon();
-		}
+		this.taken = true;
+		this.passedOver = this.locks.rules().changesSeat(this.writers);
+		this.share.advanceSoon();
 	}
 
 	@Override

@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Share {
 
-	/** How long a share without readers remembers the writer that it has overtaken. */
+	/**
+	 * How long a share without readers remembers the writer for which it has made way.
+	 */
 	private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final LockName lock;
@@ -71,10 +73,10 @@ final class Share {
 	/** Whether the seat is to be released as soon as it has no reader. */
 	private boolean makingWay;
 
-	/** The gate's token when readers last had their turn, or 0 if they had none. */
-	private long overtaken;
+	/** The gate's token of the writer for which the readers make way, or else 0. */
+	private long lastWriter;
 
-	/** Until when the share stays without readers, to remember {@link #overtaken}. */
+	/** Until when the share stays without readers, to remember {@link #lastWriter}. */
 	private long rememberUntil;
 
 	private Timers.@Nullable Timer timer;
@@ -230,15 +232,8 @@ final class Share {
 		}
 	}
 
-	/**
-	 * Takes the seat that the search has got.
-	 * @param waited whether the seat had another holder since the readers' last turn
-	 */
-	void seated(QuorumLease lease, boolean waited) {
-		if (waited) {
-			this.overtaken = 0;
-		}
-		Seat held = new Seat(lease, this, this.locks);
+	void seated(QuorumLease lease, int number) {
+		Seat held = new Seat(lease, number, this, this.locks);
 		lease.tieTo(held);
 		this.seat = held;
 		this.stopped = false;
@@ -270,13 +265,17 @@ final class Share {
 	private void judge(Seat held, Look look) {
 		ReadWriteRules rules = this.locks.rules();
 		boolean writer = rules.seesWriter(look);
-		boolean hasTurn = !writer || (!held.isUsed() && rules.overtakes(look.gateToken(), this.overtaken));
-		boolean enters = hasTurn && !rules.seesHolder(look) && held.lease().isHeld();
+		boolean holder = rules.seesHolder(look);
+		boolean hasTurn = !writer || hasTurnBefore(look, held);
+		boolean enters = hasTurn && !holder && held.lease().isHeld();
 		// The first look may have passed the gate before a request that waits by now
 		boolean isAwaited = writer || (!held.isUsed() && held.lease().contendedForNanos() >= 0);
 		this.makingWay = isAwaited && (enters || !hasTurn);
-		if (writer && this.makingWay) {
-			this.overtaken = look.gateToken();
+		if (!writer) {
+			this.lastWriter = 0;
+		}
+		else if (this.makingWay && look.gateToken() != 0) {
+			this.lastWriter = look.gateToken();
 			this.rememberUntil = this.thread.nanos() + MEMORY_NANOS;
 		}
 		held.openUntil(look.sentAt() + ((enters && !isAwaited) ? rules.openNanos() : 0));
@@ -287,8 +286,20 @@ final class Share {
 			admitAll(held);
 		}
 		else {
-			pauseFor((writer || rules.seesHolder(look)) ? look.refusal() : this.locks.finder().timedOut());
+			pauseFor((writer || holder) ? look.refusal() : this.locks.finder().timedOut());
 		}
+	}
+
+	/** Returns whether the waiting readers come before the writer at the gate. */
+	private boolean hasTurnBefore(Look look, Seat held) {
+		ReadWriteRules rules = this.locks.rules();
+		if (held.isUsed()) {
+			return rules.hasGivenUp(look.gateToken(), this.lastWriter);
+		}
+		// A writer releases the lock itself last. While that is taken, the gate may still
+		// be
+		// that of the previous writer.
+		return rules.seesHolder(look) || rules.overtakes(look.gateToken(), this.lastWriter);
 	}
 
 	private void admitAll(Seat held) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.quorumlock.Claim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockParts;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -12,6 +13,8 @@ import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.RoundListener;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.lease.Tie;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +32,12 @@ import org.jspecify.annotations.Nullable;
  * is cancelled in a later task, or its release would overtake it and the seat would stay
  * taken. Only the engine thread uses this class, unless a method says otherwise.
  */
-final class Writer {
+final class Writer implements RoundListener {
 
 	private static final String READERS = "Readers hold the lock, and a writer has to wait for all of them";
+
+	private static final String BUSY = "it is busy with other writers of this instance, of which at most "
+			+ WriterLine.MAX_ASKING + " ask at a time. Start fewer writers at once, or give them a longer wait time";
 
 	private final QuorumRequest request;
 
@@ -56,6 +62,9 @@ final class Writer {
 
 	/** The lease of the lock itself. */
 	private @Nullable QuorumLease lease;
+
+	/** Ends the wait for a turn in the {@link WriterLine}. */
+	private Timers.@Nullable Timer timer;
 
 	private int missingSeats;
 
@@ -92,7 +101,54 @@ final class Writer {
 
 	void start() {
 		this.locks.announceWriter(this);
+		if (this.locks.writerLine().enter(this)) {
+			askForGate();
+		}
+		else {
+			this.timer = this.locks.thread().schedule(patienceNanos(), () -> fail(this.locks.finder().notAsked(BUSY)));
+		}
+	}
+
+	/** Returns how long the writer may wait for its turn, as for a slow store. */
+	private long patienceNanos() {
+		QuorumSettings settings = this.locks.settings();
+		Duration patience = this.request.waitTime().isZero() ? settings.storeTimeout() : this.request.waitTime();
+		return Math.max(patience.toNanos(), settings.nodeTimeout().toNanos());
+	}
+
+	/** Returns whether the writer has used more than half of that time. */
+	boolean isLate() {
+		return this.locks.thread().nanos() - this.startedAt > patienceNanos() / 2;
+	}
+
+	boolean isOver() {
+		return this.over;
+	}
+
+	void askForGate() {
+		cancelTimer();
 		ask(LockParts.gate(lock()), 0, 1, this::passedGate, this::fail);
+	}
+
+	private void cancelTimer() {
+		if (this.timer != null) {
+			this.timer.cancel();
+			this.timer = null;
+		}
+	}
+
+	@Override
+	public void foundTaken(@Nullable Claim holder) {
+		this.rounds.foundTaken(holder);
+		this.locks.writerLine().leave(this);
+	}
+
+	@Override
+	public void foundUnavailable(AcquireResult refusal, boolean overdue) {
+		this.rounds.foundUnavailable(refusal, overdue);
+		if (!overdue) {
+			this.locks.writerLine().leave(this);
+		}
 	}
 
 	private void passedGate(QuorumLease taken) {
@@ -151,6 +207,7 @@ final class Writer {
 				whole.markContended();
 			}
 			this.granted.accept(whole);
+			this.locks.writerLine().leave(this);
 		}
 	}
 
@@ -159,7 +216,7 @@ final class Writer {
 		if (!this.over) {
 			this.requests.add(this.locks.acquisitions()
 				.acquire(new QuorumRequest(name, this.request.leaseTime(), waitLeft(), above, tokens,
-						this.request.waiting(), List.of()), taken, missed, this.rounds));
+						this.request.waiting(), List.of()), taken, missed, this));
 		}
 	}
 
@@ -242,6 +299,8 @@ final class Writer {
 		if (this.lease != null && !this.begun) {
 			this.lease.release(0);
 		}
+		cancelTimer();
+		this.locks.writerLine().leave(this);
 	}
 
 	/** Limits the hand-offs between writers, because another request waits. */

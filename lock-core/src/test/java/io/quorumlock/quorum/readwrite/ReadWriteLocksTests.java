@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
+import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.LockParts;
 import io.quorumlock.LossCause;
@@ -202,6 +203,41 @@ class ReadWriteLocksTests {
 		}
 		Stream.concat(Stream.of(reading), stopped.stream().map(Call::lease)).forEach(Lease::release);
 		this.tenants.assertNothingIsLeft(this.ann, this.bob, this.cyd);
+	}
+
+	@Test
+	void writerThatTriesAgainAndAgainDoesNotStarveTheReadersBesideASlowReader() {
+		this.tenants.hold(this.ann, READ);
+		for (int attempt = 0; attempt < 5; attempt++) {
+			Call writer = this.tenants.ask(this.bob, WRITE);
+			this.cluster.pass(Duration.ofSeconds(1));
+			Call stopped = new Call(this.ann, READ, LONG);
+			this.cluster.pass(Duration.ofSeconds(1));
+			assertThat(stopped.result()).isNull();
+			writer.cancel();
+			Call again = new Call(this.bob, WRITE, LONG);
+			this.cluster.pass(Duration.ofMillis(600));
+			stopped.lease().release();
+			assertThat(this.tenants.ask(this.ann, READ, Duration.ZERO).result())
+				.isInstanceOf(AcquireResult.Contended.class);
+			again.cancel();
+			this.cluster.pass(MOMENT);
+			this.tenants.release(this.tenants.hold(this.ann, READ));
+		}
+	}
+
+	@Test
+	void readersAfterALostReaderTakeAnotherSeat() {
+		Lease first = this.tenants.hold(this.ann, READ);
+		this.tenants.release(first);
+		Lease lost = this.tenants.hold(this.ann, READ.withMaxHold(Duration.ofSeconds(1)));
+		this.cluster.pass(Duration.ofSeconds(2));
+		Lease next = this.tenants.hold(this.ann, READ);
+		assertThat(seatOf(lost)).isEqualTo(seatOf(first)).isNotEqualTo(seatOf(next));
+	}
+
+	private static LockName seatOf(Lease reader) {
+		return ((CallerLease) reader).seats().get(0).lock();
 	}
 
 	@Test

@@ -16,14 +16,14 @@ import io.quorumlock.simulation.ReadWriteHistories;
 public final class ReadWriteMutant extends ReadWriteHistories {
 
 	private static final List<ReadWriteMutant> ALL = List
-		.of(new ReadWriteMutant("a writer omits a seat", 0, new ReadWriteRules() {
+		.of(new ReadWriteMutant("a writer omits a seat", 0, new CrowdedSeats() {
 
 			@Override
 			List<LockName> seatsOfWriter(LockName lock) {
 				return super.seatsOfWriter(lock).subList(1, LockParts.SEATS);
 			}
 
-		}), new ReadWriteMutant("a writer starts before it has the last seat", 0, new ReadWriteRules() {
+		}), new ReadWriteMutant("a writer starts before it has the last seat", 0, new CrowdedSeats() {
 
 			@Override
 			boolean mayAskForLock(int missingSeats) {
@@ -35,28 +35,28 @@ public final class ReadWriteMutant extends ReadWriteHistories {
 				return missingSeats <= 1;
 			}
 
-		}), new ReadWriteMutant("a writer omits the lock itself", 31, new ReadWriteRules() {
+		}), new ReadWriteMutant("a writer omits the lock itself", 21, new CrowdedSeats() {
 
 			@Override
 			LockName lockOfWriter(LockName lock) {
 				return LockName.of("another-lock");
 			}
 
-		}), new ReadWriteMutant("a writer takes the lock itself before the seats", 2, new ReadWriteRules() {
+		}), new ReadWriteMutant("a writer takes the lock itself before the seats", 3, new CrowdedSeats() {
 
 			@Override
 			boolean mayAskForLock(int missingSeats) {
 				return true;
 			}
 
-		}), new ReadWriteMutant("a writer that gives up keeps its seats", 0, new ReadWriteRules() {
+		}), new ReadWriteMutant("a writer that gives up keeps its seats", 0, new CrowdedSeats() {
 
 			@Override
 			List<QuorumLease> toRelease(List<QuorumLease> seats, boolean begun) {
 				return begun ? List.copyOf(seats) : List.of();
 			}
 
-		}), new ReadWriteMutant("a writer ignores a lost seat", 22, new ReadWriteRules() {
+		}), new ReadWriteMutant("a writer ignores a lost seat", 22, new CrowdedSeats() {
 
 			@Override
 			List<QuorumLease> vital(List<QuorumLease> seats) {
@@ -64,49 +64,66 @@ public final class ReadWriteMutant extends ReadWriteHistories {
 			}
 
 		}).amongStrayGrants(),
-				new ReadWriteMutant("readers leave their seat before the last one has ended", 0, new ReadWriteRules() {
+				new ReadWriteMutant("readers leave their seat before the last one has ended", 0, new CrowdedSeats() {
 
 					@Override
 					boolean mayLeave(int readers) {
 						return readers <= 1;
 					}
 
-				}), new ReadWriteMutant("readers ignore the gate", 10, new ReadWriteRules() {
+				}), new ReadWriteMutant("readers ignore the gate", 10, new CrowdedSeats() {
 
 					@Override
 					boolean seesWriter(Look look) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers rely on messages", 14, new ReadWriteRules() {
+				}), new ReadWriteMutant("readers rely on messages", 14, new CrowdedSeats() {
 
 					@Override
 					long openNanos() {
 						return Duration.ofMinutes(1).toNanos();
 					}
 
-				}), new ReadWriteMutant("a line of writers starves the readers", 18, new ReadWriteRules() {
+				}), new ReadWriteMutant("a line of writers starves the readers", 18, new CrowdedSeats() {
 
 					@Override
-					boolean overtakes(long gateToken, long overtaken) {
+					boolean overtakes(long gateToken, long lastWriter) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers overtake the same writer again and again", 14, new ReadWriteRules() {
+				}), new ReadWriteMutant("readers overtake the same writer again and again", 14, new CrowdedSeats() {
 
 					@Override
-					boolean overtakes(long gateToken, long overtaken) {
+					boolean overtakes(long gateToken, long lastWriter) {
 						return true;
 					}
 
-				}), new ReadWriteMutant("readers enter beside a plain holder", 6, new ReadWriteRules() {
+				}),
+				new ReadWriteMutant("readers stay in a queue in which they are passed over", 22, new CrowdedSeats() {
+
+					@Override
+					boolean changesSeat(int writers) {
+						return false;
+					}
+
+				}), new ReadWriteMutant("a writer that tries again starves the readers beside a slow reader", 22,
+						new CrowdedSeats() {
+
+							@Override
+							boolean hasGivenUp(long gateToken, long lastWriter) {
+								return false;
+							}
+
+						}),
+				new ReadWriteMutant("readers enter beside a plain holder", 6, new CrowdedSeats() {
 
 					@Override
 					boolean seesHolder(Look look) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers share one maximum hold time", 2, new ReadWriteRules() {
+				}), new ReadWriteMutant("readers share one maximum hold time", 2, new CrowdedSeats() {
 
 					@Override
 					void readerLost(QuorumLease seat) {

@@ -133,7 +133,7 @@ class ReadWriteMethodTests {
 				.isEqualTo(tenants.read(new Pair(new LinkedHashSet<>(List.of("a", "b"))), Lease::current).lock());
 			assertThatExceptionOfType(IllegalLockKeyException.class)
 				.isThrownBy(() -> tenants.read(List.of(7), Lease::current))
-				.withMessageContaining("a key must be a single value");
+				.withMessageContaining("a read-write lock has only one");
 		});
 	}
 

@@ -129,6 +129,10 @@ public final class KeyExpression {
 	public LockName singleKey(String name, MethodCall call) {
 		Object value = ObjectUtils.unwrapOptional(value(context(call)));
 		try {
+			if (value instanceof Collection || (ObjectUtils.isArray(value) && ArrayKeys.keyOf(value) == null)) {
+				throw refused("gives several keys, but a read-write lock has only one: lock one key in each call",
+						null);
+			}
 			String text = text("", value);
 			boolean asItIs = value instanceof Number || value instanceof UUID || ArrayKeys.keyOf(value) != null;
 			return LockName.of(name, asItIs ? text : canonical(text, value, call));
