@@ -46,8 +46,7 @@ final class Others {
 		}
 		letGoIfHeld(lock);
 		// With virtual time, the callback runs before acquire() returns. The wait time
-		// only
-		// makes the application give up a lease that it retains.
+		// only makes the application give up a lease that it retains.
 		Runnable withdrawal = this.engine.acquire(LeaseRequest.of(lock).withAccess(access), Duration.ofSeconds(1),
 				(result) -> {
 					if (result instanceof AcquireResult.Acquired acquired) {

@@ -138,8 +138,7 @@ final class Seat implements Tie, CallerLease.EndHandler {
 	@Override
 	public void lost(CallerLease reader) {
 		// The reader's transaction may still be open. At the fence, the next holder of
-		// this
-		// seat would have to wait for it, even if that is another reader.
+		// this seat would have to wait for it, even if that is another reader.
 		this.locks.thread().run(() -> this.locks.avoid(this.number));
 		remove(reader, false);
 		this.locks.rules().readerLost(this.lease);

@@ -297,8 +297,7 @@ final class Share {
 			return rules.hasGivenUp(look.gateToken(), this.lastWriter);
 		}
 		// A writer releases the lock itself last. While that is taken, the gate may still
-		// be
-		// that of the previous writer.
+		// be that of the previous writer.
 		return rules.seesHolder(look) || rules.overtakes(look.gateToken(), this.lastWriter);
 	}
 

@@ -284,8 +284,7 @@ public final class MongoFence {
 		 */
 		public boolean isOvertaken(MongoDatabase database, int seconds) {
 			// Raising several slots would wait for the failed transaction itself, which
-			// may
-			// have changed some of them. An update needs no right to read
+			// may have changed some of them. An update needs no right to read
 			return isSingle() ? !raise(database, seconds)
 					: limited(database, seconds).updateMany(anyOf(Slot::overtaken), FenceCollection.NO_CHANGE)
 						.getMatchedCount() > 0;
