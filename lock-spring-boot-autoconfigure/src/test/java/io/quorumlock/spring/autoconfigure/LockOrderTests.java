@@ -253,7 +253,12 @@ class LockOrderTests {
 	/** Repeats a call whose short wait time has ended before the store answered. */
 	private static void until(Runnable call, CompletableFuture<?> entered) {
 		while (!entered.isDone()) {
-			catchThrowable(call::run);
+			try {
+				call.run();
+			}
+			catch (RuntimeException ex) {
+				// The test examines what happens inside the call
+			}
 		}
 	}
 
