@@ -82,6 +82,10 @@ public abstract class RandomSequencesContract {
 	public final void play(int percent) {
 		play(false, STEADY * percent / 100);
 		play(true, EXPIRING * percent / 100);
+		if (percent > 0 && percent < 100 && !this.answers.containsKey("MessageGranted")) {
+			// With some seeds, a small sample has no grant to a waiter
+			play(Math.min(100, 2 * percent));
+		}
 		assertThat(this.answers).containsKeys("Granted", "Taken", "MessageGranted");
 	}
 
