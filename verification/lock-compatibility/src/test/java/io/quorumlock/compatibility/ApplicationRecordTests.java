@@ -58,7 +58,7 @@ import org.springframework.test.context.DynamicPropertySource;
 class ApplicationRecordTests {
 
 	/** Names of the application, which are keys in JSON. */
-	private static final String OWN_NAMES = "accounts|archive|interest|rates|reports|node-1|.*\\(.*";
+	private static final String OWN_NAMES = "accounts|archive|interest|ledger|rates|reports|node-1|.*\\(.*";
 
 	private static final String JOB = "com.example.bank.Accounts.payInterest";
 
