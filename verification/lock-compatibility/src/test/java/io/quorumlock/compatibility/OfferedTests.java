@@ -38,7 +38,7 @@ class OfferedTests {
 	private static final String END = "may change in any version.";
 
 	/** How the library works, and types that are only written as values of properties. */
-	private static final Set<String> OTHER_PAGES = Set.of("architecture.adoc", "change.adoc", "how-it-works.adoc",
+	private static final Set<String> OTHER_PAGES = Set.of("architecture.adoc", "upgrading.adoc", "how-it-works.adoc",
 			"properties.adoc");
 
 	private static final Offered OFFERED = Offered.read();

@@ -134,7 +134,7 @@ class CanILoseAnUpdateTests {
 
 	/** Compares with two columns of the table: without and with an outer transaction. */
 	private void assertPublished(int firstColumn) throws Exception {
-		List<String> page = Files.readAllLines(Project.ROOT.resolve("src/docs/promises.adoc"));
+		List<String> page = Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"));
 		for (String library : LIBRARIES) {
 			String[] row = page.stream()
 				.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))

@@ -57,7 +57,7 @@ final class PropertiesPage {
 			While a call waits for a lock that is taken, it tries again after pauses that grow. These properties set the
 			length of the pauses. You rarely need to change them.
 			""", "lock.leader.", """
-			These properties are the defaults for all roles. See xref:leadership.adoc[Leader election] for examples.
+			These properties are the defaults for all roles. See xref:leaders.adoc[Leader election] for examples.
 			""", "lock.leader.roles.", """
 			Each of these properties overrides the property of the same name under `lock.leader` for one role. Replace
 			`<role>` with the name of the role.
@@ -86,7 +86,7 @@ final class PropertiesPage {
 				// Written by GeneratedPageTests from the configuration metadata. Do not edit.
 
 				This page lists the configuration properties of the starter, followed by the attributes of its
-				annotations. Most applications need only a few of them. xref:concepts.adoc[Concepts and glossary]
+				annotations. Most applications need only a few of them. xref:glossary.adoc[Concepts and glossary]
 				explains the terms that the descriptions use, such as _store_, _lease_ and _role_.
 
 				Write each duration with a unit, such as `500ms`, `30s`, `10m` or `1h`.
