@@ -9,6 +9,25 @@ import io.micrometer.observation.docs.ObservationDocumentation;
 /**
  * Documents the Micrometer observation of annotated methods, with its key-values and
  * events.
+ * <p>
+ * With Micrometer Tracing, each observation is a span. The span begins before the lock is
+ * acquired and ends after it is released, also if the method returns a
+ * {@code CompletableFuture}, a {@code Mono} or a {@code Flux}. If the caller's
+ * transaction keeps the lock, the span ends with the call instead. A nested call that
+ * shares the lease of its caller has no span of its own, and neither has a call that a
+ * follower skips.
+ * <p>
+ * An exception of the method is recorded as the error of the span. Failing to get a lock
+ * that somebody else holds is not an error.
+ * <p>
+ * The span is a child of the caller's span, and the parent of the spans that the method
+ * creates. That holds on the same thread, and through the context of a {@code Mono}, a
+ * {@code Flux} or a suspending function, where Micrometer's
+ * {@code ObservationThreadLocalAccessor} carries it.
+ * <p>
+ * The observations create no meters in addition to those of the library. To change their
+ * names or keys, define a {@link LockObservationConvention} bean, which can extend
+ * {@link DefaultLockObservationConvention}.
  */
 public enum LockObservation implements ObservationDocumentation {
 

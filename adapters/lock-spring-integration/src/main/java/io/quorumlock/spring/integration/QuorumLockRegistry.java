@@ -21,6 +21,10 @@ import org.springframework.util.Assert;
  * {@link LockManager}. The locks are reentrant per thread. The library renews a lock
  * until you unlock it or until its time-to-live, if it has one, is over.
  * <p>
+ * A caller that waits for a lock is notified by a message, and also polls in case the
+ * message is lost. You therefore do not have to choose between {@code SPIN_LOCK} and
+ * {@code PUB_SUB_LOCK}, as you do with Spring Integration's own registry for Redis.
+ * <p>
  * If the lease of a lock was lost, unlocking it or locking it again throws a
  * {@link java.util.ConcurrentModificationException}. If a thread ends without unlocking,
  * the registry releases its lock within about ten seconds and logs a warning.
@@ -65,7 +69,8 @@ public final class QuorumLockRegistry
 	 * <p>
 	 * The methods of the lock throw {@link QuorumUnavailableException} if the store is
 	 * unavailable. The methods that wait without a limit do so only after ten seconds.
-	 * @param lockKey the key: a string, a {@code byte[]} or a {@code char[]}
+	 * @param lockKey the key: a string, a {@code byte[]} or a {@code char[]}, because
+	 * other instances could not compare keys of other types
 	 * @return the lock
 	 * @throws IllegalArgumentException if the key is of another type, is empty or blank,
 	 * or is longer than {@value LockName#MAX_KEY_LENGTH} characters
