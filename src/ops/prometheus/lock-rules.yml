@@ -1,5 +1,5 @@
 # Prometheus alerts for applications that use Quorum Lock. A "node" in the name of a metric or an alert is a server of the lock store.
-# The runbook texts are repeated in src/docs/operations.adoc#alerts and in lock-rules-test.yml, so change all three together.
+# The annotation "runbook" of each alert says what to do. lock-rules-test.yml expects the same texts, so change both files together.
 groups:
   - name: lock
     rules:

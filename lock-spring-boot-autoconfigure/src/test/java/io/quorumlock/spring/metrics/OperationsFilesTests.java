@@ -37,6 +37,8 @@ class OperationsFilesTests {
 
 	private static final Path PAGE = SRC.resolve("docs/operations.adoc");
 
+	private static final Path METERS = SRC.resolve("docs/meters.adoc");
+
 	/** Gauges of a time, to whose names Prometheus adds the unit. */
 	private static final Set<LockMeters> TIMES = Set.of(LockMeters.NODE_LATENCY, LockMeters.LEADER_TRUST,
 			LockMeters.JOB_PAUSED, LockMeters.JOB_OVERDUE, LockMeters.JOB_SUCCESS_AGE);
@@ -85,8 +87,7 @@ class OperationsFilesTests {
 	@ParameterizedTest
 	@EnumSource
 	void meterIsDocumented(LockMeters meter) throws IOException {
-		String shortened = meter.getName().replace("lock.leader", "");
-		assertThat(Files.readString(PAGE)).containsAnyOf("`" + meter.getName() + "`", "`" + shortened + "`");
+		assertThat(Files.readString(METERS)).contains("`" + meter.getName() + "`");
 	}
 
 	@ParameterizedTest
@@ -102,15 +103,13 @@ class OperationsFilesTests {
 	}
 
 	@Test
-	void runbookHasALineForEachAlert() throws IOException {
-		String rules = Files.readString(RULES);
-		List<String> lines = Pattern.compile("alert: (\\w+).*?severity: (\\w+).*?runbook: ([^\\n]+)", Pattern.DOTALL)
-			.matcher(rules)
-			.results()
-			.map((alert) -> "| `" + alert.group(1) + "` | " + alert.group(2) + " | " + alert.group(3) + "\n")
-			.toList();
-		assertThat(lines).hasSize(16);
-		assertThat(Files.readString(PAGE)).contains(lines);
+	void eachAlertHasASeverityAndARunbook() throws IOException {
+		List<String> alerts = Stream.of(Files.readString(RULES).split("- alert: ")).skip(1).toList();
+		assertThat(alerts).hasSize(16);
+		for (String alert : alerts) {
+			assertThat(alert).containsPattern("severity: (critical|warning|info)\\s");
+			assertThat(alert).containsPattern("runbook: \\S");
+		}
 	}
 
 	@Test
