@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ComparisonTests {
 
-	private static final String PAGE = Page.read(Page.FOLDER.resolve("comparison.adoc")).text();
+	private static final String PAGE = Page.read(Page.FOLDER.resolve("migrating.adoc")).text();
 
 	@ParameterizedTest
 	@CsvSource({ "ShedLock, shedlock.version", "Redisson, redisson.version",
