@@ -14,6 +14,11 @@ import io.quorumlock.records.RecordNodeSettings;
  * try (QuorumLockManager locks = EtcdLocks.connect("billing", "http://etcd:2379")) {
  *     int sent = locks.execute(LeaseRequest.of("invoices"), (lease) -&gt; sendInvoices());
  * }</pre>
+ * <p>
+ * Connect once, share the lock manager between all threads, and close it when the program
+ * ends. The members are URLs with the scheme {@code http} or {@code https}. To set a
+ * user, the prefix, the certificates or the timeout, pass {@link EtcdSettings} instead of
+ * the URLs.
  *
  * @since 0.4
  */

@@ -15,6 +15,12 @@ import io.quorumlock.time.Ticker;
  * try (QuorumLockManager locks = JdbcLocks.connect("billing", dataSource)) {
  *     int sent = locks.execute(LeaseRequest.of("invoices"), (lease) -&gt; sendInvoices());
  * }</pre>
+ * <p>
+ * Connect once, share the lock manager between all threads, and close it when the program
+ * ends. Do not pass a pool. The {@code DataSource} must open a new connection for each
+ * call, as PostgreSQL's {@code PGSimpleDataSource} does. To switch the roll call off,
+ * pass {@code JdbcNodeSettings.defaults().withRollCall(false)} to the {@code connect}
+ * method that takes settings.
  */
 public final class JdbcLocks {
 

@@ -19,6 +19,10 @@ import io.quorumlock.records.RecordNodeSettings;
  * try (QuorumLockManager locks = MongoLocks.connect("billing", "mongodb://db/shop")) {
  *     int sent = locks.execute(LeaseRequest.of("invoices"), (lease) -&gt; sendInvoices());
  * }</pre>
+ * <p>
+ * Connect once, share the lock manager between all threads, and close it when the program
+ * ends. The URI must name a database. A second {@code connect} method takes
+ * {@link MongoClientSettings}, for example with an {@code SSLContext}.
  *
  * @since 0.4
  */

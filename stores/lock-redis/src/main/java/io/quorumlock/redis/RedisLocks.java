@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * try (QuorumLockManager locks = RedisLocks.connect("redis://a", "redis://b", "redis://c")) {
  *     int sent = locks.execute(LeaseRequest.of("invoices"), (lease) -&gt; sendInvoices());
  * }</pre>
+ * <p>
+ * Connect once, share the lock manager between all threads, and close it when the program
+ * ends. Use {@link #builder()} to set a namespace, certificates and all other settings.
  */
 public final class RedisLocks {
 
