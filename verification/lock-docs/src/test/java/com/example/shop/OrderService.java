@@ -18,7 +18,7 @@ class OrderService {
 
 	@DistributedLock(name = "orders", key = "#order.id")
 	public void pay(Order order) {
-		this.payments.insert(order, Lease.current().fencingToken().value());
+		this.payments.markPaid(order, Lease.current().fencingToken().value());
 	}
 
 	@LeaderOnly

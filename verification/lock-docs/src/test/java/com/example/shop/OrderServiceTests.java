@@ -47,26 +47,25 @@ class OrderServiceTests {
 	private JdbcClient jdbc;
 
 	@BeforeEach
-	void createAccount() {
-		this.jdbc.sql("create table if not exists account (id varchar primary key, paid bigint, token bigint)")
-			.update();
-		this.jdbc.sql("merge into account values ('42', 0, 0)").update();
+	void createOrder() {
+		this.jdbc.sql("create table if not exists orders (id varchar primary key, paid bigint, token bigint)").update();
+		this.jdbc.sql("merge into orders values ('42', 0, 0)").update();
 	}
 
 	@Test
 	void laterHolderWinsOverAnEarlierOne() {
 		this.orders.pay(new Order("42", 5));
-		long token = this.jdbc.sql("select token from account").query(Long.class).single();
-		this.payments.insert(new Order("42", 6), token);
-		assertThatIllegalStateException().isThrownBy(() -> this.payments.insert(new Order("42", 7), token - 1));
-		assertThat(this.jdbc.sql("select paid from account").query(Long.class).single()).isEqualTo(6);
+		long token = this.jdbc.sql("select token from orders").query(Long.class).single();
+		this.payments.markPaid(new Order("42", 6), token);
+		assertThatIllegalStateException().isThrownBy(() -> this.payments.markPaid(new Order("42", 7), token - 1));
+		assertThat(this.jdbc.sql("select paid from orders").query(Long.class).single()).isEqualTo(6);
 	}
 
 	@Test
 	void secondPaymentChangesNothing() {
 		this.checkout.payOnce(new Order("42", 5));
 		this.checkout.payOnce(new Order("42", 6));
-		assertThat(this.jdbc.sql("select paid from account").query(Long.class).single()).isEqualTo(5);
+		assertThat(this.jdbc.sql("select paid from orders").query(Long.class).single()).isEqualTo(5);
 	}
 
 	@Test

@@ -15,7 +15,7 @@ class OrderServiceUnitTests {
 		Payments payments = mock(Payments.class);
 		Order order = new Order("42", 5);
 		new OrderService(payments).pay(order);
-		verify(payments).insert(order, 1);
+		verify(payments).markPaid(order, 1);
 	}
 
 }

@@ -13,9 +13,9 @@ class Payments {
 	}
 
 	// tag::guarded-write[]
-	void insert(Order order, long token) {
+	void markPaid(Order order, long token) {
 		int rows = this.jdbc.sql("""
-				update account set paid = :paid, token = :token
+				update orders set paid = :paid, token = :token
 				where id = :id and token <= :token""")
 			.param("id", order.id())
 			.param("paid", order.amount())
@@ -28,11 +28,11 @@ class Payments {
 	// end::guarded-write[]
 
 	boolean isPaid(Order order) {
-		return this.jdbc.sql("select paid from account where id = ?").param(order.id()).query(Long.class).single() > 0;
+		return this.jdbc.sql("select paid from orders where id = ?").param(order.id()).query(Long.class).single() > 0;
 	}
 
 	void pay(Order order) {
-		this.jdbc.sql("update account set paid = ? where id = ?").params(order.amount(), order.id()).update();
+		this.jdbc.sql("update orders set paid = ? where id = ?").params(order.amount(), order.id()).update();
 	}
 
 	void report(long token) {
