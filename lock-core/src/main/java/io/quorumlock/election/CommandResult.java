@@ -2,6 +2,20 @@ package io.quorumlock.election;
 
 /**
  * The result of a {@link LeadershipCommand}.
+ * <p>
+ * The {@code leadership} endpoint answers a command with a {@code result} and a
+ * {@code message}, and with one of the following HTTP statuses:
+ * <ul>
+ * <li>200 for {@link #DONE}.
+ * <li>202 for {@link #FORWARDED}.
+ * <li>400 for {@code INVALID}: the action is unknown, {@code to} is missing, or a
+ * duration is negative or longer than 365 days.
+ * <li>404 for {@code UNKNOWN_ROLE}: this instance does not know the role.
+ * <li>409 for {@link #WRONG_TERM}, {@link #NO_LEADER} and {@link #NOT_CAMPAIGNING}.
+ * <li>422 for {@link #UNKNOWN_CANDIDATE}.
+ * <li>503 for {@code NO_ANSWER}: there is no answer yet. The command may still take
+ * effect, so check the role again.
+ * </ul>
  */
 public enum CommandResult {
 

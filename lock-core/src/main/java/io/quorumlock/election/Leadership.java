@@ -26,7 +26,7 @@ public interface Leadership {
 	 * The answer can change at any moment. Use {@link #enter()} for work that a planned
 	 * hand-over should wait for.
 	 * @return {@code true} while no other instance can lead, under the conditions in
-	 * "Guarantees and failure modes" in the reference documentation
+	 * "Guarantees and limits" in the reference documentation
 	 */
 	boolean isLeader();
 

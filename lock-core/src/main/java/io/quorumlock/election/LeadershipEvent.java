@@ -9,6 +9,25 @@ import java.time.Instant;
  * slow listener therefore cannot delay the renewal of leases. An event is delivered after
  * the state has changed, so use {@link #isCurrent()} to find out whether it has changed
  * again since.
+ * <p>
+ * You can rely on the following rules for the events of a role, whatever fails:
+ * <ul>
+ * <li>The sequence number rises from each event to the next.
+ * <li>Each {@link LeadershipGranted} has a higher term than the previous one. The same is
+ * true of {@link LeaderChanged}.
+ * <li>Each {@code LeadershipGranted} is followed by one {@link LeadershipRevoked} with
+ * the same term, unless the process dies.
+ * <li>Between those two events, {@link LeadershipAtRisk} and {@link LeadershipRecovered}
+ * may alternate. They are followed by at most one {@link LeadershipRevoking}.
+ * <li>A slow listener delays the later events of its role, but not those of other roles.
+ * <li>A slow or failing listener does not delay the end of a term.
+ * {@link Leadership#isLeader()} returns {@code false} at once, and another instance can
+ * lead. However, this instance campaigns again only after its listeners have handled the
+ * end of the term.
+ * </ul>
+ * <p>
+ * The {@code leadership} health indicator shows how long the listeners have been busy.
+ * That includes the listeners that warm up the instance.
  */
 public sealed interface LeadershipEvent permits LeadershipGranted, LeadershipAtRisk, LeadershipRecovered,
 		LeadershipRevoking, LeadershipRevoked, LeaderChanged {

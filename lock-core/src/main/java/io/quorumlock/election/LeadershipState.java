@@ -2,6 +2,15 @@ package io.quorumlock.election;
 
 /**
  * The state of an instance in its campaign for a role.
+ * <p>
+ * A planned hand-over passes through {@link #DRAINING}, {@link #RELEASING} and
+ * {@link #COOLDOWN}. An unplanned end of a term leads to {@link #LOST}. The state
+ * {@link #WARMING} occurs only with {@code lock.leader.warm-up: true}.
+ * <p>
+ * The {@code leadership} endpoint shows the state of each role and its last changes, as
+ * the instance that you ask sees them. It also shows the time that is left on the lease,
+ * and the number of work leases in use. Each running listener container counts as one
+ * work lease.
  */
 public enum LeadershipState {
 

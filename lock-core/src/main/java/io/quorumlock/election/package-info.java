@@ -19,6 +19,50 @@
  * <p>
  * Internal: {@link LeadershipListener}, {@link OnGrantedFailure} and
  * {@link RoleSettings}, which may change in any version.
+ *
+ * <h2>How roles are spread</h2>
+ * <p>
+ * If an instance leads at least two roles more than another instance of the same
+ * priority, it hands over one role at a time. It does so when the work of that role is
+ * done, and when the leader and the candidates have not changed for
+ * {@code lock.leader.min-tenure}. A leader hands over only to a candidate that it has
+ * heard from during its term, and that is able to lead at that moment.
+ * <p>
+ * When a role becomes free, each candidate waits briefly before it asks for the role. It
+ * waits for {@code lock.leader.stand-back} once for each role that it already leads, and
+ * once more if another candidate has started later. Instances with few roles therefore go
+ * first, and a rolling update moves the roles to the updated instances.
+ * <p>
+ * An instance that has given up a role does not campaign for it for
+ * {@code lock.leader.cooldown}. If its work hangs, the cooldown begins when the lease
+ * expires. If you configure a role under {@code lock.leader.roles} for which the instance
+ * does not campaign, the library logs a warning at startup.
+ *
+ * <h2>Readiness in a Spring Boot application</h2>
+ * <p>
+ * An instance that refuses traffic gives up its roles after
+ * {@code lock.leader.step-down-when-unready}, unless you have replaced the
+ * {@code LockManager} bean with your own implementation. An application context that is
+ * paused or stopped also gives up its roles, until it is started again. In both cases,
+ * the library pauses only the campaigns that exist at that moment. A campaign that you
+ * start afterwards is not paused.
+ *
+ * <h2>Shutdown of a Spring Boot application</h2>
+ * <p>
+ * The application hands over its roles in the following steps. Spring gives each step at
+ * most {@code spring.lifecycle.timeout-per-shutdown-phase}.
+ * <ol>
+ * <li>RabbitMQ listeners finish their prefetched messages, while the instance still leads
+ * all of its roles.</li>
+ * <li>The library publishes {@link LeadershipRevoking} for all roles that this instance
+ * leads. No further work of the leader begins, and the schedulers start no more jobs. The
+ * instance keeps its leases.</li>
+ * <li>The web server finishes its requests.</li>
+ * <li>The instance waits up to {@code lock.leader.drain-timeout} for work leases and
+ * listeners. It does not interrupt scheduled jobs during that time. Then it releases the
+ * roles.</li>
+ * <li>The executors stop, and then the library closes its connections to the store.</li>
+ * </ol>
  */
 @NullMarked
 package io.quorumlock.election;

@@ -36,9 +36,12 @@ import org.springframework.core.annotation.AliasFor;
  * <p>
  * You can also put the annotation in these places:
  * <ul>
- * <li>On a class, it applies to all public methods, including inherited ones. An
- * annotation on a method takes precedence. It does not apply to a getter that a listener
- * annotation of the class reads, as in <code>#{__listener.topic}</code>.
+ * <li>On a class or an interface, it applies to all public methods, including inherited
+ * ones, except {@code equals}, {@code hashCode} and {@code toString}. An annotation on a
+ * method takes precedence. It does not apply to a getter that a listener annotation of
+ * the class reads, as in <code>#{__listener.topic}</code>. If the annotation of the class
+ * names a {@link #fallbackMethod()}, write one overload of that method for the parameters
+ * of each public method. These overloads must not be public.
  * <li>On a Kafka, RabbitMQ or JMS listener, it lets the listener container run only while
  * this instance is the leader. A message that arrives after the leadership has ended goes
  * back to the broker. For other listeners, see
@@ -61,6 +64,28 @@ import org.springframework.core.annotation.AliasFor;
  * <li>If the caller has already begun a transaction, the work lease is by default kept
  * until that transaction is complete (see the property {@code lock.transaction}).
  * </ul>
+ * <p>
+ * Return types, lost leases, exceptions, fallbacks and transactions work as they do for
+ * {@link DistributedLock}, except that {@link #onLeaseLost()} is {@code CANCEL} by
+ * default, which interrupts a method with a plain result. If a method has both
+ * annotations, the library checks the leadership first, so followers do not compete for
+ * the lock. {@code Lease.current()} then returns the lease of the lock.
+ * <p>
+ * A follower that skips a call logs nothing, and counts the call in the meter
+ * {@code lock.leader.skipped}. With {@link OnFollower#THROW}, the call fails with a
+ * {@link NotLeaderException} that names the role and its leader. If the method returns a
+ * future, a {@code Mono} or a {@code Flux}, that result fails with the exception.
+ * <p>
+ * A scheduled method with {@code onMissed = OnMissed.SKIP} simply runs whenever the
+ * scheduler calls it on the leader. The library saves no runs for such a method. You
+ * cannot pause it as a job, but you can pause its role.
+ * <p>
+ * With {@link #runOnGrant()}, the call runs on a thread of its own and does not depend on
+ * any schedule. With {@code lock.leader.warm-up}, it begins after the warm-up. If the
+ * instance has lost the role again by then, the method is not called. If the method
+ * throws, the library logs the exception, and does not call it again in the same term.
+ * Use this attribute instead of a {@code CommandLineRunner}, the {@code start()} method
+ * of a {@code Lifecycle}, or a listener for {@code ApplicationReadyEvent}.
  *
  * @see DistributedLock
  */

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <li>a unique suffix of its class and method, such as {@code Catalog.refresh}</li>
  * </ul>
  * <p>
- * All methods may be called from any thread.
+ * All methods may be called from any thread. Each command to pause, resume or run a job
+ * is published as an audit event.
  */
 public interface Jobs {
 
@@ -56,9 +57,57 @@ public interface Jobs {
 	 * An action such as {@code this::process} bypasses the bean's proxy, so
 	 * {@code @Transactional} has no effect on it.
 	 * <p>
-	 * If your own code calls the scheduled method, or if that method has a lock of its
-	 * own, the items are not spread. They run one after the other on the calling thread,
-	 * and the first exception is thrown after the last item.
+	 * If your own code calls the scheduled method, if that method has a lock of its own,
+	 * or if you call this method on another thread, the items are not spread. They run
+	 * one after the other on the calling thread, and the first exception is thrown after
+	 * the last item.
+	 * <p>
+	 * <strong>How items run.</strong> Inside the action, you can use
+	 * {@code Lease.current()} and {@link ScheduledRun#current()}. The threads belong to
+	 * the library, and a slow item blocks only one of them. A shutdown waits for running
+	 * items in the same way as for the scheduler's tasks, and leaves queued items to the
+	 * other instances.
+	 * <p>
+	 * The properties for the name of the lock apply to each item, such as
+	 * {@code lock.locks.<name>.lease-time} and {@code lock.locks.<name>.max-hold}. An
+	 * item that is still running shortly before its {@code max-hold} ends counts as
+	 * failed. The library does not interrupt the item, and runs it again in the next
+	 * round.
+	 * <p>
+	 * <strong>How a round ends.</strong> A round has succeeded when the scheduled method
+	 * has returned on an instance, and each of the items that it passed has succeeded.
+	 * <ul>
+	 * <li>If items throw exceptions, the library logs each failure. It also passes the
+	 * first failure on each instance to the scheduler's {@code ErrorHandler}.</li>
+	 * <li>If the scheduled method throws an exception, for example in the query for the
+	 * ids, the round is recorded as failed. The round stays open, so another instance on
+	 * which the method succeeds can still complete it.</li>
+	 * <li>If you {@link #run} the job after a failed round, only the items that have
+	 * failed or are missing run. Such a run also continues a round that a pause has
+	 * stopped.</li>
+	 * <li>If the next round begins first, the two rounds overlap. If an item is still
+	 * queued and the next round includes it too, the item runs only once. A
+	 * {@code fixedDelay} counts from the start of one round to the start of the next
+	 * round.</li>
+	 * </ul>
+	 * <p>
+	 * <strong>Several calls.</strong> The scheduled method may call this method several
+	 * times, for example once for each page of ids. If the same item is passed again
+	 * under the same lock name and with the same action, it runs only once. With a
+	 * different action, the item gets a further step. The steps of an item run in order,
+	 * and stop at the first failure. An item can have up to 30 steps.
+	 * <p>
+	 * A lambda counts as the same action only if it has captured equal values. If your
+	 * lambda captures the current page, make sure that the pages do not overlap.
+	 * Otherwise, an item runs once for each page that contains it, just as it would
+	 * without locks.
+	 * <p>
+	 * <strong>The scheduled method.</strong> It must belong to exactly one singleton
+	 * bean, and must not be {@code @Async}. Otherwise, the application fails to start.
+	 * The library finds the job at startup if the method has {@link JobName}, or if the
+	 * call of {@code forEach} is in the method's own class. Otherwise, the library learns
+	 * of the job at its first call. Until then, you cannot pause the job, and missed runs
+	 * are not caught up.
 	 * @param <T> the type of the items
 	 * @param name the lock name. Each item is locked under this name, with the item as
 	 * the key
@@ -86,6 +135,10 @@ public interface Jobs {
 	/**
 	 * Pauses a job on all instances, including those that start later. Runs and items
 	 * that have already begun continue.
+	 * <p>
+	 * Queued items stop within about a second. The pause applies to the name of the job's
+	 * lock or role, with all keys. If that name contains a placeholder, for example for a
+	 * region, each region therefore has its own pause.
 	 * @param job the name of the job
 	 * @param until when the pause ends by itself, or {@code null} to pause the job until
 	 * it is resumed
@@ -110,8 +163,8 @@ public interface Jobs {
 	/**
 	 * Starts a job on this instance, even if the job is paused or not due. This method
 	 * does not wait for the run. If the last run has failed or was cut short, this run
-	 * repeats its scheduled time. A {@code @LeaderOnly} job runs only if this instance is
-	 * the leader.
+	 * repeats its scheduled time. Otherwise, its scheduled time is the current time. A
+	 * {@code @LeaderOnly} job runs only if this instance is the leader.
 	 * @param job the name of the job
 	 * @throws IllegalArgumentException if there is no such job
 	 */

@@ -11,6 +11,9 @@ import io.quorumlock.time.Ticker;
  * scheduled times from {@link #missedSince()}, if that is present, up to
  * {@link #dueAt()}. Use these times instead of the clock to select the data of a run,
  * because a run that is caught up begins late.
+ * <p>
+ * The run is also known in a method that has ShedLock's {@code @SchedulerLock}, if that
+ * annotation takes its lock from this library.
  *
  * @param dueAt the latest scheduled time that the run covers, however late it has begun
  * @param missedSince the first scheduled time since the last run, if that lies before

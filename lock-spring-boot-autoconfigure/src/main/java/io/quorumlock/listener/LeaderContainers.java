@@ -11,6 +11,38 @@ import org.springframework.context.SmartLifecycle;
  * Use this bean for any other {@link Lifecycle}, such as the container of an SQS or
  * Pulsar listener.
  * <p>
+ * <strong>Amazon SQS.</strong> The property
+ * {@code spring.cloud.aws.sqs.listener.auto-startup} applies to all SQS listeners. If
+ * your application has other SQS listeners, do not set the property. Give the leader's
+ * listener a container factory of its own instead, with {@code autoStartup(false)} among
+ * its options.
+ * <p>
+ * <strong>Spring Cloud Stream.</strong> Take the following steps:
+ * <ol>
+ * <li>Implement the {@code Consumer} in a class, and put {@code @LeaderOnly} on its
+ * {@code accept} method. If you put the annotation on the {@code @Bean} method, the
+ * application fails to start.</li>
+ * <li>Set {@code consumer.auto-startup=false} for the binding.</li>
+ * <li>Call {@code BindingsLifecycleController.queryState} with the name of the binding,
+ * and {@link #add} each {@code Binding} that it returns.</li>
+ * <li>With the Kafka binder, also define a {@code ListenerContainerCustomizer} that calls
+ * {@code setStopImmediate(true)} on the container's properties. Otherwise, the container
+ * works through all records of its last poll before it stops. If that takes longer than
+ * {@code lock.leader.drain-timeout}, you can lose a record even in a planned
+ * hand-over.</li>
+ * </ol>
+ * <p>
+ * <strong>Stopped containers.</strong> The methods {@link #start} and {@link #stop}
+ * affect only the instance on which you call them. The {@code start()} and {@code stop()}
+ * methods of Spring's listener registry also work on leaders and followers. A listener
+ * with {@code autoStartup = "false"} stays stopped until you start it.
+ * <p>
+ * Unless you have stopped a container through this bean or the registry, the leader lists
+ * it under {@code stoppedContainers} in the {@code leadership} health indicator, and
+ * counts it in the meter {@code lock.leader.containers.stopped}. The indicator is
+ * {@code DOWN} if the container cannot start, or if a Kafka or RabbitMQ container has
+ * stopped after an error.
+ * <p>
  * The bean also exists with {@code lock.enabled=false}. The containers then run on every
  * instance. All methods may be called from any thread.
  *

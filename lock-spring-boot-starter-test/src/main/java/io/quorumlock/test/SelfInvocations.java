@@ -14,6 +14,9 @@ import org.springframework.context.ConfigurableApplicationContext;
  * {@code @LeaderOnly} methods. Such a call bypasses the Spring proxy, so the method runs
  * on every instance and without the lock. A call is allowed if the calling method has the
  * same lock name and key, or the same role.
+ * <p>
+ * The assertions also find method references such as {@code this::report}, calls in
+ * lambdas, and calls in inherited code.
  */
 public final class SelfInvocations {
 

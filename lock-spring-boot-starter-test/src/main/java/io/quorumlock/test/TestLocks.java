@@ -45,6 +45,21 @@ import io.quorumlock.quorum.settings.QuorumSettings;
  * key. For a lock with several keys, pass the keys after the name:
  * {@code "accounts", "alice", "bob"}. Each method waits for the callbacks and event
  * listeners that it triggers, for at most two seconds. Thread-safe.
+ * <p>
+ * In a Spring Boot test, the in-memory store has as many servers as {@code lock.nodes}
+ * lists, or one server if that property is not set. In a test without Spring, pass
+ * {@link #lockManager()} or {@link #leaderElection()} to the class that you test, and
+ * close this object afterwards.
+ * <p>
+ * Prefer this class to a mock. If a test replaces the {@code LockManager} with a
+ * {@code @MockitoBean}, the library uses no store. A {@code @DistributedLock} method asks
+ * the mock for its lock, and runs unless the mock throws an exception. The instance leads
+ * no role, so {@code @LeaderOnly} methods do not run.
+ * <p>
+ * If you define a {@code LockManager} bean of your own, annotated methods take their
+ * locks from it. Leader election uses your bean too, if you have created it with
+ * {@code RedisLocks} or {@code JdbcLocks}. With any other implementation, leader election
+ * uses the store of the application.
  */
 public final class TestLocks implements AutoCloseable {
 
