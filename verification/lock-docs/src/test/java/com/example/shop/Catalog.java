@@ -14,6 +14,7 @@ class Catalog {
 
 	private static final int PAGES = 20;
 
+	// tag::checkpoint[]
 	// tag::scheduled[]
 	@Scheduled(cron = "0 0 * * * *")
 	@DistributedLock("catalog")
@@ -22,9 +23,7 @@ class Catalog {
 	}
 	// end::scheduled[]
 
-	// tag::checkpoint[]
-	@DistributedLock("catalog")
-	public void importPages() {
+	private void importPages() {
 		Checkpoint done = Lease.current().checkpoint("page");
 		int last = done.read().map((saved) -> Integer.parseInt(saved.text())).orElse(0);
 		for (int page = last + 1; page <= PAGES; page++) {
