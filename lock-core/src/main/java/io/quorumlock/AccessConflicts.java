@@ -16,7 +16,8 @@ public final class AccessConflicts {
 		}
 		return new IllegalStateException("Lock '" + request.lock() + "' cannot be upgraded from SHARED to EXCLUSIVE, "
 				+ "because the call would wait for itself. Request it as EXCLUSIVE from the start, or end the shared "
-				+ "call first. A transaction keeps the locks of its calls until it ends");
+				+ "call first. A transaction keeps the locks of its calls until it ends. If another thread releases "
+				+ "the shared lease, request the exclusive lease with acquireAsync()");
 	}
 
 	/** Refuses a request that uses a plain lock as a read-write lock, or the reverse. */

@@ -248,7 +248,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 		}
 		if (hasLoneSurrogate(key)) {
 			throw new IllegalArgumentException(
-					"The key of lock '" + name + "' contains half of a surrogate pair, which cannot be encoded");
+					"The key of lock '" + name + "' contains half of a surrogate pair, which cannot be encoded. Do "
+							+ "not cut a string in the middle of a character");
 		}
 	}
 

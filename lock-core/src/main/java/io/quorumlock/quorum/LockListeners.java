@@ -33,7 +33,8 @@ final class LockListeners implements LockListener {
 				listener.onEvent(event);
 			}
 			catch (RuntimeException ex) {
-				logger.error("A listener threw an exception for {}. The other listeners still get the event", event,
+				logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
+						+ "the exception in the listener", event,
 						ex);
 			}
 		}

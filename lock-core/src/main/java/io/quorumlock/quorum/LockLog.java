@@ -91,7 +91,8 @@ final class LockLog implements LockListener {
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} still held lock '{}' with token {} when the lock manager was closed: the lock is no "
 					+ "longer renewed, and stays taken for {} s unless it is released. Let work under a lock end "
-					+ "before the application closes", callerLease.holder(), callerLease.lock(), callerLease.token(),
+					+ "before the application closes, for example by letting executors await their tasks",
+					callerLease.holder(), callerLease.lock(), callerLease.token(),
 					callerLease.lease().leaseTime().toSeconds());
 	}
 
@@ -100,7 +101,8 @@ final class LockLog implements LockListener {
 		about(logger.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} has ended without releasing lock '{}' with token {}, acquired {} s ago: the lock stays "
-					+ "taken until its lease is closed. Close leases in a finally block or with try-with-resources",
+					+ "taken until its lease is closed. Close leases in a finally block or with try-with-resources. "
+					+ "This warning is harmless if another thread closes the lease later",
 					thread.getName(), callerLease.lock(), callerLease.token(), callerLease.status().held().toSeconds());
 	}
 

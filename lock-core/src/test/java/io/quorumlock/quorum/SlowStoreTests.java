@@ -295,7 +295,7 @@ class SlowStoreTests {
 		new Call(client).after(cluster, STORE_TIMEOUT);
 		assertThat(new Call(client).after(cluster, Duration.ZERO)).isInstanceOfSatisfying(
 				AcquireResult.Unavailable.class, (unavailable) -> assertThat(unavailable.votes().get(0).detail())
-					.isEqualTo("no answer for 5000 ms, which is lock.store-timeout"));
+					.isEqualTo("no answer for 5000 ms, which is lock.store-timeout; check the store and the network"));
 	}
 
 	@Test

@@ -98,7 +98,9 @@ public final class RoleEvents {
 					.addKeyValue("role", this.role)
 					.addKeyValue("term", term)
 					.setCause(ex)
-					.log("A listener threw an exception for {}", stamped);
+					.log("A listener threw an exception for {}. Handle the exception in the listener. If a listener "
+							+ "of LeadershipGranted fails, lock.leader.on-granted-failure decides whether this "
+							+ "instance keeps the role", stamped);
 				failed.accept(ex);
 				if (ex instanceof Error error) {
 					throw error;

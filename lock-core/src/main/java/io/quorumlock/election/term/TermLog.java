@@ -33,7 +33,8 @@ record TermLog(String role, long term, String instanceId) {
 	void abandoned(int inFlight, Duration after) {
 		line(logger.atWarn()).log(
 				"Role '{}' in term {} still has {} tasks running after the drain timeout of {} ms, so they are "
-						+ "cancelled. Make the tasks shorter, or raise lock.leader.drain-timeout",
+						+ "cancelled. Make the tasks shorter, or raise lock.leader.drain-timeout. The next leader "
+						+ "waits for one lease time, unless lock.leader.release-on-drain-timeout is set",
 				this.role, this.term, inFlight, after.toMillis());
 	}
 
@@ -45,7 +46,7 @@ record TermLog(String role, long term, String instanceId) {
 		line(logger.atWarn(), cause).log("Lost role '{}' in term {}: {}", this.role, this.term,
 				(cause == RevokeCause.QUORUM_LOST) ? "the store did not confirm its lease in time. Check the store"
 						: "this process was paused for longer than the lease time. Look for long garbage "
-								+ "collections, or raise lock.leader.lease-time");
+								+ "collections, or raise lock.leader.lease-time. A breakpoint has the same effect");
 	}
 
 	private LoggingEventBuilder line(LoggingEventBuilder line, Enum<?> cause) {

@@ -106,7 +106,8 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 		if (!other.elsewhere && !this.format.equals(other.format)) {
 			return "instance " + other.instance + " keeps the same locks in format " + other.format
 					+ ", this one in format " + this.format + ", and neither sees those of the other; stop all "
-					+ "instances of one version or setting before you start the other";
+					+ "instances of one version or setting before you start the other. On Redis, the format also "
+					+ "depends on lock.parts";
 		}
 		if (this.nodes.size() == 1 && other.nodes.size() == 1 && this.quorum == 1 && other.quorum == 1) {
 			return "this instance keeps its locks in " + this.nodes.values() + ", instance " + other.instance

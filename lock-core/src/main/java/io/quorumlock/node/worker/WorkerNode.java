@@ -370,7 +370,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	private static NodeProblem unexpected(Throwable failure) {
 		return new NodeProblem(NodeProblem.Kind.OTHER, "an unexpected " + failure.getClass().getSimpleName()
-				+ " in the lock library or the driver; the log has its stack trace");
+				+ " in the lock library or the driver; the log has its stack trace. Please report this as a bug");
 	}
 
 	private void lost(NodeProblem problem) {

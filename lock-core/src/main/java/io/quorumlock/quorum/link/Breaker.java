@@ -45,7 +45,8 @@ final class Breaker {
 
 	/** Explains why a batch was not permitted. */
 	String refusal() {
-		return "circuit breaker is open: " + this.trouble;
+		return "circuit breaker is open: " + this.trouble
+				+ ". The breaker closes by itself when the store works again";
 	}
 
 	void reset() {

@@ -12,7 +12,8 @@ final class Reasons {
 
 	/** Says that the node has been silent for the store timeout. */
 	static String silent(LinkSettings settings) {
-		return "no answer for " + settings.patience().toMillis() + " ms, which is lock.store-timeout";
+		return "no answer for " + settings.patience().toMillis()
+				+ " ms, which is lock.store-timeout; check the store and the network";
 	}
 
 	/** Says that the node may be too far away for the longest node timeout. */

@@ -52,13 +52,18 @@ final class RollCallLog {
 		return switch (this.standing.outlook()) {
 			case KNOWN -> "";
 			case NEWCOMER -> "this instance is new on the roll, and is waiting to be admitted by a running instance";
-			case NOT_SEALED -> "there is no roll call, because an instance without it has used the store within a day";
-			case ALONE -> "there is no roll call, because this instance was the only one";
-			case NO_ROLL -> "this instance cannot answer the roll call, because it has no recent roll";
+			case NOT_SEALED -> "there is no roll call, because an instance without it has used the store within a "
+					+ "day. That instance may have lock.roll-call=false, connect through a pooler, or belong to "
+					+ "another application";
+			case ALONE -> "there is no roll call, because this instance was the only one. For a shorter wait, run a "
+					+ "second instance or shorten the lease time";
+			case NO_ROLL -> "this instance cannot answer the roll call, because it has no recent roll. The other "
+					+ "instances may still end the quarantine";
 			case CALLING ->
 				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
 						: "the roll call is waiting for " + awaited + " of " + this.standing.roll().members()
-								+ " instances";
+								+ " instances. Those that are missing may be paused, cut off or killed, and may still "
+								+ "hold locks";
 		};
 	}
 
@@ -92,7 +97,8 @@ final class RollCallLog {
 				.log("This instance is new on lock store {}, and no running instance has admitted it. The other "
 						+ "instances may all have been killed, run version 0.4, or get no messages from the store. "
 						+ "For up to 30 s, its leases last "
-						+ "only 2 s without a renewal, and it takes no roles and no scheduled runs", this.node);
+						+ "only 2 s without a renewal, and it takes no roles and no scheduled runs. To avoid this "
+						+ "wait, stop instances with SIGTERM instead of SIGKILL", this.node);
 		}
 		else {
 			logger.atInfo()

@@ -46,11 +46,13 @@ class FailureLogTests {
 			this.log.failed(Level.WARN, "purging", new SQLException("row " + i, "42501"));
 		}
 		this.log.unexpected("purging", new IllegalStateException());
+		String advice = ". The library recovers by itself, and logs only the occurrences 1, 10, 100 and so on. "
+				+ "If that number keeps rising, look at the stack trace and at the log of the store";
 		assertThat(this.entries.list).extracting(ILoggingEvent::getFormattedMessage)
-			.containsExactly("Failure while purging (store 'database', occurrence 1)",
-					"Failure while purging (store 'database', occurrence 10)",
-					"Failure while purging (store 'database', occurrence 100)",
-					"Unexpected error while purging (store 'database', occurrence 1)");
+			.containsExactly("Failure while purging (store 'database', occurrence 1)" + advice,
+					"Failure while purging (store 'database', occurrence 10)" + advice,
+					"Failure while purging (store 'database', occurrence 100)" + advice,
+					"Unexpected error while purging (store 'database', occurrence 1). Please report this as a bug");
 	}
 
 }

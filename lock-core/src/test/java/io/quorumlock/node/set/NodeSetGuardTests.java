@@ -227,7 +227,8 @@ class NodeSetGuardTests {
 		assertThat(this.b.join("b", this.old, onB)).isEmpty();
 		assertThat(this.a.join("a", this.old)).isEqualTo("not used until instance later is gone: instance later keeps "
 				+ "the same locks in format 2, this one in format 1, and neither sees those of the other; stop all "
-				+ "instances of one version or setting before you start the other");
+				+ "instances of one version or setting before you start the other. On Redis, the format also depends "
+				+ "on lock.parts");
 		assertThat(onB.ended).contains("format 2");
 		assertThat(this.b.join("b", this.old)).contains("format 2");
 		this.a.entries.clear();

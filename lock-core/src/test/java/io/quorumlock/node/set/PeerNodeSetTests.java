@@ -40,7 +40,8 @@ class PeerNodeSetTests {
 		assertThat(PeerNodeSet.of("shop-1", "1", 2, Map.of()).excludes(other)).isTrue();
 		assertThat(ONE.conflictWith(other)).startsWith("instance shop-2 keeps the same locks in format ")
 			.contains(", this one in format 1, ")
-			.endsWith("stop all instances of one version or setting before you start the other")
+			.endsWith("stop all instances of one version or setting before you start the other. On Redis, the format "
+					+ "also depends on lock.parts")
 			.doesNotContain("\n");
 	}
 

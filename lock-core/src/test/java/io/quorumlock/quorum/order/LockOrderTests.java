@@ -92,7 +92,8 @@ class LockOrderTests {
 			.isEqualTo("WARN Locks are taken in opposite orders, which can deadlock. This call takes 'prices' before "
 					+ "'stock' " + HERE + ".pricesThenStock(LockOrderTests.java:N), but earlier calls took 'stock' "
 					+ "before 'prices' " + HERE + ".stockThenPrices(LockOrderTests.java:N). "
-					+ "Take these locks in the same order everywhere");
+					+ "Take these locks in the same order everywhere. If the order is harmless, set lock.policy.order "
+					+ "to ignore");
 		assertThat(this.log.lastFields()).containsEntry("lock", "stock");
 	}
 

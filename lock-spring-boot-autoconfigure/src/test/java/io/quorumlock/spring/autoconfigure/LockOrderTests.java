@@ -71,7 +71,8 @@ class LockOrderTests {
 			assertThat(warning()).isEqualTo("Locks are taken in opposite orders, which can deadlock. This call takes "
 					+ "'prices' before 'stock' in ~$Shop.stock(), called at ~.restock(LockOrderTests.java), but "
 					+ "earlier calls took 'stock' before 'prices' in ~$Shop.prices(), called at "
-					+ "~.reserve(LockOrderTests.java). Take these locks in the same order everywhere");
+					+ "~.reserve(LockOrderTests.java). Take these locks in the same order everywhere. If the order is "
+					+ "harmless, set lock.policy.order to ignore");
 		});
 	}
 

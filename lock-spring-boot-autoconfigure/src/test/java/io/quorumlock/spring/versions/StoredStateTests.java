@@ -178,7 +178,7 @@ class StoredStateTests {
 	private static void assertReleaseKeepsTheRollCallOff(Store store, ConfigurableApplicationContext context) {
 		store.loseData();
 		Await.until("there is no roll call",
-				() -> health(context).detail().endsWith("an instance without it has used the store within a day"));
+				() -> health(context).detail().contains("an instance without it has used the store within a day"));
 	}
 
 	/**

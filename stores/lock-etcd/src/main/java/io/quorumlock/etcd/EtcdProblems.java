@@ -54,10 +54,12 @@ final class EtcdProblems {
 					"etcd does not accept the host name in lock.nodes. Add that name to its --host-whitelist, or "
 							+ "use TLS"),
 			new Known("requested lease not found", Kind.SILENT,
-					"a request took so long that its etcd lease had expired"),
+					"a request took so long that its etcd lease had expired. Check etcd's disks, and that a majority "
+							+ "of its members are running"),
 			new Known("no leader", Kind.UNREACHABLE,
 					"etcd has no leader. Check that a majority of its members are running and can reach each other"),
-			new Known("leader changed", Kind.UNREACHABLE, "etcd has elected another leader"),
+			new Known("leader changed", Kind.UNREACHABLE, "etcd has elected another leader. If that happens often, "
+					+ "check the disks of the members and the network between them"),
 			new Known("request timed out", Kind.SILENT,
 					"etcd could not complete the request in time. Check its disks, and that a majority of its "
 							+ "members are running"));
@@ -94,7 +96,7 @@ final class EtcdProblems {
 		Matcher error = ETCD_ERROR.matcher(body);
 		if (error.find()) {
 			return failure(mayPass ? Kind.UNREACHABLE : Kind.REFUSED,
-					name(member) + " has refused a request: " + error.group(1));
+					name(member) + " has refused a request: " + error.group(1) + ". Look at the log of that member");
 		}
 		String answered = name(member) + " has answered with the HTTP status " + status;
 		if (status == 503 && isSecure(member)) {
@@ -144,7 +146,8 @@ final class EtcdProblems {
 
 	static RecordStoreException otherScheme(URI member) {
 		return failure(Kind.TLS,
-				name(member) + (isSecure(member) ? " does not use TLS. Write etcd:// instead of etcds:// in lock.nodes"
+				name(member) + (isSecure(member) ? " does not use TLS. Write etcd:// instead of etcds:// in "
+						+ "lock.nodes, and do not set lock.etcd.ssl.bundle"
 						: " requires TLS. Write etcds:// instead of etcd:// in lock.nodes"));
 	}
 
@@ -183,15 +186,18 @@ final class EtcdProblems {
 	}
 
 	static RecordStoreException silent(String who, Duration timeout) {
-		return failure(Kind.SILENT, who + " did not answer within " + timeout.toMillis() + " ms");
+		return failure(Kind.SILENT, who + " did not answer within " + timeout.toMillis()
+				+ " ms. Check its load and the network");
 	}
 
 	static RecordStoreException leftBehind(URI member) {
-		return failure(Kind.UNREACHABLE, name(member) + " does not answer, while another member does");
+		return failure(Kind.UNREACHABLE, name(member) + " does not answer, while another member does. If that happens "
+				+ "often, check the disks of the members and the network between them");
 	}
 
 	static RecordStoreException newLeader() {
-		return failure(Kind.UNREACHABLE, "etcd has elected another leader");
+		return failure(Kind.UNREACHABLE, "etcd has elected another leader. If that happens often, check the disks of "
+				+ "the members and the network between them");
 	}
 
 	static RecordStoreException malformed(@Nullable Throwable cause) {

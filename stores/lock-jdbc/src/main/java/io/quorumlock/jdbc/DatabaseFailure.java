@@ -86,7 +86,8 @@ final class DatabaseFailure {
 				case "57P03" -> NodeProblem.unreachable("the database is starting or stopping");
 				case "57P01", "57P02", "57P05", "70100" ->
 					NodeProblem.unreachable("the database closed the connection");
-				default -> NodeProblem.unreachable("no connection to the database" + ServerMessage.of(failure));
+				default -> NodeProblem.unreachable("no connection to the database" + ServerMessage.of(failure)
+						+ ". Check its URL and the firewalls");
 			};
 		}
 		NodeProblem refusal = refusal(failure);
@@ -94,8 +95,10 @@ final class DatabaseFailure {
 			return refusal;
 		}
 		return new NodeProblem(Kind.REFUSED,
-				(failure.getSQLState() == null) ? "the DataSource failed with " + root(failure)
-						: "the database answered with SQL state " + failure.getSQLState() + ServerMessage.of(failure));
+				(failure.getSQLState() == null) ? "the DataSource failed with " + root(failure) + ". The log has the "
+						+ "stack trace. One cause is a routing DataSource without a default target"
+						: "the database answered with SQL state " + failure.getSQLState() + ServerMessage.of(failure)
+								+ ". Look up that state in the manual of the database, and read its log");
 	}
 
 	/**
@@ -119,7 +122,8 @@ final class DatabaseFailure {
 					+ ". Connect to the primary server, and without the option 'readOnly'");
 		}
 		if (Schema.isMissing(failure)) {
-			return new NodeProblem(Kind.REFUSED, "a table for locks is missing");
+			return new NodeProblem(Kind.REFUSED,
+					"a table for locks is missing. Create it with the script from the jar of lock-jdbc");
 		}
 		if (isForbidden(failure)) {
 			return new NodeProblem(Kind.PERMISSION,
@@ -127,7 +131,8 @@ final class DatabaseFailure {
 		}
 		if (state.equals("53300") || MYSQL_FULL.contains(code)) {
 			return new NodeProblem(Kind.REFUSED, "the database accepts no more connections" + words
-					+ ". Raise its limit, or make the connection pools smaller");
+					+ ". Raise its limit, or make the connection pools smaller. Each instance needs up to two "
+					+ "connections for locks in addition to its pool");
 		}
 		if (state.startsWith("28") || MYSQL_LOGIN.contains(code)) {
 			return new NodeProblem(Kind.CREDENTIALS, "the database refused the user or the password" + words
@@ -189,15 +194,19 @@ final class DatabaseFailure {
 			// the word "SSL" are reliable
 			if (("08004".equals(failure.getSQLState()) && message.contains("SSL"))
 					|| message.contains("SSL Connection required") || message.contains("ssl not enabled")) {
-				return new NodeProblem(Kind.TLS, "the connection requires TLS, which the database does not offer");
+				return new NodeProblem(Kind.TLS, "the connection requires TLS, which the database does not offer. "
+						+ "Enable TLS on the database, or correct the TLS options in its URL");
 			}
 			if (cause instanceof SSLHandshakeException || cause instanceof SSLPeerUnverifiedException
 					|| cause instanceof CertificateException || message.contains("hostnameverifier")
 					|| message.contains("SSL root certificate")) {
-				return new NodeProblem(Kind.TLS, "the TLS handshake with the database failed; check the certificates");
+				return new NodeProblem(Kind.TLS, "the TLS handshake with the database failed; check the certificates. "
+						+ "The certificate of the database must be trusted and must name the host of the URL. Also "
+						+ "check the paths of certificates in the URL");
 			}
 			if (message.contains("authentication, but no password") || message.contains("password is an empty")) {
-				return new NodeProblem(Kind.CREDENTIALS, "the database requires a password, but none is set");
+				return new NodeProblem(Kind.CREDENTIALS, "the database requires a password, but none is set. Set "
+						+ "spring.datasource.password, or lock.jdbc.password if you use lock.jdbc.url or R2DBC");
 			}
 			if (message.contains("Public Key Retrieval") || message.contains("RSA public key is not available")) {
 				return new NodeProblem(Kind.TLS, "the driver cannot encrypt the password. Use TLS, or add the "

@@ -23,13 +23,15 @@ final class UnusableTablesException extends SQLException {
 
 	static UnusableTablesException missing(String script, String reason, SQLException cause) {
 		return new UnusableTablesException(
-				new NodeProblem(NodeProblem.Kind.TABLES, "the tables for locks are missing, and " + reason, script),
+				new NodeProblem(NodeProblem.Kind.TABLES, "the tables for locks are missing, and " + reason
+						+ ". Create them with the script from the jar of lock-jdbc", script),
 				cause);
 	}
 
 	static UnusableTablesException forbidden(String grants, SQLException cause) {
 		return new UnusableTablesException(
-				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks", grants), cause);
+				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks. Let their owner "
+						+ "grant select, insert, update and delete on them", grants), cause);
 	}
 
 	NodeProblem problem() {

@@ -249,7 +249,8 @@ class ConnectTests {
 		try (DatabaseClient client = new DatabaseClient(dataSource)) {
 			start(client);
 			assertThat(client.node.problem()).map(NodeProblem::reason)
-				.hasValue("the DataSource failed with IllegalStateException");
+				.hasValue("the DataSource failed with IllegalStateException. The log has the stack trace. One cause "
+						+ "is a routing DataSource without a default target");
 		}
 	}
 

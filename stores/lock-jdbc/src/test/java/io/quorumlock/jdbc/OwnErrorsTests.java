@@ -33,11 +33,12 @@ class OwnErrorsTests {
 			this.statements.failNext("now_micros", new IllegalStateException(SECRET));
 			assertThat(client.run(new Operation.QueryOwner("a"))).isEqualTo(
 					new Answer.Unanswered("an unexpected IllegalStateException in the lock library or the driver; "
-							+ "the log has its stack trace"));
+							+ "the log has its stack trace. Please report this as a bug"));
 			Await.until("the node is connected again", client.node::connected);
 			client.answers(new Operation.QueryStatus(0));
 			assertThat(log.lines())
-				.contains("ERROR Unexpected error while running lock operations (store 'database', occurrence 1)")
+				.contains("ERROR Unexpected error while running lock operations (store 'database', occurrence 1). "
+						+ "Please report this as a bug")
 				.noneMatch((line) -> line.contains("p1anted"));
 		}
 	}
@@ -52,8 +53,8 @@ class OwnErrorsTests {
 			this.statements.failNext("last_name", new SQLException(SECRET, "42501"));
 			client.on((node) -> upkeep.get().run());
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
-			assertThat(log.lines())
-				.contains("WARN Failure while removing unused records (store 'database', occurrence 1)");
+			assertThat(log.lines()).anyMatch((line) -> line
+				.startsWith("WARN Failure while removing unused records (store 'database', occurrence 1). "));
 		}
 	}
 
@@ -67,8 +68,8 @@ class OwnErrorsTests {
 			this.statements.failNext("last_name", new SQLException(SECRET, "08006"));
 			client.on((node) -> upkeep.get().run());
 			client.run(new Operation.QueryOwner("a"));
-			assertThat(log.lines())
-				.contains("DEBUG Failure while removing unused records (store 'database', occurrence 1)");
+			assertThat(log.lines()).anyMatch((line) -> line
+				.startsWith("DEBUG Failure while removing unused records (store 'database', occurrence 1). "));
 		}
 	}
 
@@ -82,7 +83,8 @@ class OwnErrorsTests {
 			this.statements.failAll("poison", new SQLException(SECRET, "22001"));
 			this.statements.clear();
 			List<Answer> answers = client.answers(batch);
-			assertThat(answers.get(77)).isEqualTo(new Answer.Failed("refused: SQL state 22001"));
+			assertThat(answers.get(77)).isEqualTo(new Answer.Failed(
+					"refused: SQL state 22001. Look up that state in the manual of the database, and read its log"));
 			assertThat(answers).filteredOn(Answer.Free.class::isInstance).hasSize(255);
 			assertThat(this.statements.executed().size()).isEqualTo(17);
 		}

@@ -17,7 +17,8 @@ final class ErrorCodes {
 
 	static final NodeProblem NO_PRIMARY = NodeProblem
 		.unreachable("the replica set has no primary that can be reached; an election may be under way, "
-				+ "or a majority of the members may be down");
+				+ "or a majority of the members may be down. If that lasts, start a majority of the members, and "
+				+ "check that this machine can reach the primary under its name in the replica set");
 
 	/**
 	 * MaxTimeMSExpired, WriteConcernTimeout, ReadConcernMajorityNotAvailableYet,
@@ -64,7 +65,7 @@ final class ErrorCodes {
 	static NodeProblem problem(int code, @Nullable String name) {
 		if (UNCONFIRMED.contains(code)) {
 			return NodeProblem.silent("a majority of the replica set did not confirm a request in time; "
-					+ "check that the secondaries are running and keep up");
+					+ "check that the secondaries are running and keep up. An arbiter confirms nothing");
 		}
 		if (STOPPING.contains(code)) {
 			return NodeProblem.unreachable("MongoDB is stopping");
@@ -74,10 +75,12 @@ final class ErrorCodes {
 		}
 		String error = "error " + code + ((name != null && name.matches("\\w+")) ? " (" + name + ")" : "");
 		if (NO_SHARD.contains(code)) {
-			return NodeProblem.unreachable("the router cannot reach a shard or a config server, and reports " + error);
+			return NodeProblem.unreachable("the router cannot reach a shard or a config server, and reports " + error
+					+ "; if that lasts, check the shards");
 		}
 		if (DISTURBED.contains(code)) {
-			return NodeProblem.unreachable("another operation in MongoDB has interrupted a request with " + error);
+			return NodeProblem.unreachable("another operation in MongoDB has interrupted a request with " + error
+					+ "; if that lasts, check whether a collection or a database is being moved");
 		}
 		return new NodeProblem(Kind.REFUSED, "MongoDB answered with " + error + ": "
 				+ REMEDIES.getOrDefault(code, "look up the cause in the log of the server"));

@@ -118,14 +118,16 @@ final class MongoFailures {
 			return ErrorCodes.problem(timeout.getCode(), null);
 		}
 		return new NodeProblem(Kind.OTHER,
-				"an unexpected " + failure.getClass().getSimpleName() + " in the lock library or the MongoDB driver");
+				"an unexpected " + failure.getClass().getSimpleName() + " in the lock library or the MongoDB driver. "
+						+ "Please report this as a bug, with the stack trace from the log");
 	}
 
 	/** Explains why the driver has found no server to which it could send a request. */
 	NodeProblem withoutPrimary(ClusterDescription cluster) {
 		List<ServerDescription> servers = cluster.getServerDescriptions();
 		if (cluster.getSrvResolutionException() != null) {
-			return NodeProblem.unreachable("the SRV record of the host in the 'mongodb+srv' URI cannot be resolved");
+			return NodeProblem.unreachable("the SRV record of the host in the 'mongodb+srv' URI cannot be resolved; "
+					+ "correct the URI or the name resolution");
 		}
 		if (servers.stream().anyMatch(ServerDescription::isOk)) {
 			return ErrorCodes.NO_PRIMARY;
@@ -148,7 +150,7 @@ final class MongoFailures {
 	}
 
 	private static NodeProblem silent() {
-		return NodeProblem.silent("MongoDB did not answer in time");
+		return NodeProblem.silent("MongoDB did not answer in time; check its load and the network");
 	}
 
 	private NodeProblem ofConnection(Throwable failure) {
@@ -168,14 +170,15 @@ final class MongoFailures {
 			}
 			if (cause instanceof UnknownHostException) {
 				return NodeProblem.unreachable("the host name of a MongoDB server is unknown; the names in the URI "
-						+ "and in the configuration of the replica set must be known on this machine");
+						+ "and in the configuration of the replica set must be known on this machine. For a replica "
+						+ "set with one member in a container, add 'directConnection=true' to the URI");
 			}
 			if (cause instanceof MongoConfigurationException) {
 				return otherReplicaSet();
 			}
 		}
 		if (failure instanceof MongoSocketOpenException) {
-			return NodeProblem.unreachable("no connection to MongoDB");
+			return NodeProblem.unreachable("no connection to MongoDB; check its address and the firewalls");
 		}
 		// A server that disagrees about TLS closes the connection without a word
 		return NodeProblem.unreachable(

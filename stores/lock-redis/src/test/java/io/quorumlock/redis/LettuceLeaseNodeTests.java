@@ -101,17 +101,19 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = new NodeFixture(this.server.uri()); LogRecorder log = new LogRecorder()) {
 			fixture.node.start();
 			Await.until("the node gives up for now", () -> fixture.node.status(),
-					(seen) -> seen.equals("connection refused"));
-			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent("not connected (connection refused)"));
+					(seen) -> seen.equals("connection refused; check the host and the port"));
+			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent(
+					"not connected (connection refused; check the host and the port)"));
 			assertThat(fixture.node.problem())
-				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE, "connection refused"));
+				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE,
+						"connection refused; check the host and the port"));
 			this.server.restart();
 			Await.until("the node is connected", fixture.node::connected);
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
 			assertThat(log.lines("io.quorumlock")).containsExactly(
-					"WARN The lock store 'node-1' is unavailable: connection refused. Check that it is running and "
-							+ "reachable. This instance keeps trying to connect, and cannot acquire or renew locks "
-							+ "there until it succeeds",
+					"WARN The lock store 'node-1' is unavailable: connection refused; check the host and the port. "
+							+ "Check that it is running and reachable. This instance keeps trying to connect, and "
+							+ "cannot acquire or renew locks there until it succeeds",
 					"INFO Connected to the lock store 'node-1'");
 		}
 	}

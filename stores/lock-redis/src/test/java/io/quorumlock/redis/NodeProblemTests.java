@@ -54,7 +54,8 @@ class NodeProblemTests {
 				StatefulRedisConnection<String, String> first = TestClient.connect(server)) {
 			first.sync().configSet("maxclients", "1");
 			assertThat(problem(server.uri()))
-				.isEqualTo(new NodeProblem(Kind.REFUSED, "refused: the server has reached its maxclients limit"));
+				.isEqualTo(new NodeProblem(Kind.REFUSED,
+						"refused: the server has reached its maxclients limit; raise that limit"));
 		}
 	}
 
@@ -64,7 +65,7 @@ class NodeProblemTests {
 		try (RedisServer server = RedisServer.start("--rename-command", command, "")) {
 			assertThat(problem(server.uri()))
 				.isEqualTo(new NodeProblem(Kind.REFUSED, "refused: the server does not know the command " + command
-						+ ", which may have been renamed or disabled"));
+						+ ", which may have been renamed or disabled; enable it on the server"));
 		}
 	}
 
@@ -101,15 +102,18 @@ class NodeProblemTests {
 	@Test
 	void commandThatTheUserMayNotRun() {
 		assertThat(problemOf("~lock:*", "+script|load"))
-			.isEqualTo(new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run INFO"));
+			.isEqualTo(new NodeProblem(Kind.PERMISSION,
+					"refused: NOPERM, the user may not run INFO; grant that in its ACL"));
 		assertThat(problemOf("~lock:*", "+info", "+script|load"))
-			.isEqualTo(new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run EVALSHA"));
+			.isEqualTo(new NodeProblem(Kind.PERMISSION,
+					"refused: NOPERM, the user may not run EVALSHA; grant that in its ACL"));
 	}
 
 	@Test
 	void keysThatTheUserMayNotUse() {
 		assertThat(problemOf("~other:*", "+info", "+script|load", "+evalsha")).isEqualTo(
-				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user lacks permissions on the keys lock:*"));
+				new NodeProblem(Kind.PERMISSION,
+						"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
 	}
 
 	@Test
@@ -118,12 +122,14 @@ class NodeProblemTests {
 				userWith("~lock:*", "+info", "+script|load", "+evalsha", "+time", "+hget"))) {
 			fixture.node.start().toCompletableFuture().join();
 			assertThat(fixture.answers(new Operation.QueryStatus(0)))
-				.containsExactly(new Answer.Failed("refused: NOPERM, the user lacks permissions on the keys lock:*"));
+				.containsExactly(new Answer.Failed(
+						"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
 		}
 		// Redis names the command since version 7
 		assertThat(problemOf("~lock:*", "+info", "+script|load", "+evalsha", "+time")).isIn(
-				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run HGET"),
-				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user lacks permissions on the keys lock:*"));
+				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run HGET; grant that in its ACL"),
+				new NodeProblem(Kind.PERMISSION,
+						"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
 	}
 
 	private static NodeProblem problemOf(String... rights) {
@@ -140,7 +146,8 @@ class NodeProblemTests {
 	void serverWithoutTls() {
 		try (RedisServer server = RedisServer.shared()) {
 			assertThat(problemWithoutAnAnswer("rediss://127.0.0.1:" + server.port())).isEqualTo(new NodeProblem(
-					Kind.SILENT, "no answer in time to a TLS handshake: the server may not support TLS on this port"));
+					Kind.SILENT, "no answer in time to a TLS handshake: the server may not support TLS on this port; "
+							+ "write redis:// for a server without TLS"));
 		}
 	}
 
@@ -160,7 +167,7 @@ class NodeProblemTests {
 			thread.start();
 			assertThat(problem("redis://127.0.0.1:" + server.getLocalPort())).isEqualTo(new NodeProblem(Kind.TLS,
 					"the server ended the connection at once: it may accept only TLS on this port, or be in "
-							+ "protected mode"));
+							+ "protected mode; write rediss:// for a server with TLS"));
 		}
 	}
 

@@ -65,7 +65,8 @@ record NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timer
 			Duration ahead = Duration.ofMillis((this.ticker.wallMicros() - status.nodeMicros()) / 1000);
 			return (ahead.compareTo(this.maxClockSkew) <= 0) ? null
 					: new NodeProblem(Kind.CLOCK, "this machine's clock is " + ahead.toSeconds()
-							+ " s ahead of the server's, so the server refuses every lock");
+							+ " s ahead of the server's, so the server refuses every lock; synchronize the clocks "
+							+ "with NTP, or raise lock.max-clock-skew on all instances");
 		}
 		if (answered.answers().get(0) instanceof Answer.Failed failed) {
 			return new NodeProblem(Kind.REFUSED, failed.reason());

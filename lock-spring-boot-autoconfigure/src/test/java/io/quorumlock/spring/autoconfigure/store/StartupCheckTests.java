@@ -91,7 +91,8 @@ class StartupCheckTests {
 			assertThat(warnings.messages()).singleElement()
 				.asString()
 				.startsWith("Locks need 2 of the store's 3 servers, but only 1 is usable. Unusable: 127.0.0.1:" + NOBODY
-						+ " (connection refused), localhost:" + NOBODY + " (connection refused)")
+						+ " (connection refused; check the host and the port), localhost:" + NOBODY
+						+ " (connection refused; check the host and the port)")
 				.doesNotContain("p1anted-secret");
 		}
 	}

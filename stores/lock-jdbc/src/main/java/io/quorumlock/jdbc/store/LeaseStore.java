@@ -69,7 +69,8 @@ public class LeaseStore {
 	/** How often a step is tried. Even under heavy contention, a few tries are enough. */
 	static final int MAX_TRIES = 100;
 
-	static final Answer GAVE_UP = new Answer.Failed("gave up after repeated conflicts with other instances");
+	static final Answer GAVE_UP = new Answer.Failed(
+			"gave up after repeated conflicts with other instances; repeat the call");
 
 	/** The longest lease time that is stored until the tables are first used. */
 	private static final long NEVER_USED = -1;

@@ -15,7 +15,9 @@ public final class UnconfirmedCommitException extends SQLException {
 	private static final long serialVersionUID = 1L;
 
 	private UnconfirmedCommitException(SQLWarning cause) {
-		super("the synchronous standby has not confirmed the save in time", cause);
+		super("the synchronous standby has not confirmed the save in time, so the text may not be saved, or a "
+				+ "failover may lose it. Restore the standby soon, because this instance otherwise loses its "
+				+ "locks", cause);
 	}
 
 	/**

@@ -46,12 +46,13 @@ final class ConnectionFailure {
 		NodeProblem problem = (failure != null) ? problem(failure) : NodeProblem.unreachable(LOST);
 		if (encrypted && problem.reason().equals(SILENT)) {
 			return NodeProblem
-				.silent("no answer in time to a TLS handshake: the server may not support TLS on this port");
+				.silent("no answer in time to a TLS handshake: the server may not support TLS on this port; write "
+						+ "redis:// for a server without TLS");
 		}
 		if (!encrypted && Set.of(LOST, "connection broken").contains(problem.reason())) {
 			return new NodeProblem(Kind.TLS,
 					"the server ended the connection at once: it may accept only TLS on this port, or be in "
-							+ "protected mode");
+							+ "protected mode; write rediss:// for a server with TLS");
 		}
 		return problem;
 	}
@@ -128,10 +129,11 @@ final class ConnectionFailure {
 			return NodeProblem.silent(SILENT);
 		}
 		if (cause instanceof SSLException) {
-			return new NodeProblem(Kind.TLS, "TLS handshake failed");
+			return new NodeProblem(Kind.TLS,
+					"TLS handshake failed; the server's certificate must be trusted and must name its host");
 		}
 		if (cause instanceof ConnectTimeoutException) {
-			return NodeProblem.silent("connecting took too long");
+			return NodeProblem.silent("connecting took too long; check the address and the firewalls");
 		}
 		if (cause instanceof RedisCommandTimeoutException) {
 			return NodeProblem.silent(SILENT);
@@ -142,10 +144,10 @@ final class ConnectionFailure {
 
 	private static @Nullable String unreachable(Throwable cause) {
 		if (cause instanceof ConnectException) {
-			return "connection refused";
+			return "connection refused; check the host and the port";
 		}
 		if (cause instanceof UnknownHostException) {
-			return "unknown host";
+			return "unknown host; check the host name";
 		}
 		if (cause instanceof ClosedChannelException || cause instanceof CancellationException) {
 			return "connection closed";

@@ -53,7 +53,7 @@ final class PendingBatch {
 		}
 		catch (RuntimeException ex) {
 			// Logs the exception, because Lettuce's future would swallow it
-			logger.error("Handling the answer of a Redis server failed", ex);
+			logger.error("Handling the answer of a Redis server failed. Please report this as a bug", ex);
 		}
 	}
 

@@ -227,7 +227,7 @@ final class Subscriptions {
 			logger.atError()
 				.addKeyValue("node", this.node)
 				.setCause(ex)
-				.log("Handling a message from the Redis server '{}' failed", this.node);
+				.log("Handling a message from the Redis server '{}' failed. Please report this as a bug", this.node);
 		}
 	}
 

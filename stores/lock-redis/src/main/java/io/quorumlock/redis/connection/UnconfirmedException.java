@@ -8,7 +8,8 @@ final class UnconfirmedException extends RuntimeException {
 	private static final long serialVersionUID = 1L;
 
 	UnconfirmedException(long replicas, int needed) {
-		super(replicas + " of the " + needed + " replicas that lock.replicas demands have confirmed it in time");
+		super(replicas + " of the " + needed
+				+ " replicas that lock.replicas demands have confirmed it in time; check the replicas");
 	}
 
 }

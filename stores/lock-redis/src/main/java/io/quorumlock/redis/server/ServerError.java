@@ -15,7 +15,7 @@ import io.quorumlock.node.connection.ServerWords;
 public final class ServerError {
 
 	/** The reason that is reported when a former master refuses writes. */
-	public static final String REPLICA = "refused: READONLY, the server is a replica";
+	public static final String REPLICA = "refused: READONLY, the server is a replica; connect to a primary server";
 
 	/** What to do about a key that locks need, and that contains other data. */
 	public static final String FOREIGN_KEY_REMEDY = "delete it if no other application uses it, or choose another "
@@ -42,7 +42,8 @@ public final class ServerError {
 		Matcher unknown = UNKNOWN.matcher(message);
 		if (unknown.find()) {
 			return new NodeProblem(Kind.REFUSED, "refused: the server does not know the command "
-					+ unknown.group(1).toUpperCase(Locale.ROOT) + ", which may have been renamed or disabled");
+					+ unknown.group(1).toUpperCase(Locale.ROOT)
+					+ ", which may have been renamed or disabled; enable it on the server");
 		}
 		if (message.contains("Lua scripting support disabled")) {
 			return new NodeProblem(Kind.REFUSED,
@@ -53,7 +54,8 @@ public final class ServerError {
 					"refused: the server has no database with this number; use 0, or raise 'databases' on the server");
 		}
 		if (message.contains("max number of clients")) {
-			return new NodeProblem(Kind.REFUSED, "refused: the server has reached its maxclients limit");
+			return new NodeProblem(Kind.REFUSED,
+					"refused: the server has reached its maxclients limit; raise that limit");
 		}
 		if (isForeignKey(message)) {
 			return of("WRONGTYPE");
@@ -85,7 +87,7 @@ public final class ServerError {
 	}
 
 	private static NodeProblem forbidden(String what) {
-		return new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user " + what);
+		return new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user " + what + "; grant that in its ACL");
 	}
 
 	/**
@@ -93,17 +95,21 @@ public final class ServerError {
 	 */
 	static NodeProblem of(String code) {
 		return switch (code) {
-			case "WRONGPASS" -> new NodeProblem(Kind.CREDENTIALS, "refused: WRONGPASS, user name or password is wrong");
-			case "NOAUTH" -> new NodeProblem(Kind.CREDENTIALS, "refused: NOAUTH, the server requires a password");
+			case "WRONGPASS" -> new NodeProblem(Kind.CREDENTIALS,
+					"refused: WRONGPASS, user name or password is wrong; correct the credentials");
+			case "NOAUTH" -> new NodeProblem(Kind.CREDENTIALS,
+					"refused: NOAUTH, the server requires a password; set the credentials");
 			case "NOPERM" -> forbidden("lacks permissions on the keys lock:*");
 			case "MISCONF" -> new NodeProblem(Kind.REFUSED,
 					"refused: MISCONF, the server refuses writes, as it cannot save its data; check its disk");
 			case "NOREPLICAS" -> new NodeProblem(Kind.REFUSED,
-					"refused: NOREPLICAS, the server has fewer replicas than its min-replicas-to-write");
+					"refused: NOREPLICAS, the server has fewer replicas than its min-replicas-to-write; repair the "
+							+ "missing replicas");
 			case "OOM" ->
 				new NodeProblem(Kind.REFUSED, "refused: OOM, the server's memory is full; raise its maxmemory");
 			case "MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN" -> new NodeProblem(Kind.CLUSTER,
-					"refused: " + code + ", the Redis Cluster is moving the locks to another server, or is down");
+					"refused: " + code + ", the Redis Cluster is moving the locks to another server, or is down; wait "
+							+ "until the move has ended, or repair the cluster");
 			case "DENIED" -> new NodeProblem(Kind.REFUSED,
 					"refused: DENIED, the server is in protected mode and serves only its own machine; give it a "
 							+ "password");

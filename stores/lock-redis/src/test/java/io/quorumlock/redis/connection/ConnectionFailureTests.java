@@ -32,7 +32,8 @@ class ConnectionFailureTests {
 		try (RecordedLog log = new RecordedLog(LOGGER)) {
 			ConnectionFailure.logIfUnexpected(this.failures, "connecting", bug);
 			assertThat(log.lines())
-				.containsExactly("ERROR Unexpected error while connecting (store 'redis-1', occurrence 1)");
+				.containsExactly("ERROR Unexpected error while connecting (store 'redis-1', occurrence 1). Please "
+						+ "report this as a bug");
 		}
 		assertThat(ConnectionFailure.problem(bug, false).reason())
 			.isEqualTo("an unexpected IllegalArgumentException; the log has its stack trace");
