@@ -19,7 +19,9 @@ public final class LockInterruptedException extends RuntimeException {
 	 * @param cause the interruption
 	 */
 	public LockInterruptedException(LockName lock, InterruptedException cause) {
-		super("Interrupted while waiting for lock '" + lock + "'; the method did not run, and no lock is held", cause);
+		super("Interrupted while waiting for lock '" + lock + "'; the method did not run, and no lock is held. That "
+				+ "is normal if the application is shutting down or the task was cancelled. The interrupt flag of the "
+				+ "thread is still set", cause);
 		this.lock = lock;
 	}
 

@@ -28,7 +28,8 @@ public final class NotLeaderException extends RuntimeException {
 		this(role, leader,
 				((leader != null) ? "the last known leader is '" + leader + "'. Call the method on the leader"
 						: "no leader is known yet. Try again later")
-						+ ", or use onFollower = SKIP to do nothing on followers");
+						+ ", or use onFollower = SKIP to do nothing on followers. A fallbackMethod can also take such "
+						+ "calls");
 	}
 
 	private NotLeaderException(String role, @Nullable String leader, String advice) {
@@ -48,7 +49,9 @@ public final class NotLeaderException extends RuntimeException {
 	 */
 	public static NotLeaderException ofListener(String role, @Nullable String leader) {
 		return new NotLeaderException(role, leader, "the listener has not handled the message, which is left to "
-				+ ((leader != null) ? "the leader (last known: '" + leader + "')" : "the next leader"));
+				+ ((leader != null) ? "the leader (last known: '" + leader + "')" : "the next leader") + ". That is "
+				+ "harmless during a hand-over. If it happens all the time, run the listener's container only on the "
+				+ "leader");
 	}
 
 	/**

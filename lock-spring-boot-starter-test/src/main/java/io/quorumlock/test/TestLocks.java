@@ -264,7 +264,8 @@ public final class TestLocks implements AutoCloseable {
 	public void lose(LockName lock) {
 		cause(() -> {
 			if (!revoke(lock)) {
-				throw new IllegalStateException("'" + lock + "' is not held by the application. Held locks: " + held());
+				throw new IllegalStateException("'" + lock + "' is not held by the application. Held locks: " + held()
+						+ ". Call lose() while the locked method is running, with the name and the key of its lock");
 			}
 		});
 	}

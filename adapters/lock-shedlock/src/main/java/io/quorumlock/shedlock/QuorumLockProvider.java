@@ -72,7 +72,8 @@ public final class QuorumLockProvider implements ExtensibleLockProvider {
 
 	static LockException interrupted(String name, InterruptedException cause) {
 		Thread.currentThread().interrupt();
-		return new LockException("Interrupted while acquiring lock '" + name + "'; it is not held", cause);
+		return new LockException("Interrupted while acquiring lock '" + name + "'; it is not held. That is normal if "
+				+ "the application is shutting down or the task was cancelled", cause);
 	}
 
 	/** Attempts to acquire a lease, as {@link LockManager#tryAcquire} does. */

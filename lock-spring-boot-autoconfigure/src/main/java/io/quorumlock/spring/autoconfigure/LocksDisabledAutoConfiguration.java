@@ -40,7 +40,7 @@ public final class LocksDisabledAutoConfiguration {
 			.equals(Binder.get(environment).bind("lock.enabled", Boolean.class).orElse(null));
 		return () -> logger.warn(
 				"Locks are off, because {}. Methods with @DistributedLock or @LeaderOnly run on every instance, "
-						+ "even at the same time",
+						+ "even at the same time. In production, remove that setting",
 				isSwitchedOff ? "'lock.enabled' is false" : "LockAutoConfiguration is excluded");
 	}
 

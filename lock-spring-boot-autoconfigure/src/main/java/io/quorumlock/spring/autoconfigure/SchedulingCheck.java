@@ -43,7 +43,8 @@ final class SchedulingCheck implements SmartInitializingSingleton {
 		List<LeasedMethod> methods = this.scanner.methods().stream().filter(this::hasSchedule).toList();
 		if (!methods.isEmpty()) {
 			logger.warn("Scheduling is not enabled, so Spring never calls these @Scheduled methods: {}. "
-					+ "Add @EnableScheduling to a configuration class", LeasedMethod.describe(methods));
+					+ "Add @EnableScheduling to a configuration class in the context of these beans. If this instance "
+					+ "is meant to run no jobs, ignore this warning", LeasedMethod.describe(methods));
 		}
 	}
 

@@ -221,7 +221,8 @@ final class TableSchema {
 
 	private static SQLException ambiguous(String reason) {
 		return new AmbiguousTablesException("the schema of the tables for locks is not certain, because " + reason
-				+ "; name it in 'lock.jdbc.table-prefix' for all instances, as in 'shop.lock_'");
+				+ "; name it in 'lock.jdbc.table-prefix' for all instances, as in 'shop.lock_'. Give separate "
+				+ "deployments their own 'lock.namespace'");
 	}
 
 	private boolean wasUsed(Connection connection, Dialect dialect, String schema) throws SQLException {

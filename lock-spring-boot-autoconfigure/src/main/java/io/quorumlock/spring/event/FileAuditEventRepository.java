@@ -71,7 +71,8 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 			List<String> lines = text.lines().toList();
 			if (AuditChain.read(lines).stream().anyMatch((event) -> event.getType().equals(AuditChain.BROKEN))) {
 				logger.warn("The audit log {} was changed, or its last line is incomplete. Look for events of the "
-						+ "type AUDIT_CHAIN_BROKEN to find the lines. Further events are still appended", file);
+						+ "type AUDIT_CHAIN_BROKEN to find the lines. Further events are still appended. The cause "
+						+ "may be a crash during a write, two processes that share the file, or an edit", file);
 			}
 			measure(lines);
 			lines.stream()
@@ -80,7 +81,8 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 				.ifPresent((line) -> this.lastHash = AuditChain.hash(line));
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot open the audit log " + file, ex);
+			throw new UncheckedIOException("Cannot open the audit log " + file
+					+ ". Check the path in 'lock.audit.file', and its permissions", ex);
 		}
 	}
 
@@ -120,7 +122,8 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 		}
 		catch (IOException ex) {
 			this.torn = true;
-			throw new UncheckedIOException("Cannot write to the audit log " + this.file, ex);
+			throw new UncheckedIOException("Cannot write to the audit log " + this.file
+					+ ". Check the path in 'lock.audit.file', and its permissions", ex);
 		}
 	}
 
@@ -153,7 +156,8 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 			return AuditChain.read(lines).stream().filter(AuditChain.matching(principal, after, type)).toList();
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the audit log " + this.file, ex);
+			throw new UncheckedIOException("Cannot read the audit log " + this.file
+					+ ". Check the path in 'lock.audit.file', and its permissions", ex);
 		}
 	}
 

@@ -161,7 +161,8 @@ public final class LockAuditor {
 			if (!this.failing) {
 				// Log only the first failure in a row, because there may be hundreds of
 				// events per second
-				logger.error("Cannot write audit events of locks. Missing events are counted, and reported later", ex);
+				logger.error("Cannot write audit events of locks. Missing events are counted, and reported later. "
+						+ "Check the audit repository, whose disk may be full or whose Redis may be down", ex);
 			}
 			this.failing = true;
 		}

@@ -146,7 +146,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			if (!this.closed) {
-				logger.error("A listener threw an exception for {}", event, ex);
+				logger.error("A listener threw an exception for {}. Handle the exception in the listener", event, ex);
 			}
 		}
 	}
@@ -163,7 +163,8 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		try {
 			this.thread.join(CLOSE_TIMEOUT.toMillis());
 			if (this.thread.isAlive()) {
-				logger.warn("A listener of lock events is still busy at shutdown, so {} events are dropped",
+				logger.warn("A listener of lock events is still busy at shutdown, so {} events are dropped. Move slow "
+						+ "work out of the listeners",
 						this.queue.size());
 				this.thread.interrupt();
 			}

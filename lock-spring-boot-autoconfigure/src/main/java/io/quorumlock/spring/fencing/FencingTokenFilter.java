@@ -79,12 +79,14 @@ public final class FencingTokenFilter extends OncePerRequestFilter {
 			leases.add(new ReceivedLease(FencingTokenHeader.parse(value)));
 		}
 		catch (IllegalArgumentException ex) {
-			response.sendError(HttpStatus.BAD_REQUEST.value(), "The header " + FencingTokenHeader.NAME + " is invalid");
+			response.sendError(HttpStatus.BAD_REQUEST.value(), "The header " + FencingTokenHeader.NAME
+					+ " is invalid. Let FencingTokenInterceptor send it");
 			return;
 		}
 		for (ReceivedLease lease : leases) {
 			if (!lease.lock().keys().stream().allMatch((name) -> this.highest.test(name, lease.fencingToken()))) {
-				response.sendError(HttpStatus.CONFLICT.value(), "The lock has a newer holder");
+				response.sendError(HttpStatus.CONFLICT.value(),
+						"The lock has a newer holder. Repeat the work under a fresh lock");
 				return;
 			}
 		}

@@ -81,7 +81,8 @@ public final class ReadinessWatch
 				.addKeyValue("instance", this.election.instanceId())
 				.log("This instance has refused traffic for {} ms: it gives up its roles. It campaigns again once its "
 						+ "readiness state has been ACCEPTING_TRAFFIC for the same time "
-						+ "(lock.leader.step-down-when-unready)", this.timeout.toMillis());
+						+ "(lock.leader.step-down-when-unready). Find out why the application has reported "
+						+ "REFUSING_TRAFFIC, or set that property to 0 to keep the roles", this.timeout.toMillis());
 		}
 		else {
 			logger.atInfo()

@@ -32,7 +32,8 @@ public record RoleCheck(Function<String, RoleSettings> settings, Set<String> con
 			.forEach(
 					(role, fitting) -> logger.atWarn()
 						.addKeyValue("role", role)
-						.log("lock.leader.roles.{} is configured, but {}. Known roles: {}", role, fitting.isEmpty()
+						.log("lock.leader.roles.{} is configured, but {}. Known roles: {}. Use one of them, and put a "
+								+ "name that contains dots into square brackets", role, fitting.isEmpty()
 								? "no @LeaderOnly has that role" : "it fits several roles, so it has no effect",
 								roles));
 	}

@@ -94,7 +94,8 @@ public final class RunOnGrantListener
 			logger.atError()
 				.addKeyValue("role", run.role())
 				.setCause(ex)
-				.log("{} failed when role '{}' was granted", run.method(), run.role());
+				.log("{} failed when role '{}' was granted. The library does not repeat the call until this instance "
+						+ "is elected again", run.method(), run.role());
 		}
 	}
 

@@ -148,7 +148,8 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 			}
 			if (KafkaEarlyCommits.affect(kafka)) {
 				warnings.accept("can lose records when the leader changes, because its container does not wait for "
-						+ "asynchronous calls before it commits. Make the listener synchronous");
+						+ "asynchronous calls before it commits. Make the listener synchronous. On Spring Boot 3.5, a "
+						+ "record filter or @RetryableTopic hides from the container that a listener is asynchronous");
 			}
 			if (commitsAutomatically(kafka)) {
 				warnings.accept("can lose records when the leader loses its role, because its consumer commits "

@@ -56,7 +56,8 @@ record RabbitRequeue(AbstractMessageListenerContainer container, ContainerContro
 		channel.handsBack();
 		// The exception has no cause, because a cause could overrule the requeue
 		throw new ImmediateRequeueAmqpException("The message returns to its queue, because this instance does not "
-				+ "lead role '" + this.control.container().role() + "'");
+				+ "lead role '" + this.control.container().role()
+				+ "'. The next leader receives it again, so the listener must be idempotent");
 	}
 
 	private boolean isAsynchronous() {

@@ -27,7 +27,9 @@ final class AccessCheck {
 			mistakes.accept(
 					"it takes lock '" + definition.name() + "' as " + definition.access() + ", but " + other.method()
 							+ " takes it as " + other.access() + ", and a plain holder would not wait for readers",
-					"Set access to SHARED or EXCLUSIVE on every method with this lock name, or use two names");
+					"Set access to SHARED or EXCLUSIVE on every method with this lock name, or use two names. If the "
+							+ "lock is already in production, convert it in two deployments, as the page 'Upgrading' "
+							+ "of the reference describes");
 		}
 		if (definition.isReadWrite()) {
 			checkAttributes(definition, mistakes);

@@ -62,7 +62,7 @@ public final class BlockReports {
 			logger.atWarn()
 				.addKeyValue("lock", block.lock().name())
 				.setCause(ex)
-				.log("A listener threw an exception for {}", block);
+				.log("A listener threw an exception for {}. Handle the exception in the listener", block);
 		}
 	}
 

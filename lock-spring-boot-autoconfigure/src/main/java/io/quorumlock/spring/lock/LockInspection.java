@@ -198,7 +198,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 			else if (this.policy.declared() == null && (this.coordinator == null || !this.coordinator.mayHaveItems())) {
 				logger.atWarn()
 					.addKeyValue("lock", key)
-					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}", key,
+					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}. Use "
+							+ "one of them, and put a name that contains dots into square brackets", key,
 							this.used.keySet());
 			}
 		});

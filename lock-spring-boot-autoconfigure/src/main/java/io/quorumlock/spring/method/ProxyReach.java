@@ -54,11 +54,11 @@ public record ProxyReach(boolean classProxies) {
 		}
 		else if (AnnotatedMethodPointcut.isFinalClass(type)) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "the class is final and cannot be proxied" + never,
-					"Remove final from the class"));
+					"Remove final from the class. In Kotlin, use the kotlin-spring plugin"));
 		}
 		else if (Modifier.isFinal(modifiers)) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "the method is final and cannot be proxied" + never,
-					"Remove final from the method"));
+					"Remove final from the method. In Kotlin, use the kotlin-spring plugin"));
 		}
 	}
 

@@ -81,7 +81,8 @@ public final class SelfCalls {
 				if (!holds(caller, needed, new HashSet<>())) {
 					found.add(this.type.getName() + "." + name(caller) + " calls " + name(method)
 							+ " on 'this', so it runs without " + String.join(" and ", needed)
-							+ ". Such a call bypasses the Spring proxy. Call it from another bean");
+							+ ". Such a call bypasses the Spring proxy. Call it from another bean. For a lock, you "
+							+ "can also use LockManager.execute");
 				}
 			}
 		});

@@ -253,7 +253,8 @@ public final class EarlierReads {
 		}
 
 		private void warnOfOutdatedData(String reason, String remedy) {
-			warn("may work on data that was read before its lock, and lose updates, because " + reason + ". " + remedy);
+			warn("may work on data that was read before its lock, and lose updates, because " + reason + ". " + remedy
+					+ ". You can ignore this warning if the method uses none of that data");
 		}
 
 		@Override

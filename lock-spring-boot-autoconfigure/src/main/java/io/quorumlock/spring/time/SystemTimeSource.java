@@ -89,7 +89,7 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("A timer of the lock library failed", ex);
+			logger.error("A timer of the lock library failed. Please report this as a bug", ex);
 		}
 	}
 

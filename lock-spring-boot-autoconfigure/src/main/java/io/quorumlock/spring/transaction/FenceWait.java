@@ -69,7 +69,8 @@ final class FenceWait {
 				+ ". Repeat the call when that transaction has ended. "
 				+ ((setting != null) ? "The server setting '" + setting + "' ends such transactions. " : "")
 				+ "'lock.fence-wait-time' limits the wait, unless the transaction or the database has a "
-				+ "shorter timeout";
+				+ "shorter timeout. If the former holder is frozen, stop that instance or terminate its database "
+				+ "session";
 	}
 
 }

@@ -60,7 +60,8 @@ final class JdbcFenceWait {
 		this.seen = sessions;
 		logger.warn(
 				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
-						+ "that transaction ends, or fails after 'lock.fence-wait-time'",
+						+ "that transaction ends, or fails after 'lock.fence-wait-time'. If the former holder is "
+						+ "frozen, terminate its database session",
 				lease.lock(), sessions.isEmpty() ? ", or by a slow database" : ": " + String.join("; ", sessions));
 	}
 

@@ -36,7 +36,8 @@ final class ReactiveTransactions {
 			logger.warn(
 					"{}.{} takes lock '{}' within its caller's reactive transaction, and releases it before the "
 							+ "commit, so updates can be lost. Take the lock first: put @DistributedLock on the method "
-							+ "that begins the transaction",
+							+ "that begins the transaction. If the work of the locked method may commit by itself, "
+							+ "you can give it @Transactional(propagation = REQUIRES_NEW) instead",
 					call.targetClass().getName(), call.method().getName(), lease.lock().name());
 		}
 	}

@@ -76,7 +76,8 @@ public final class TransactionalActions implements ActionContext {
 		if (this.warned.add(caller)) {
 			logger.warn(
 					"{} takes a lock in code within a transaction, and releases it before the commit, so updates "
-							+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock",
+							+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock. "
+							+ "You can ignore this warning if the action writes nothing in the caller's transaction",
 					caller);
 		}
 	}

@@ -25,7 +25,7 @@ final class UnfencedTransactions {
 	private static final String WITHOUT_CONNECTION = "Transactions under a lock are not fenced, because their "
 			+ "transaction manager does not expose a JDBC connection. Give the JpaTransactionManager the DataSource "
 			+ "and the JpaDialect of its EntityManagerFactory, or set 'lock.fence-transactions' to false to accept "
-			+ "that";
+			+ "that. That setting turns off fencing for all transactions";
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -61,7 +61,8 @@ final class UnfencedTransactions {
 			}
 			else if (isFrom(object, "org.springframework.transaction.jta.")) {
 				warn("JTA transactions under a lock are not fenced. Compare the fencing token in your statements, and "
-						+ "set 'lock.fence-transactions' to false to accept that");
+						+ "set 'lock.fence-transactions' to false to accept that. That setting turns off fencing for "
+						+ "all transactions");
 			}
 		}
 	}

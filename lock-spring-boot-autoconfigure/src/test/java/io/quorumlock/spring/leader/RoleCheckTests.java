@@ -44,7 +44,8 @@ class RoleCheckTests {
 	void settingsOfARoleThatNobodyCampaignsForAreReported() {
 		check(DRAINS.keySet(), Duration.ofMinutes(1), "reports");
 		assertThat(this.warnings.messages()).containsExactly(
-				"lock.leader.roles.mail is configured, but no @LeaderOnly has that role. Known roles: [reports]");
+				"lock.leader.roles.mail is configured, but no @LeaderOnly has that role. Known roles: [reports]. Use "
+						+ "one of them, and put a name that contains dots into square brackets");
 	}
 
 	private static void check(Set<String> configured, Duration phaseTimeout, String... roles) {

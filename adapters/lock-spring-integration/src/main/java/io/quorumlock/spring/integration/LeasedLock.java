@@ -182,7 +182,8 @@ final class LeasedLock implements DistributedLock {
 
 	void renew(@Nullable Duration ttl) {
 		if (!requireOwned().extend(ttl, null)) {
-			throw new IllegalStateException("Could not renew lock '" + this.name + "', because its lease was lost");
+			throw new IllegalStateException("Could not renew lock '" + this.name
+					+ "', because its lease was lost. Renew the lock earlier, or use no time-to-live");
 		}
 	}
 
@@ -193,7 +194,8 @@ final class LeasedLock implements DistributedLock {
 
 	private Lease requireOwned() {
 		if (!this.local.isHeldByCurrentThread() || this.lease == null) {
-			throw new IllegalStateException("You do not own lock at '" + this.name + "'");
+			throw new IllegalStateException("You do not own lock at '" + this.name
+					+ "'. Unlock and renew it on the thread that holds it");
 		}
 		return this.lease;
 	}
@@ -204,7 +206,8 @@ final class LeasedLock implements DistributedLock {
 		}
 		catch (LeaseLostException ex) {
 			throw new ConcurrentModificationException("Lock was released in the store due to expiration. "
-					+ "Others may have changed what '" + this.name + "' protects", ex);
+					+ "Others may have changed what '" + this.name
+					+ "' protects. The cause says whether the lease was lost or its time-to-live has ended", ex);
 		}
 	}
 

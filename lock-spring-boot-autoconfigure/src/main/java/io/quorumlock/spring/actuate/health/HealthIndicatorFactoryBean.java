@@ -59,7 +59,8 @@ public final class HealthIndicatorFactoryBean implements FactoryBean<Object> {
 			return check.call();
 		}
 		catch (Exception ex) {
-			logger.warn("The health check of locks or roles failed", ex);
+			logger.warn("The health check of locks or roles failed. Look at the cause. If the check has not ended in "
+					+ "time, take a thread dump", ex);
 			return new HealthReport(HealthReport.Status.DOWN,
 					Map.of("error", ex.getClass().getName() + ": " + ex.getMessage()));
 		}

@@ -51,7 +51,8 @@ public final class MissingStore {
 			.all()
 			.stream()
 			.map(StoreType::advice)
-			.collect(Collectors.joining(". ", "", ". To run without locks, set 'lock.enabled=false'"));
+			.collect(Collectors.joining(". ", "",
+					". To run without locks, set 'lock.enabled=false'. In a test, add @AutoConfigureTestLocks"));
 	}
 
 }

@@ -86,7 +86,8 @@ public interface StoreType {
 	default InvalidLockPropertyException missing() {
 		return new InvalidLockPropertyException("lock.nodes", example(),
 				"the auto-configuration for " + description() + " is not active",
-				"Add the dependencies of that store, and do not exclude its auto-configuration");
+				"Add the dependencies of that store, and do not exclude its auto-configuration. In a test slice, add "
+						+ "@AutoConfigureTestLocks");
 	}
 
 	/** Returns the default timeouts. */

@@ -185,7 +185,8 @@ public final class KeyExpression {
 			return this.expression.getValue(context);
 		}
 		catch (EvaluationException ex) {
-			throw refused("cannot be evaluated: " + ex.getMessage(), ex);
+			throw refused("cannot be evaluated: " + ex.getMessage()
+					+ ". Check whether a value within the path is null, or whether a property is misspelled", ex);
 		}
 	}
 
@@ -207,7 +208,8 @@ public final class KeyExpression {
 
 	private String text(String which, @Nullable Object value) {
 		if (value == null) {
-			throw refused(which + "is null: pass a value that identifies what the call locks", null);
+			throw refused(which + "is null: pass a value that identifies what the call locks. An entity that has not "
+					+ "been saved has no id, for example", null);
 		}
 		String array = ArrayKeys.keyOf(value);
 		if (array != null) {

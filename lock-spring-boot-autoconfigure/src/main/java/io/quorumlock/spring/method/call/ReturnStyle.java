@@ -59,7 +59,8 @@ public enum ReturnStyle {
 			mistakes.accept(InvalidAnnotation.of(type, method,
 					"it returns " + method.getReturnType().getSimpleName() + ", so the work continues after the "
 							+ "method of " + annotation + " has returned, and its end cannot be observed",
-					"Return a CompletionStage or CompletableFuture, or the plain result"));
+					"Return a CompletionStage or CompletableFuture, or the plain result. A reactive type or a "
+							+ "suspending function needs Reactor on the class path"));
 		}
 	}
 

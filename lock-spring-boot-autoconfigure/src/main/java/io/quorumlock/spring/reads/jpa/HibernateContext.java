@@ -79,7 +79,9 @@ final class HibernateContext {
 		else if (entities().anyMatch(HeldEntity::hasPendingChange) || HeldCollection.isAnyNew(this.session, collections)
 				|| collections.stream().anyMatch(HeldCollection::hasPendingChange)) {
 			findings.outdated("its caller's persistence context has a pending change, which a refresh could discard",
-					PersistenceContexts.READ_UNDER_LOCK + ", or flush the change before the call");
+					PersistenceContexts.READ_UNDER_LOCK + ", or flush the change before the call. If this is reported "
+							+ "directly after a flush, Hibernate always considers an attribute dirty, such as a JSON "
+							+ "map or a set of embeddables without equals()");
 		}
 		else if (collections.stream().anyMatch(HeldCollection::isArray)) {
 			findings.outdated("an entity maps a collection as an array, which cannot be refreshed",
@@ -146,7 +148,9 @@ final class HibernateContext {
 		catch (RuntimeException ex) {
 			if (ex instanceof SQLGrammarException) {
 				findings.warn("has failed while its lock refreshed the caller's entities. If one of them only maps the "
-						+ "result of a query, mark it as @Immutable, or set 'lock.refresh-entities' to false");
+						+ "result of a query, mark it as @Immutable, or set 'lock.refresh-entities' to false. The "
+						+ "exception of the call shows the statement, whose table may lack a column that the entity "
+						+ "maps");
 			}
 			// As after any failed read, this marks the transaction for rollback
 			RuntimeException converted = this.session.getExceptionConverter().convert(ex);

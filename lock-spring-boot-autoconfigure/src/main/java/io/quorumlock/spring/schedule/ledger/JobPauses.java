@@ -98,7 +98,8 @@ public final class JobPauses {
 		if (current() != null && !stored.mentions(latest)) {
 			logger.atWarn()
 				.addKeyValue("job", this.name)
-				.log("The store has lost the pause of job {}, so this instance saves it again", this.name);
+				.log("The store has lost the pause of job {}, so this instance saves it again. The job stays paused, "
+						+ "and you need not do anything", this.name);
 		}
 		return write(latest, this.scope, stored.lacking(latest), leases);
 	}

@@ -260,7 +260,9 @@ public final class JobRegistry {
 			}
 		}
 		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
-				+ "Name one of the scheduled methods " + among.stream().map((watch) -> watch.job().name()).toList());
+				+ "Name one of the scheduled methods " + among.stream().map((watch) -> watch.job().name()).toList()
+				+ ". A job with a disabled cron expression is not listed, and a job that is registered in code is "
+				+ "listed only after its first call");
 	}
 
 	private record Declaration(JobDefinition job, JobLock lock, BeanMethod method) {

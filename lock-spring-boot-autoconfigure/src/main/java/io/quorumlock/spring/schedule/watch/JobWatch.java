@@ -283,7 +283,9 @@ public final class JobWatch {
 		logger.atLevel(this.hasLoggedError ? Level.DEBUG : Level.ERROR)
 			.addKeyValue("job", this.job.name())
 			.setCause(failure)
-			.log("Unexpected error while checking whether job {} is due. The library keeps trying", this.job.name());
+			.log("Unexpected error while checking whether job {} is due. The library keeps trying. While the error "
+					+ "lasts, this instance may not catch up missed runs or take over runs. Look at the stack trace, "
+					+ "which may lead to your TaskScheduler or its TaskDecorator", this.job.name());
 		this.hasLoggedError = true;
 	}
 
