@@ -37,8 +37,10 @@ public interface Lease extends AutoCloseable {
 	 * If the code runs without a lock, this method returns a placeholder. That happens in
 	 * a unit test, with locks disabled, and in observe mode. The placeholder's
 	 * {@link #isHeld()} returns {@code false}, and its {@link #ensureHeld()} never
-	 * throws. Its fencing token is 1, which a fenced resource refuses once a real holder
-	 * has written to it.
+	 * throws. Its fencing token is 1, the lowest possible token, which never shuts a real
+	 * holder out and which a fenced resource refuses once a real holder has written to
+	 * it. If the application takes locks elsewhere, the library logs a warning that names
+	 * the line of code which asked for the lease.
 	 * <p>
 	 * In a locked suspending function of Kotlin, the lease follows the coroutine and its
 	 * children to every thread on which they run.
@@ -95,7 +97,7 @@ public interface Lease extends AutoCloseable {
 	 * with the deadline of the lease. It neither blocks nor contacts the store, so you
 	 * can call it often.
 	 * @return {@code true} while no other instance can hold the lock, under the
-	 * conditions in "Guarantees and failure modes" in the reference documentation
+	 * conditions in "Guarantees and limits" in the reference documentation
 	 */
 	boolean isHeld();
 
@@ -156,8 +158,9 @@ public interface Lease extends AutoCloseable {
 
 	/**
 	 * Releases the lock, and blocks until the stage of {@link #release()} is complete.
-	 * That usually takes one round trip, and at most a few node timeouts. Further calls
-	 * have no effect. This method throws no exception, even if the lease was lost.
+	 * That usually takes one round trip. If the store does not answer, the wait ends
+	 * after {@code lock.store-timeout}. Further calls have no effect. This method throws
+	 * no exception, even if the lease was lost.
 	 */
 	@Override
 	void close();

@@ -208,6 +208,20 @@ public record LeaseRequest(LockName lock, @Nullable Duration leaseTime, @Nullabl
 	 * The tokens of such a lock cannot be used for fencing, because its holders work in
 	 * parallel. If instances request different numbers of permits, the highest number
 	 * applies. A permit is never {@linkplain #withRetain retained}.
+	 * <p>
+	 * Each permit is an ordinary lock, such as {@code partner}, {@code partner:permit-2}
+	 * and {@code partner:permit-3}. It is renewed like any other lock, and is free again
+	 * within one lease time after a crash. A caller that locks the name without permits
+	 * takes the first permit, and so counts towards the limit. An instance logs a warning
+	 * when it finds that others have more permits. The name of a lock with permits has at
+	 * most 180 characters.
+	 * <p>
+	 * Within one instance, the waiting calls are served in the order of their arrival. A
+	 * call usually finds a free permit in at most three round trips to the store, however
+	 * many permits are held. It needs more only if another instance takes the chosen
+	 * permit first. A call without a wait time learns in two round trips that no permit
+	 * is free. The wait time applies to the search as a whole, but the search may always
+	 * take three times {@code lock.node-timeout}, even if the wait time is shorter.
 	 * @param permits how many callers may hold the lock at the same time, at most
 	 * {@value #MAX_PERMITS}
 	 * @return a new request

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Acquires distributed locks from code, as an alternative to annotating a method. Only
  * one caller holds a lock at a time, across all instances of the application. The exact
- * conditions are in "Guarantees and failure modes" in the reference documentation.
+ * conditions are in "Guarantees and limits" in the reference documentation.
  * <p>
  * The simplest way to use a lock is {@code execute}, which also releases it:
  *

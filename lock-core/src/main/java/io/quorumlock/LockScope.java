@@ -2,6 +2,10 @@ package io.quorumlock;
 
 /**
  * Determines which applications compete for a lock.
+ * <p>
+ * A global lock and an application's lock are different locks, even if they have the same
+ * name and key. Applications that share global locks need the same store and the same
+ * {@code lock.restart-guard}.
  */
 public enum LockScope {
 

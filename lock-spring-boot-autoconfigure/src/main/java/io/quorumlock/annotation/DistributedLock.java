@@ -78,6 +78,96 @@ import org.springframework.core.annotation.AliasFor;
  * <p>
  * The properties {@code lock.locks.<name>.*} override the durations that the annotation
  * sets. With {@code lock.mode=observe}, the method runs even if it does not get the lock.
+ * <p>
+ * The documentation of the package {@link io.quorumlock.annotation} describes the order
+ * of this annotation and others, the refresh of entities, child contexts and observe
+ * mode.
+ *
+ * <h2>Where the annotation can stand</h2>
+ * <p>
+ * The proxy can be a JDK proxy or a class-based one. You can annotate methods of the
+ * bean's class, of a superclass or of an interface, including generic methods. You can
+ * also compose annotations of your own with {@code @AliasFor}.
+ * <p>
+ * The application fails to start in these cases:
+ * <ul>
+ * <li>The proxy cannot intercept the call, because the method is private, final, static
+ * or annotated with {@code @PostConstruct}, because the class is final, or because the
+ * bean is created too early to get a proxy.
+ * <li>The lock has no name, the key expression is not valid, or the fallback method does
+ * not exist.
+ * <li>A duration has no unit, or the lease time is too short.
+ * <li>A method that returns a primitive type has {@code SKIP}, so there is no value that
+ * a skipped call could return.
+ * <li>The value of {@link #onLeaseLost()} does not fit the return type.
+ * <li>A name is used both for a plain lock and for a read-write lock.
+ * </ul>
+ * <p>
+ * Reactive types other than {@code Mono} and {@code Flux} work if Spring's
+ * {@code ReactiveAdapterRegistry} knows them and Reactor is on the class path. If a
+ * method returns a {@code Stream} or Kotlin's {@code Sequence}, its steps run without the
+ * lock, and the library logs a warning.
+ *
+ * <h2>Forms of keys</h2>
+ * <ul>
+ * <li>A key may contain any characters. The library never parses the value of an argument
+ * for SpEL or for separators, so different pairs of name and key never lead to the same
+ * lock. {@link IllegalLockKeyException} lists the keys that are refused.
+ * <li>In a collection or an array of keys, duplicates count once. Keys that are acquired
+ * together share one fencing token.
+ * <li>A {@code byte[]} or {@code char[]} of any length is one key, so you can use a
+ * digest as a key. The same applies if the array is an element of a collection, an item
+ * of {@code Jobs.forEach}, or a key of the Spring Integration registry. Any other array,
+ * including a {@code Byte[]}, stands for several keys.
+ * {@link io.quorumlock.LockName#keyOf(byte[])} returns the string under which the array
+ * is locked, which you need for {@code LockManager}, {@code TestLocks} or an Actuator
+ * endpoint.
+ * <li>Do not use a secret as a key. A password can be guessed from its hash, and unless
+ * {@code lock.former-array-keys} is {@code false}, one element of the array is shown as
+ * it is.
+ * <li>Do not use a {@code ByteBuffer} as a key, because its {@code toString()} leaves out
+ * the content.
+ * <li>Some strings differ from instance to instance. For example, the string of a
+ * {@code java.util.Date} depends on the time zone, and that of a nested set depends on
+ * its order. The library locks such a key together with a second form of it that is the
+ * same on all instances.
+ * <li>If a method overrides the annotated one, the expression may also use the parameter
+ * names of the overriding method. Where both methods use the same name, the parameter of
+ * the annotated method takes precedence.
+ * <li>With a typo such as {@code #order.idd}, the application fails to start. If the
+ * declared type of the argument is an interface or an abstract class, the library can
+ * only find the typo when the method is called, and the call fails.
+ * </ul>
+ *
+ * <h2>Keys that the caller already holds</h2>
+ * <p>
+ * If a transaction calls {@code transfer(7, 8)} and then {@code transfer(7, 9)}, the
+ * second call shares key 7 and acquires key 9. The same applies to nested calls. Keys
+ * that were acquired together are released together, when their last user ends. Key 7
+ * keeps its fencing token, and fenced transactions and requests to other services use
+ * each key's own token.
+ * <p>
+ * Key 9 is taken after the transaction has read data. On MySQL and MariaDB, use
+ * {@code READ COMMITTED} or lock all keys before the transaction begins, or updates can
+ * be lost. With JPA, flush between the calls. The library warns in both cases.
+ *
+ * <h2>Overriding the times</h2>
+ * <p>
+ * An environment variable such as {@code LOCK_LOCKS_NIGHTLYREPORT_WAITTIME} applies to a
+ * lock named {@code nightlyReport} or {@code nightly-report}, unless the application has
+ * locks with both names. If you configure a name that no annotation uses, the library
+ * reports it at startup, so that you notice a typo.
+ *
+ * <h2>The release</h2>
+ * <p>
+ * If the method throws and the release of the lock fails as well, the library adds that
+ * failure to the method's exception as a suppressed exception. The library releases all
+ * locks even after a {@code StackOverflowError} from a recursion.
+ * <p>
+ * A {@link #minHold()} also applies if the instance shuts down. If the instance crashes,
+ * or the store does not answer within two seconds during the shutdown, the lock stays
+ * taken for one lease time at most. If instances make the same call by their own clocks,
+ * choose a minimum that is longer than the difference between those clocks.
  *
  * @see LeaderOnly
  */

@@ -2,6 +2,130 @@
  * The annotations {@link DistributedLock} and {@link LeaderOnly}, the values of their
  * attributes, and exceptions that calls of annotated methods throw. Begin with
  * {@link DistributedLock}.
+ * <p>
+ * The following sections describe how the annotations work together with the rest of an
+ * application.
+ *
+ * <h2>Retries, circuit breakers and other advice</h2>
+ * <p>
+ * If a method has another annotation beside {@code @DistributedLock}, it matters which of
+ * the two takes effect first. An annotation that runs <em>outside the lock</em> takes
+ * effect before the library acquires the lock. An annotation that runs <em>inside the
+ * lock</em> takes effect only while the lock is held.
+ * <ul>
+ * <li>A retry inside the lock never sees a {@code LockNotAcquiredException}. All attempts
+ * share one lease and one fencing token, and the lock stays held during the pauses
+ * between them.
+ * <li>A retry outside the lock also repeats a call that did not get the lock. Each
+ * attempt acquires the lock again, with a higher token. It also sees a
+ * {@code LeaseLostException}, which is thrown after the method has run.
+ * <li>A circuit breaker inside the lock does not count calls that did not get the lock.
+ * Even while the breaker is open, a call has to get the lock before it is rejected.
+ * <li>A circuit breaker outside the lock counts a {@code LockNotAcquiredException} as a
+ * failure, unless you list that exception under {@code ignore-exceptions}. While the
+ * breaker is open, it rejects calls before they ask for the lock.
+ * </ul>
+ * <p>
+ * The annotations of spring-retry and Resilience4j run inside the lock by default. These
+ * settings move them outside, for the whole application:
+ * <ul>
+ * <li>{@code @EnableRetry(order = 1)} for the {@code @Retryable} of spring-retry
+ * <li>{@code resilience4j.retry.retry-aspect-order: 1}
+ * <li>{@code resilience4j.circuitbreaker.circuit-breaker-aspect-order: 2}
+ * <li>{@code resilience4j.ratelimiter.rate-limiter-aspect-order: 3}
+ * <li>{@code resilience4j.timelimiter.time-limiter-aspect-order: 4}
+ * <li>{@code resilience4j.bulkhead.bulkhead-aspect-order: 5}
+ * </ul>
+ * <p>
+ * The numbers are Spring's order values, where a lower value runs further outside. The
+ * order value of the lock is {@code lock.advisor-order}. If you change the order of one
+ * Resilience4j annotation, also change those above it in the list, so that they keep
+ * their order among themselves.
+ * <p>
+ * {@code @Async} and the {@code @Retryable} of Spring Framework 7 always run outside the
+ * lock, whatever {@code lock.advisor-order} says. With {@code @Async}, the returned
+ * future fails if the lock stays taken. To use that {@code @Retryable} inside the lock,
+ * put it on a method of another bean, and call that method from the locked method. With
+ * {@code @Cacheable}, the result of a skipped call is not cached.
+ * <p>
+ * If a method with {@code @DistributedLock} or {@code @LeaderOnly} returns a
+ * {@code CompletableFuture}, three annotations of Resilience4j do not work inside the
+ * lock. {@code @TimeLimiter} completes the future at its timeout, which releases the lock
+ * while the work still runs. {@code @Bulkhead(type = THREADPOOL)} runs the method on
+ * another thread, and so does {@code @Retry} from the second attempt on. There,
+ * {@code Lease.current()} and nested calls do not find the lease, and transactions are
+ * not fenced. Move these annotations to a method of another bean, or set all five order
+ * properties. A caller then gets its timeout, and the lock stays held until the work has
+ * ended.
+ * <p>
+ * On a method that returns a {@code Mono} or a {@code Flux}, {@code @Retry} keeps the
+ * lease. {@code @TimeLimiter} cancels the subscription, which releases the lock as any
+ * cancellation does.
+ *
+ * <h2>The refresh of entities</h2>
+ * <p>
+ * Once it holds a lock, the library refreshes the entities of the thread's persistence
+ * context, unless {@code lock.refresh-entities} is {@code false}. The page "Locks" of the
+ * reference documentation has the main rules and limits. These are the details:
+ * <ul>
+ * <li>The entities stay attached, unless their rows have been deleted. The method no
+ * longer finds a deleted entity. If a soft deletion sets a column that the entity does
+ * not map, the method may still find the entity, and the library warns.
+ * <li>Entities with a {@code @Version} and their collections are left alone, and so are
+ * {@code @Immutable} entities.
+ * <li>The refresh costs nothing if the caller already holds the lock. The first refresh
+ * of each entity class also takes a savepoint and a query, to check that its table
+ * exists.
+ * <li>If the method has no {@code @Transactional} but begins a transaction later, the
+ * library refreshes the entities again at that point.
+ * <li>A loop that takes a lock for each of its entities refreshes all of them each time.
+ * Loop over ids and clear the {@code EntityManager} after each call, or lock all keys at
+ * once.
+ * </ul>
+ *
+ * <h2>Child and parent contexts</h2>
+ * <p>
+ * Like {@code @Transactional}, the annotations take effect only in an application context
+ * that is configured for them. The library logs a warning for each annotated method in a
+ * child or parent context that does not get what it asks for.
+ * <ul>
+ * <li>If a child context has no auto-configuration, its methods run without their locks.
+ * That is usual for the own context of a {@code DispatcherServlet} or of the management
+ * server.
+ * <li>If the child has {@code @ImportAutoConfiguration(LockAutoConfiguration.class)},
+ * {@code @DistributedLock} works on methods that are not scheduled.
+ * <li>If {@code SpringApplicationBuilder} starts the child with auto-configuration, jobs
+ * and {@code @LeaderOnly} work too, except for {@code runOnGrant} and message listeners.
+ * The child receives no leadership events.
+ * </ul>
+ * <p>
+ * A child uses the lock manager and the leader election of its parent. When the child is
+ * closed, the instance gives up the roles that only the child has declared.
+ *
+ * <h2>Observe mode</h2>
+ * <p>
+ * With {@code lock.mode=observe}, a {@code @DistributedLock} method takes its lock if it
+ * can, and runs in any case, whatever its return type. The library logs a warning about
+ * the mode at startup. It publishes a {@code LockWouldHaveBlocked} event if another call
+ * held the lock, if the store was not available, if the lock was lost, or if the call
+ * would have been refused because of its key, the policy, or
+ * {@code lock.transaction=refuse}.
+ * <ul>
+ * <li>A call makes one attempt to get its lock, which takes one round trip to the store
+ * and at most {@code lock.node-timeout}. The call does not wait for the store to confirm
+ * the release. {@code lock.store-timeout} has no effect on any call in this mode.
+ * <li>{@code SKIP}, {@code fallbackMethod} and {@code onLeaseLost} have no effect.
+ * {@code ensureHeld()} never throws, and a lost lease does not roll back a transaction.
+ * <li>A method that has got its lock sees its real lease. A method that runs without its
+ * lock gets the fencing token 1, even if it is called inside another lock.
+ * <li>{@code @LeaderOnly}, {@code LockManager}, the adapters for other libraries and the
+ * checks at startup work as usual.
+ * <li>The {@code lock} health indicator also works as usual. If a probe or an alert
+ * depends on it, and an outage of the store should have no effect yet, set
+ * {@code management.health.lock.enabled=false}.
+ * <li>Instances that enforce locks can run beside instances that observe them. An
+ * enforcing instance waits for the locks that an observing instance holds.
+ * </ul>
  */
 @NullMarked
 package io.quorumlock.annotation;

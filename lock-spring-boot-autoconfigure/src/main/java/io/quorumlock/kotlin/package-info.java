@@ -1,6 +1,40 @@
 /**
  * Extension functions for Kotlin. Begin with {@link LockManagerExtensions}. They need
  * {@code kotlinx-coroutines-core}.
+ * <p>
+ * The following rules apply to suspending functions with {@code @DistributedLock} or
+ * {@code @LeaderOnly}:
+ * <ul>
+ * <li>The caller of the function does not see its lease.
+ * <li>A nested call for the same lock shares the lease, whether it is a suspending or a
+ * blocking function.
+ * <li>If the caller is cancelled, the function keeps the lock until its {@code finally}
+ * blocks have run. The caller does not wait for these blocks.
+ * <li>If the lease is lost, the caller gets a {@code LeaseLostException}. By default, a
+ * {@code @DistributedLock} function first runs to its end. With
+ * {@code onLeaseLost = CANCEL}, which is the default of {@code @LeaderOnly}, the library
+ * cancels the function.
+ * <li>The {@code fallbackMethod} can be a suspending function or a plain one. It runs
+ * without the lock of the function, but under any leases that the caller holds.
+ * </ul>
+ * <p>
+ * A skipped call returns {@code null}. If a function that can be skipped has a return
+ * type that is neither nullable nor {@code Unit}, the library logs a warning at startup,
+ * and a skipped call throws an {@code IllegalStateException} that names the function. The
+ * same happens if a fallback returns {@code null} for such a function. If a plain
+ * function with {@code SKIP} returns a primitive type, such as {@code Int}, the
+ * application fails to start.
+ * <p>
+ * In these cases, you do not need a nullable type:
+ * <ul>
+ * <li>A plain function returns an {@code Optional}, a {@code Flow}, a {@code Mono} or a
+ * {@code Flux}. A skipped call returns an empty one.
+ * <li>A plain function returns a {@code CompletableFuture}. A skipped call returns a
+ * future that is completed with {@code null}.
+ * <li>The function is a scheduled function or a listener, because Spring accepts
+ * {@code null} from those. If your own code also calls such a function, make its return
+ * type nullable all the same.
+ * </ul>
  */
 @NullMarked
 package io.quorumlock.kotlin;
