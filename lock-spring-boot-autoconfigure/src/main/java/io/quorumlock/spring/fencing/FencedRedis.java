@@ -31,7 +31,9 @@ import org.springframework.data.redis.core.script.RedisScript;
  * Next to each value, this class keeps a Redis key with the highest fencing token that
  * has written the value. That key stays for at least a week after its token was first
  * seen, and later writes remove it. It has no Redis expiry, because a server that is
- * short of memory may evict keys that have one. Thread-safe.
+ * short of memory may evict keys that have one. Instead, the sorted set
+ * {@code lock:fences} lists these keys. Whenever this class creates such a key, it
+ * removes a few keys whose token has not changed for a week. Thread-safe.
  */
 public final class FencedRedis {
 

@@ -22,6 +22,10 @@ import org.springframework.http.client.ClientHttpResponse;
  * use a {@link FencingTokenFilter} to refuse requests from former holders. The
  * interceptor adds nothing if the caller holds no lock, if the lock has more than one
  * permit, or if it is held as {@link LockAccess#SHARED SHARED}.
+ * <p>
+ * The token and the name of the lock are in the header {@code Fencing-Token}. If a call
+ * shares keys with its caller, and the keys have different tokens, the older tokens are
+ * in the header {@code Further-Fencing-Tokens}.
  */
 public final class FencingTokenInterceptor implements ClientHttpRequestInterceptor {
 
