@@ -130,9 +130,10 @@ public final class AcquisitionRegistry implements Acquirer {
 		if (this.warned.add(lock.name())) {
 			logger.atWarn()
 				.addKeyValue("lock", lock.name())
-				.log("A call cannot get lock '{}' for an array, because the keys that versions up to 0.3 use for the "
-						+ "elements of the array are all taken, either by an instance of such a version or by calls "
-						+ "for other arrays. If no such instance is left, set lock.former-array-keys to false",
+				.log("A call cannot get lock '{}' for an array, because the additional keys that it locks for the "
+						+ "elements of the array are all taken, either by another instance or by calls for other "
+						+ "arrays. Set lock.former-array-keys to false, unless the description of that property says "
+						+ "that you still need it",
 						lock.name());
 		}
 	}

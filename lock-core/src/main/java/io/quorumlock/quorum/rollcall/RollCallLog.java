@@ -95,10 +95,9 @@ final class RollCallLog {
 			logger.atInfo()
 				.addKeyValue("node", this.node)
 				.log("This instance is new on lock store {}, and no running instance has admitted it. The other "
-						+ "instances may all have been killed, run version 0.4, or get no messages from the store. "
-						+ "For up to 30 s, its leases last "
-						+ "only 2 s without a renewal, and it takes no roles and no scheduled runs. To avoid this "
-						+ "wait, stop instances with SIGTERM instead of SIGKILL", this.node);
+						+ "instances may all have been killed, or they may get no messages from the store. For up to "
+						+ "30 s, its leases last only 2 s without a renewal, and it takes no roles and no scheduled "
+						+ "runs. To avoid this wait, stop instances with SIGTERM instead of SIGKILL", this.node);
 		}
 		else {
 			logger.atInfo()

@@ -52,15 +52,16 @@ class FormerProperties implements BeanFactoryPostProcessor {
 		}));
 		REMOVED.forEach((name, reason) -> binder.bind(name, Object.class)
 			.ifBound((value) -> advice.add("'" + name + "' has no effect. " + reason)));
+		String kind = advice.isEmpty() ? "without an effect" : "of an earlier version";
 		if (binder.bind(AUDIT, Bindable.mapOf(String.class, Object.class)).isBound()
 				&& !binder.bind("lock.audit.type", Object.class).isBound()) {
-			advice.add("'lock.audit.*' has no effect without 'lock.audit.type', which was 'memory' by default.");
+			advice.add("'lock.audit.*' has no effect without 'lock.audit.type'. Set it to memory, file or redis.");
 		}
 		if (!advice.isEmpty()) {
 			// Added with the lowest precedence, so that the current name wins if both are
 			// set.
 			environment.getPropertySources().addLast(new MapPropertySource("formerLockProperties", values));
-			logger.warn("Properties of an earlier version are set. {}", String.join(" ", advice));
+			logger.warn("Properties {} are set. {}", kind, String.join(" ", advice));
 		}
 	}
 

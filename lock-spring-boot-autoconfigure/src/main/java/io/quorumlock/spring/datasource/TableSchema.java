@@ -216,7 +216,8 @@ final class TableSchema {
 
 	private static Choice inherit(Place place, String schema) {
 		return new Choice(place.database(), schema, place.role(), "The tables in the schema '" + schema
-				+ "' are used instead of the schema of the DataSource, because earlier versions use them");
+				+ "' are used instead of the schema of the DataSource, because they already exist and other instances "
+				+ "may use them");
 	}
 
 	private static SQLException ambiguous(String reason) {

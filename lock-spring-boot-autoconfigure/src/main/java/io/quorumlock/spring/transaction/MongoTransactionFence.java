@@ -139,9 +139,9 @@ public final class MongoTransactionFence implements FurtherFence {
 			}
 			if (owner == MongoFence.Owner.BOTH) {
 				logger.warn("The collection '{}' in the database '{}' has documents of the lock library and other "
-						+ "documents. If it has the index 'usedAt_1' of version 0.4, MongoDB deletes every document "
-						+ "whose field 'usedAt' is a week old. Move the other documents to another collection, or "
-						+ "set 'lock.fence-transactions' to false and drop that index", MongoFence.COLLECTION,
+						+ "documents. If it has the index 'usedAt_1', MongoDB deletes every document whose field "
+						+ "'usedAt' is a week old. Move the other documents to another collection, or set "
+						+ "'lock.fence-transactions' to false and drop that index", MongoFence.COLLECTION,
 						database.getName());
 			}
 			return null;

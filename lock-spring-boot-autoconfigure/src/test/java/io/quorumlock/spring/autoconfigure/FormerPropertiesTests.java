@@ -54,6 +54,17 @@ class FormerPropertiesTests {
 	}
 
 	@Test
+	void missingAuditTypeIsNotBlamedOnAnEarlierVersion() {
+		try (Warnings warnings = new Warnings(FormerProperties.class)) {
+			this.runner.withPropertyValues("lock.audit.max-records=5")
+				.run((context) -> assertThat(warnings.messages()).singleElement()
+					.asString()
+					.contains("Properties without an effect are set. 'lock.audit.*' has no effect")
+					.doesNotContain("version"));
+		}
+	}
+
+	@Test
 	void nothingIsSaidAboutPropertiesOfToday() {
 		try (Warnings warnings = new Warnings(FormerProperties.class)) {
 			this.runner

@@ -209,9 +209,10 @@ final class TableSetup {
 			}
 			failures.failed(Level.DEBUG, "looking for the table of instances", ex);
 			if (isFirst) {
-				logger.info("The tables for locks are those of an earlier version. Locks work with them, but instances "
-						+ "do not notice if one of them uses another store: run {} from the jar of lock-jdbc, and let "
-						+ "this user read and write {}instance", Schema.upgradeFile(this.dialect), prefix);
+				logger.info("The table of instances is missing, or this user may not use it. Locks work without it, "
+						+ "but instances do not notice if one of them uses another store: run {} from the jar of "
+						+ "lock-jdbc, and let this user read and write {}instance",
+						Schema.upgradeFile(this.dialect), prefix);
 			}
 			return false;
 		}

@@ -1,11 +1,8 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
-import java.util.List;
-
 import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.node.set.Member;
-import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
 
@@ -21,14 +18,6 @@ public interface DatabaseNode extends Store {
 	@Override
 	default NodeSetGuardSettings guardSettings(Member member, boolean refuses) {
 		return JdbcLeaseNode.guardSettings(member, refuses);
-	}
-
-	@Override
-	default List<String> pauseWarnings(NodeSetGuard guard) {
-		boolean isAlone = guard.nodeSet().nodes().values().stream().allMatch(NAME::equals);
-		return isAlone
-				? List.of("Instances of version 0.2 know no pause; a database does not show whether any are left")
-				: List.of();
 	}
 
 }

@@ -151,9 +151,6 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		if (!older.isEmpty()) {
 			warnings.add("Instances of version 0.2 know no pause, and still run the job: " + String.join(", ", older));
 		}
-		else {
-			this.stores.forEach((store) -> warnings.addAll(store.pauseWarnings(this.context.guard())));
-		}
 		return warnings;
 	}
 

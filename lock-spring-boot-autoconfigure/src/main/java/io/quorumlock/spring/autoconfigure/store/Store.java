@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.set.Member;
-import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.PeerNodeSet;
 import org.jspecify.annotations.Nullable;
@@ -54,14 +53,6 @@ public interface Store {
 	 */
 	default @Nullable String failover() {
 		return null;
-	}
-
-	/**
-	 * Returns warnings about anything in this store that may let a job run although it is
-	 * paused.
-	 */
-	default List<String> pauseWarnings(NodeSetGuard guard) {
-		return List.of();
 	}
 
 	/**
