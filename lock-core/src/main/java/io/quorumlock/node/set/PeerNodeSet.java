@@ -112,7 +112,7 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 		if (this.nodes.size() == 1 && other.nodes.size() == 1 && this.quorum == 1 && other.quorum == 1) {
 			return "this instance keeps its locks in " + this.nodes.values() + ", instance " + other.instance
 					+ " keeps them in " + other.nodes.values() + ", and both could win the same lock; give all "
-					+ "instances the same store, or follow \"Upgrading and changing the store\" in the reference";
+					+ "instances the same store, or follow the page 'Stores' of the reference";
 		}
 		return "this instance needs " + votes() + ", instance " + other.instance + " needs " + other.votes()
 				+ ", and both could win the same lock; change lock.nodes and lock.quorum in steps whose quorums share "

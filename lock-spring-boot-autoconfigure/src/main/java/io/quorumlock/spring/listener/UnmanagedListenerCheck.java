@@ -32,8 +32,8 @@ public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers
 				.addKeyValue("role", listener.role())
 				.log("{} listens to events that Spring Modulith stores. On a follower it throws NotLeaderException, "
 						+ "so the event remains incomplete. Resubmit incomplete events from a @LeaderOnly @Scheduled "
-						+ "method, and set onFollower = THROW to confirm that. See \"Other brokers\" on the page "
-						+ "\"Message listeners on the leader\"", listener.name());
+						+ "method, and set onFollower = THROW to confirm that. See the page 'Leaders and listeners' "
+						+ "of the reference", listener.name());
 		}
 		else if (!this.containers.hasAdded(listener.role())) {
 			logger.atWarn()
@@ -41,7 +41,7 @@ public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers
 				.log("{} is a message listener whose container also runs on followers. There it throws "
 						+ "NotLeaderException, and the broker may give the message up after some attempts. Switch off "
 						+ "the container's automatic startup and call LeaderContainers.add(\"{}\", container). See "
-						+ "\"Other brokers\" on the page \"Message listeners on the leader\"", listener.name(),
+						+ "the page 'Leaders and listeners' of the reference", listener.name(),
 						listener.role());
 		}
 	}

@@ -92,7 +92,7 @@ public final class DatabaseStoreType implements StoreType {
 					+ "'lock.jdbc.url' or R2DBC, correct 'lock.jdbc.username' and 'lock.jdbc.password', or the "
 					+ "credentials in the URL or under 'spring.r2dbc'";
 			case PERMISSION -> "Allow the database user to select, insert, update and delete in the tables for "
-					+ "locks. See 'Tables' on the page 'Using a database as the store' of the reference";
+					+ "locks. See 'Tables' on the page 'Databases' of the reference";
 			case TLS -> "Enable TLS on the database, or correct the TLS options in its URL. Also check that its "
 					+ "certificate is trusted";
 			case REPLICA -> "Connect to the primary server, not to a replica or a read-only database. If a proxy "

@@ -110,7 +110,7 @@ final class RedisStoreType implements StoreType {
 					+ "'lock.nodes', correct them in its URI, in 'lock.username' and 'lock.password', or in your "
 					+ "LockCredentialsProvider";
 			case PERMISSION -> "Give the Redis user the permissions that are listed under 'Permissions' on the page "
-					+ "'Using Redis as the store' of the reference";
+					+ "'Redis' of the reference";
 			case TLS -> "For a server with TLS, write 'rediss://' or set 'spring.data.redis.ssl.enabled'; write "
 					+ "'redis://' for a server without TLS. The server's certificate must name its host, and "
 					+ "'spring.data.redis.ssl.bundle' must trust it. For a server in 'lock.nodes', name the bundle "

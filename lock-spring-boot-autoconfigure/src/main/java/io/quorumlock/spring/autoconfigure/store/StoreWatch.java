@@ -129,9 +129,9 @@ public final class StoreWatch implements AutoCloseable {
 		throw InvalidLockPropertyException.notSet("lock.nodes",
 				"instance " + other.instance() + " keeps the same locks in '" + stay
 						+ "' and this one would keep them in '" + own + "', so that both could hold the same lock",
-				remedy + ". Add to each URI the password that it needs. The page 'Upgrading and changing the store' "
-						+ "of the reference has all steps. If the other instance is the one that uses the wrong "
-						+ "store, stop it. An instance that was killed stays registered for up to three minutes");
+				remedy + ". Add to each URI the password that it needs. The page 'Stores' of the reference has all "
+						+ "steps. If the other instance is the one that uses the wrong store, stop it. An instance "
+						+ "that was killed stays registered for up to three minutes");
 	}
 
 	/** Starts the repeated search. Called once the nodes are connected. */
