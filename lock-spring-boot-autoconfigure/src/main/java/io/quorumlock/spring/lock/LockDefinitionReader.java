@@ -17,6 +17,7 @@ import io.quorumlock.annotation.OnContention;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.spring.lock.key.KeyExpression;
+import io.quorumlock.spring.lock.key.WrongKeyException;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.DeclaredNames;
@@ -120,15 +121,21 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 		if (annotation.key().isEmpty()) {
 			return null;
 		}
+		String unusable = "key = \"" + annotation.key() + "\" cannot be used: ";
 		try {
 			return KeyExpression.parse(this.placeholders.apply(annotation.key()), type, method, annotated);
 		}
+		catch (WrongKeyException ex) {
+			// Kotlin puts a hyphen into the name of a function that takes a value class
+			String remedy = (ex.isUnknownMember() && method.getName().contains("-"))
+					? "Correct the key. For a value class of Kotlin write only \"#id\", as the function gets "
+							+ "what is inside"
+					: ex.getRemedy();
+			mistakes.add(unusable + ex.getProblem(), remedy);
+			return null;
+		}
 		catch (IllegalArgumentException ex) {
-			mistakes.add("key = \"" + annotation.key() + "\" cannot be used: " + ex.getMessage(),
-					method.getName().contains("-")
-							? "Correct the key. For a value class of Kotlin write only \"#id\", as the function gets "
-									+ "what is inside"
-							: "Correct the key, so that equal data gives the same string, such as \"#order.id\"");
+			mistakes.add(unusable + ex.getMessage(), "Correct the key, and define each property that it refers to");
 			return null;
 		}
 	}

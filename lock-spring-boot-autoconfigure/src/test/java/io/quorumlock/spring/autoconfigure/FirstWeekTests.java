@@ -62,7 +62,7 @@ class FirstWeekTests {
 		this.runner.withBean(Mistaken.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContainingAll("Write '90s'", "Correct the key", "#order")
+				.hasMessageContainingAll("Write '90s'", "no argument is named 'oder'", "#order")
 				.hasMessageNotContaining("leave 'key' out"));
 	}
 

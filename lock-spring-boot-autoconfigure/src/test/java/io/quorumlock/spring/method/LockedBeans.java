@@ -72,6 +72,38 @@ final class LockedBeans {
 		public void blankKey(String order) {
 		}
 
+		@DistributedLock(name = "a", key = "#order.")
+		public void malformedKey(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "order")
+		public void bareKey(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "{id: #order}")
+		public void mapKey(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "size()")
+		public void keyWithoutTarget(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "@orders.next()")
+		public void keyWithBean(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "#order = 'a'")
+		public void assigningKey(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "${absent}")
+		public void placeholderInKey(String order) {
+		}
+
+		@DistributedLock(name = "a", key = "#order")
+		public void unstableKey(Upload order) {
+		}
+
 		@DistributedLock(name = "a", leaseTime = "soon")
 		public void badLeaseTime() {
 		}
@@ -187,6 +219,10 @@ final class LockedBeans {
 		public final void isFinal() {
 		}
 
+	}
+
+	@SuppressWarnings("ArrayRecordComponent")
+	record Upload(String name, byte[] data) {
 	}
 
 	static class SubWrong extends Wrong {

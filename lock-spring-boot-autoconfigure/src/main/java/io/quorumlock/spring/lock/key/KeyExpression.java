@@ -70,13 +70,13 @@ public final class KeyExpression {
 	 * Parses an expression, and checks it against the method's parameters.
 	 * @param annotated the method that carries the annotation, which {@code method} may
 	 * override
-	 * @throws IllegalArgumentException if the expression cannot work. The message is
-	 * written to follow "cannot be used:".
+	 * @throws WrongKeyException if the expression cannot work
 	 */
 	@SuppressWarnings("deprecation") // Not on Spring Boot 3.5
 	public static KeyExpression parse(String text, Class<?> type, Method method, Method annotated) {
 		if (text.isBlank()) {
-			throw new IllegalArgumentException("it is not a SpEL expression: it is blank");
+			throw new WrongKeyException("it is not a SpEL expression: it is blank",
+					"Write an expression such as '#order.id', or remove the key to lock the name alone");
 		}
 		SpelParserConfiguration configuration = new SpelParserConfiguration(COMPILER, type.getClassLoader());
 		try {
@@ -86,8 +86,8 @@ public final class KeyExpression {
 					KeySyntax.check(expression.getAST(), known), KeySyntax.givesSeveral(expression.getAST(), known));
 		}
 		catch (ParseException | IllegalStateException ex) {
-			throw new IllegalArgumentException(
-					"it is not a SpEL expression: " + ex.getMessage() + ". Write one such as '#order.id'", ex);
+			throw new WrongKeyException("it is not a SpEL expression: " + ex.getMessage(),
+					"Correct the syntax, and write an expression such as '#order.id'", ex);
 		}
 	}
 

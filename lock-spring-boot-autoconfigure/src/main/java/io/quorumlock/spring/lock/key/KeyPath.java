@@ -82,7 +82,7 @@ final class KeyPath extends ReflectivePropertyAccessor {
 		boolean open = Modifier.isAbstract(owner.getModifiers()) || owner == Object.class || owner == Optional.class;
 		if (!open) {
 			String name = (step instanceof MethodReference method) ? method.getName() + "()" : step.toStringAST();
-			throw new IllegalArgumentException(ClassUtils.getShortName(owner) + " has no '" + name + "'");
+			throw WrongKeyException.unknownMember(ClassUtils.getShortName(owner), name);
 		}
 	}
 

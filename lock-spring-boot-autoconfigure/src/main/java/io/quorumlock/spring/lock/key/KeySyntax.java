@@ -44,7 +44,7 @@ final class KeySyntax {
 	 */
 	static Map<String, Integer> check(SpelNode expression, KeyVariables variables) {
 		if (expression instanceof InlineMap) {
-			throw new IllegalArgumentException("it is a map. Write a list such as '{#from, #to}' to lock several");
+			throw new WrongKeyException("it is a map", "Write a list such as '{#from, #to}' to lock several");
 		}
 		KeySyntax syntax = new KeySyntax(variables);
 		syntax.visit(expression, true, false);
@@ -98,7 +98,7 @@ final class KeySyntax {
 		if (!name.equals("root") && !name.equals("this")) {
 			Integer position = this.variables.position(name);
 			if (position == null) {
-				throw new IllegalArgumentException("no argument is named '" + name + "'. " + this.variables.describe());
+				throw new WrongKeyException("no argument is named '" + name + "'", this.variables.describe());
 			}
 			this.used.put(name, position);
 		}
@@ -107,12 +107,12 @@ final class KeySyntax {
 	private void refuseUnknownOnRoot(SpelNode node) {
 		if (node instanceof PropertyOrFieldReference property && !KeyRoot.PROPERTIES.contains(property.getName())) {
 			String name = property.getName();
-			throw new IllegalArgumentException("'" + name + "' is neither an argument nor a string. Write '#" + name
-					+ "' for the argument, or \"'" + name + "'\" for the string");
+			throw new WrongKeyException("'" + name + "' is neither an argument nor a string",
+					"Write '#" + name + "' for the argument, or \"'" + name + "'\" for the string");
 		}
 		if (node instanceof MethodReference method) {
-			throw new IllegalArgumentException(
-					"'" + method.getName() + "()' has no target object. Call it on an argument or on #root.target");
+			throw new WrongKeyException("'" + method.getName() + "()' has no target object",
+					"Call it on an argument or on #root.target");
 		}
 	}
 
@@ -123,12 +123,13 @@ final class KeySyntax {
 	private static void refuseSideDoors(SpelNode node) {
 		if (node instanceof TypeReference || node instanceof ConstructorReference || node instanceof BeanReference
 				|| node instanceof FunctionReference) {
-			throw new IllegalArgumentException("'" + node.toStringAST()
-					+ "' is not allowed: a key may only read the arguments. Use their properties and methods");
+			throw new WrongKeyException(
+					"'" + node.toStringAST() + "' is not allowed: a key may only read the arguments",
+					"Use their properties and methods");
 		}
 		if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
-			throw new IllegalArgumentException("'" + node.toStringAST()
-					+ "' would change something, but a key may only read. Use properties and methods of the arguments");
+			throw new WrongKeyException("'" + node.toStringAST() + "' would change something, but a key may only read",
+					"Use properties and methods of the arguments");
 		}
 	}
 

@@ -270,10 +270,10 @@ public final class KeyText {
 	}
 
 	private static IllegalArgumentException differs(Class<?> type) {
-		return new IllegalArgumentException("it contains a "
-				+ ClassUtils.getShortName(ClassUtils.getQualifiedName(type))
-				+ ", whose toString() differs between equal values, so each call would take a different lock. Use "
-				+ "an id, or a digest of the data as a string");
+		return new WrongKeyException(
+				"it contains a " + ClassUtils.getShortName(ClassUtils.getQualifiedName(type))
+						+ ", whose toString() differs between equal values, so each call would take a different lock",
+				"Use an id, or a digest of the data as a string, so that equal data gives the same key");
 	}
 
 }

@@ -63,7 +63,7 @@ final class KeyVariables {
 
 	String describe() {
 		if (this.positions.isEmpty()) {
-			return "The method has no arguments";
+			return "The method has no arguments, so remove the key, or add a parameter";
 		}
 		StringBuilder text = new StringBuilder("Use one of ");
 		new TreeSet<>(this.positions.keySet()).forEach((name) -> text.append('#').append(name).append(", "));
