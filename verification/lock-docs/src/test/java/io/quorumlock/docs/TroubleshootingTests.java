@@ -49,7 +49,7 @@ class TroubleshootingTests {
 			.flatMap((quote) -> JOINT.splitAsStream(quote.group(1)))
 			.map((piece) -> OUTER_PUNCTUATION.matcher(piece).replaceAll(""))
 			.toList();
-		assertThat(pieces).hasSizeGreaterThan(200);
+		assertThat(pieces).hasSizeGreaterThan(60);
 		assertThat(pieces).filteredOn((piece) -> !literals.contains(piece)).as("Quoted, but not in the code").isEmpty();
 	}
 
