@@ -15,7 +15,6 @@ import io.quorumlock.spring.listener.RabbitListeners;
 import io.quorumlock.spring.listener.RegistryLifecycle;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.listener.UnmanagedListenerCheck;
-import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
@@ -24,9 +23,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 
@@ -54,17 +53,6 @@ class ListenerConfiguration {
 	}
 
 	@Bean
-	EndpointRegistrations lockEndpointRegistrations(RoleContainers containers,
-			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<LeaderInspection> inspection,
-			ConfigurableApplicationContext context) {
-		return new EndpointRegistrations(containers,
-				AnnotatedMethodConfiguration.leaderReader(context.getEnvironment(), context.getBeanFactory()), () -> {
-					scanner.getObject().scan();
-					return !inspection.getObject().roles().isEmpty();
-				}, context);
-	}
-
-	@Bean
 	UnmanagedListenerCheck lockUnmanagedListenerCheck(LeaderInspection inspection, RoleContainers containers,
 			ApplicationContext context) {
 		return new UnmanagedListenerCheck(inspection, containers, context);
@@ -72,6 +60,7 @@ class ListenerConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = "org.springframework.kafka.annotation.KafkaListenerConfigurer")
+	@Import(BrokerConfiguration.class)
 	static class KafkaConfiguration {
 
 		@Bean
@@ -83,6 +72,7 @@ class ListenerConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = "org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer")
+	@Import(BrokerConfiguration.class)
 	static class RabbitConfiguration {
 
 		@Bean
@@ -100,6 +90,7 @@ class ListenerConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = { "org.springframework.jms.annotation.JmsListenerConfigurer", "jakarta.jms.Session" })
+	@Import(BrokerConfiguration.class)
 	static class JmsConfiguration {
 
 		@Bean

@@ -9,7 +9,6 @@ import java.util.Set;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -45,7 +44,7 @@ public final class AnnotatedMethods {
 	}
 
 	static boolean isCandidate(Class<?> type, Class<? extends Annotation> annotationType) {
-		return AnnotationUtils.isCandidateClass(type, annotationType) && !isPartOfSpring(type);
+		return !isPartOfSpring(type) && AnnotatedTypes.mayHave(type, annotationType);
 	}
 
 	private static Method mostSpecific(Method method, Class<?> type) {

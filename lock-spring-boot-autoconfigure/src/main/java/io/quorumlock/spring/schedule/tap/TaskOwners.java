@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.method.AnnotatedTypes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -24,7 +25,6 @@ import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcess
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
@@ -152,7 +152,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 
 	/** Returns the methods of a class that Spring schedules. */
 	public static Set<Method> scheduledMethods(Class<?> type) {
-		return AnnotationUtils.isCandidateClass(type, Scheduled.class) ? MethodIntrospector.selectMethods(type,
+		return AnnotatedTypes.mayHave(type, Scheduled.class) ? MethodIntrospector.selectMethods(type,
 				(ReflectionUtils.MethodFilter) (method) -> !annotations(method).isEmpty()) : Set.of();
 	}
 
