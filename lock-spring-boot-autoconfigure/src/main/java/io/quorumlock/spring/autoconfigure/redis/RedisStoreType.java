@@ -93,7 +93,8 @@ final class RedisStoreType implements StoreType {
 	@Override
 	public InvalidLockPropertyException missing() {
 		return new InvalidLockPropertyException("lock.nodes", example(), "the client for Redis is missing",
-				"Add the dependencies 'io.quorumlock:lock-redis' and 'io.lettuce:lettuce-core'");
+				"Use 'lock-spring-boot-starter', which includes the client, instead of the light starter. Without a "
+						+ "starter, add the dependencies 'io.quorumlock:lock-redis' and 'io.lettuce:lettuce-core'");
 	}
 
 	@Override
@@ -132,7 +133,8 @@ final class RedisStoreType implements StoreType {
 	@Override
 	public String advice() {
 		return "For locks in Redis 6.2 or later, add Redis to the application, or list servers such as "
-				+ "'redis://localhost:6379' in 'lock.nodes'. Redis needs the dependency 'io.lettuce:lettuce-core'";
+				+ "'redis://localhost:6379' in 'lock.nodes'. Redis needs the dependency 'io.lettuce:lettuce-core', "
+				+ "which 'lock-spring-boot-starter' includes and the light starter does not";
 	}
 
 	@Override

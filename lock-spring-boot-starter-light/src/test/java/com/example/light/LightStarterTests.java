@@ -1,0 +1,85 @@
+package com.example.light;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quorumlock.Lease;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.testkit.Patience;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests an application that has a database and the light starter.
+ */
+class LightStarterTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withUserConfiguration(Application.class)
+		.withPropertyValues("spring.application.name=light")
+		.withPropertyValues(Patience.properties());
+
+	@ParameterizedTest
+	@ValueSource(strings = { "io.lettuce.core.RedisClient", "io.netty.util.Version", "reactor.core.publisher.Mono" })
+	void starterBringsNoRedisClient(String type) {
+		assertThat(ClassUtils.isPresent(type, getClass().getClassLoader())).isFalse();
+	}
+
+	@Test
+	void databaseKeepsTheLocksAndFencesTransactions() {
+		this.runner.run((context) -> {
+			long token = context.getBean(Orders.class).pay();
+			assertThat(context.getBean(JdbcTemplate.class).queryForList("select token from lock_fence", Long.class))
+				.containsExactly(token);
+		});
+	}
+
+	@Test
+	void otherStoresAndBrokersGetNoBeans() {
+		this.runner.run((context) -> {
+			List<String> ours = Stream.of(context.getBeanDefinitionNames())
+				.map((name) -> name + " " + context.getType(name))
+				.filter((bean) -> bean.contains("io.quorumlock.") && !bean.contains("FormerTypesAutoConfiguration"))
+				.toList();
+			assertThat(ours).isNotEmpty()
+				.noneMatch((bean) -> bean.matches("(?i).*(redis|mongo|etcd|broker|EndpointRegistrations).*"));
+		});
+	}
+
+	@Test
+	void redisWithoutAClientNamesTheOtherStarter() {
+		this.runner.withPropertyValues("lock.nodes=redis://127.0.0.1:1")
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("the client for Redis is missing")
+				.hasStackTraceContaining("'lock-spring-boot-starter'"));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@Import(Orders.class)
+	static class Application {
+
+	}
+
+	static class Orders {
+
+		@Transactional
+		@DistributedLock("orders")
+		long pay() {
+			return Lease.current().fencingToken().value();
+		}
+
+	}
+
+}
