@@ -190,8 +190,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	}
 
 	static void logFailure(JobState job, String item, Throwable failure) {
-		logger.atError().addKeyValue("job", job.name()).setCause(failure).log("Item {} of {} failed. It runs again in "
-				+ "the next round, or when you run the job by hand", item, job.name());
+		logger.atError()
+			.addKeyValue("job", job.name())
+			.setCause(failure)
+			.log("Item {} of {} failed. It runs again in " + "the next round, or when you run the job by hand", item,
+					job.name());
 	}
 
 	private CompletableFuture<Void> save(Lease lease, ItemRound round, ScheduledRun run, Instant startedAt,

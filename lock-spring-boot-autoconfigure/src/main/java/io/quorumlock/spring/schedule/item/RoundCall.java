@@ -25,6 +25,7 @@ import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +108,7 @@ final class RoundCall {
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
 			if (entry == null || (reason == CallReason.CATCH_UP && entry.duration() != null)) {
+				SkipLog.skipped(this.job, SkipLog.NOT_DUE);
 				return null;
 			}
 			TaskSlot slot = this.taskCall.slot();

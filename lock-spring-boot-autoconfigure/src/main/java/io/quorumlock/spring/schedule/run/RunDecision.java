@@ -17,6 +17,7 @@ import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,10 +92,12 @@ public final class RunDecision {
 		}
 		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
 		if (found.isPaused()) {
+			SkipLog.skipped(this.job, SkipLog.PAUSED);
 			this.watch.decided();
 			return true;
 		}
 		if (found.isRecovering() || this.host.store().grantsShortLeases()) {
+			SkipLog.skipped(this.job, "the store or this instance has just started, so the run is postponed");
 			this.watch.refused();
 			return true;
 		}
@@ -145,6 +148,7 @@ public final class RunDecision {
 				.log("Scheduled method {} does not run now: {}", this.job.name(), refusal.getMessage());
 			return;
 		}
+		SkipLog.skipped(this.job, String.valueOf(refusal.getMessage()));
 		if (!(refusal instanceof LockNotAcquiredException) && this.job.recordFailure()) {
 			logger.atWarn()
 				.addKeyValue("job", this.job.name())

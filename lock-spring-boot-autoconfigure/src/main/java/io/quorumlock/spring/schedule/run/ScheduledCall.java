@@ -20,6 +20,7 @@ import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.schedule.watch.JobWatch;
 import io.quorumlock.spring.schedule.watch.RunResult;
+import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,7 @@ public final class ScheduledCall {
 		this.watch.begin();
 		RunResult begun = this.watch.operator().begin(this.reason);
 		if (begun == null) {
+			SkipLog.skipped(this.job, "it is still running on this instance");
 			return null;
 		}
 		RunResult first = this.result;
@@ -152,7 +154,11 @@ public final class ScheduledCall {
 				return null;
 			}
 			acquired = source.get();
-			started = (acquired != null) ? start(acquired, failed != null) : null;
+			if (acquired == null) {
+				SkipLog.skipped(this.job, "this instance is not the leader");
+				return null;
+			}
+			started = start(acquired, failed != null);
 			return started;
 		}
 		catch (LockException ex) {
@@ -227,6 +233,7 @@ public final class ScheduledCall {
 		}
 		this.decision.decided(timing);
 		if (due == null) {
+			SkipLog.skipped(this.job, SkipLog.NOT_DUE);
 			return null;
 		}
 		if (!isRetry) {

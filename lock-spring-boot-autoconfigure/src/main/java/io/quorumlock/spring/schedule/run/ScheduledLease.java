@@ -219,8 +219,8 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 			logger.atWarn()
 				.addKeyValue("job", job.name())
 				.log("Scheduled method {} has run, but that could not be saved, so another instance may repeat it: "
-						+ "{}. Check the store, and make the job safe to repeat",
-						job.name(), NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+						+ "{}. Check the store, and make the job safe to repeat", job.name(),
+						NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 		}
 		return isLogged;
 	}

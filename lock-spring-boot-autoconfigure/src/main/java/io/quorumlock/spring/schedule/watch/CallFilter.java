@@ -53,11 +53,14 @@ public final class CallFilter {
 		if (isQuerying) {
 			Futures.await(this.observer.refresh());
 		}
-		if (isDone(scheduled, reason) || (isQuerying && this.job.pauses().current() != null)) {
+		boolean isDone = isDone(scheduled, reason);
+		if (isDone || (isQuerying && this.job.pauses().current() != null)) {
+			SkipLog.skipped(this.job, isDone ? SkipLog.NOT_DUE : SkipLog.PAUSED);
 			this.watch.decided();
 			return true;
 		}
 		if (isQuerying && this.observer.isRunningElsewhere()) {
+			SkipLog.skipped(this.job, "it is running on another instance");
 			this.watch.yielded();
 			return true;
 		}
@@ -89,6 +92,9 @@ public final class CallFilter {
 				&& last != null && last.run().startedAt().plus(period).isBefore(last.run().endedAt())
 				&& (before == null || lateness.compareTo(before) < 0);
 		this.droppedLateness = drops ? lateness : null;
+		if (drops) {
+			SkipLog.skipped(this.job, "its last run has taken longer than its fixed rate");
+		}
 		return drops;
 	}
 
