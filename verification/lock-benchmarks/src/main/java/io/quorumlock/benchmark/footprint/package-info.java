@@ -1,0 +1,7 @@
+/**
+ * Measures what a lock library adds to the start of an ordinary service.
+ */
+@NullMarked
+package io.quorumlock.benchmark.footprint;
+
+import org.jspecify.annotations.NullMarked;
