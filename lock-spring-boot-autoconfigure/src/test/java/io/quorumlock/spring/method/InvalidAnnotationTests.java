@@ -209,8 +209,9 @@ class InvalidAnnotationTests {
 	void mistakeOfAnInheritedAnnotationNamesThePlaceToChange() {
 		assertThat(Kind.LOCK.inspect(LockedBeans.MisspeltImpl.class)).singleElement().satisfies((mistake) -> {
 			assertThat(mistake.where()).contains("MisspeltImpl.pay(String)");
-			assertThat(mistake.problem()).contains("no argument is named 'ordr'", "#order",
+			assertThat(mistake.problem()).contains("no argument is named 'ordr'",
 					"The annotation is on " + LockedBeans.Misspelt.class.getName() + ".pay(String)");
+			assertThat(mistake.remedy()).contains("#order");
 		});
 	}
 

@@ -1,0 +1,101 @@
+package io.quorumlock.spring.method;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link AnnotatedTypes}.
+ */
+class AnnotatedTypesTests {
+
+	@ParameterizedTest
+	@ValueSource(classes = { Private.class, Subclass.class, Repeated.class, Composed.class, OnType.class,
+			Implementation.class })
+	void annotationIsFoundWhereverSpringWouldFindIt(Class<?> type) {
+		assertThat(AnnotatedTypes.mayHave(type, Scheduled.class)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Unrelated.class, String.class, int.class })
+	void otherClassesAreRuledOut(Class<?> type) {
+		assertThat(AnnotatedTypes.mayHave(type, Scheduled.class)).isFalse();
+	}
+
+	static class Private {
+
+		@Scheduled(fixedRate = 1)
+		@SuppressWarnings("unused")
+		private void run() {
+		}
+
+	}
+
+	static class Subclass extends Private {
+
+	}
+
+	static class Repeated {
+
+		@Scheduled(fixedRate = 1)
+		@Scheduled(fixedRate = 2)
+		void run() {
+		}
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@Scheduled(fixedRate = 1)
+	@Scheduled(fixedRate = 2)
+	@interface Often {
+
+	}
+
+	static class Composed {
+
+		@Often
+		void run() {
+		}
+
+	}
+
+	@Often
+	static class OnType {
+
+	}
+
+	interface Task {
+
+		@Scheduled(fixedRate = 1)
+		void run();
+
+	}
+
+	interface SpecialTask extends Task {
+
+	}
+
+	static class Implementation implements SpecialTask {
+
+		@Override
+		public void run() {
+		}
+
+	}
+
+	static class Unrelated implements Runnable {
+
+		@Override
+		@Deprecated
+		public void run() {
+		}
+
+	}
+
+}
