@@ -34,8 +34,7 @@ final class LockListeners implements LockListener {
 			}
 			catch (RuntimeException ex) {
 				logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
-						+ "the exception in the listener", event,
-						ex);
+						+ "the exception in the listener", event, ex);
 			}
 		}
 	}

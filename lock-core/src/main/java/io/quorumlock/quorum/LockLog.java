@@ -102,8 +102,8 @@ final class LockLog implements LockListener {
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} has ended without releasing lock '{}' with token {}, acquired {} s ago: the lock stays "
 					+ "taken until its lease is closed. Close leases in a finally block or with try-with-resources. "
-					+ "This warning is harmless if another thread closes the lease later",
-					thread.getName(), callerLease.lock(), callerLease.token(), callerLease.status().held().toSeconds());
+					+ "This warning is harmless if another thread closes the lease later", thread.getName(),
+					callerLease.lock(), callerLease.token(), callerLease.status().held().toSeconds());
 	}
 
 	private void refused(LeaseEvent.Refused refusal) {

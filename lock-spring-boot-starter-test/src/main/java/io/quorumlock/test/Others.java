@@ -66,9 +66,8 @@ final class Others {
 	void letGo(LockName lock) {
 		Lease lease = this.leases.remove(lock);
 		if (lease == null) {
-			throw new IllegalStateException(
-					"'" + lock + "' is not held by another instance. Held there: " + this.leases.keySet()
-							+ ". Pass letGo() the same lock that you have passed to holdElsewhere()");
+			throw new IllegalStateException("'" + lock + "' is not held by another instance. Held there: "
+					+ this.leases.keySet() + ". Pass letGo() the same lock that you have passed to holdElsewhere()");
 		}
 		lease.release();
 	}

@@ -59,8 +59,8 @@ public final class FailureLog {
 	 * @param activity what has failed, such as "running lock operations"
 	 */
 	public void unexpected(String activity, Throwable failure) {
-		log(Level.ERROR, "Unexpected error while {} (store '{}', occurrence {}). Please report this as a "
-				+ "bug", activity, failure);
+		log(Level.ERROR, "Unexpected error while {} (store '{}', occurrence {}). Please report this as a " + "bug",
+				activity, failure);
 	}
 
 	/**
@@ -70,8 +70,7 @@ public final class FailureLog {
 	public void failed(Level level, String activity, Throwable failure) {
 		log(this.isOutage.test(failure) ? Level.DEBUG : level, "Failure while {} (store '{}', occurrence {}). The "
 				+ "library recovers by itself, and logs only the occurrences 1, 10, 100 and so on. If that number "
-				+ "keeps rising, look at the stack trace and at the log of the store", activity,
-				failure);
+				+ "keeps rising, look at the stack trace and at the log of the store", activity, failure);
 	}
 
 	/**

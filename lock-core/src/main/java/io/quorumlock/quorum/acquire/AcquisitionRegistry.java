@@ -133,8 +133,7 @@ public final class AcquisitionRegistry implements Acquirer {
 				.log("A call cannot get lock '{}' for an array, because the additional keys that it locks for the "
 						+ "elements of the array are all taken, either by another instance or by calls for other "
 						+ "arrays. Set lock.former-array-keys to false, unless the description of that property says "
-						+ "that you still need it",
-						lock.name());
+						+ "that you still need it", lock.name());
 		}
 	}
 

@@ -45,8 +45,7 @@ final class Breaker {
 
 	/** Explains why a batch was not permitted. */
 	String refusal() {
-		return "circuit breaker is open: " + this.trouble
-				+ ". The breaker closes by itself when the store works again";
+		return "circuit breaker is open: " + this.trouble + ". The breaker closes by itself when the store works again";
 	}
 
 	void reset() {

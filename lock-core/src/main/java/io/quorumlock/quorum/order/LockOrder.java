@@ -153,8 +153,8 @@ public class LockOrder {
 		}
 		logger.atWarn()
 			.addKeyValue("lock", inversion.now().pair().then().name())
-			.log("{}. {}. If the order is harmless, set lock.policy.order to ignore",
-					inversion.problem(), inversion.remedy());
+			.log("{}. {}. If the order is harmless, set lock.policy.order to ignore", inversion.problem(),
+					inversion.remedy());
 	}
 
 	private static LockName withKey(LockName lock, int index) {

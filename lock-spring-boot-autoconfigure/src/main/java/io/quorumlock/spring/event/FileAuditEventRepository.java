@@ -81,8 +81,9 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 				.ifPresent((line) -> this.lastHash = AuditChain.hash(line));
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot open the audit log " + file
-					+ ". Check the path in 'lock.audit.file', and its permissions", ex);
+			throw new UncheckedIOException(
+					"Cannot open the audit log " + file + ". Check the path in 'lock.audit.file', and its permissions",
+					ex);
 		}
 	}
 

@@ -164,8 +164,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 			this.thread.join(CLOSE_TIMEOUT.toMillis());
 			if (this.thread.isAlive()) {
 				logger.warn("A listener of lock events is still busy at shutdown, so {} events are dropped. Move slow "
-						+ "work out of the listeners",
-						this.queue.size());
+						+ "work out of the listeners", this.queue.size());
 				this.thread.interrupt();
 			}
 		}

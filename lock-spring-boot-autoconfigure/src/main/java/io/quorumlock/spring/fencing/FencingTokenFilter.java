@@ -79,8 +79,8 @@ public final class FencingTokenFilter extends OncePerRequestFilter {
 			leases.add(new ReceivedLease(FencingTokenHeader.parse(value)));
 		}
 		catch (IllegalArgumentException ex) {
-			response.sendError(HttpStatus.BAD_REQUEST.value(), "The header " + FencingTokenHeader.NAME
-					+ " is invalid. Let FencingTokenInterceptor send it");
+			response.sendError(HttpStatus.BAD_REQUEST.value(),
+					"The header " + FencingTokenHeader.NAME + " is invalid. Let FencingTokenInterceptor send it");
 			return;
 		}
 		for (ReceivedLease lease : leases) {

@@ -29,13 +29,13 @@ public record RoleCheck(Function<String, RoleSettings> settings, Set<String> con
 		DeclaredNames names = new DeclaredNames(this.configured);
 		roles.forEach(names::add);
 		names.unused()
-			.forEach(
-					(role, fitting) -> logger.atWarn()
-						.addKeyValue("role", role)
-						.log("lock.leader.roles.{} is configured, but {}. Known roles: {}. Use one of them, and put a "
-								+ "name that contains dots into square brackets", role, fitting.isEmpty()
-								? "no @LeaderOnly has that role" : "it fits several roles, so it has no effect",
-								roles));
+			.forEach((role, fitting) -> logger.atWarn()
+				.addKeyValue("role", role)
+				.log("lock.leader.roles.{} is configured, but {}. Known roles: {}. Use one of them, and put a "
+						+ "name that contains dots into square brackets", role,
+						fitting.isEmpty() ? "no @LeaderOnly has that role"
+								: "it fits several roles, so it has no effect",
+						roles));
 	}
 
 	// The drain timeout must be shorter than the shutdown phase, because the election

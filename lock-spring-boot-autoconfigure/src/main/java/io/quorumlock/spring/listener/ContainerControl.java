@@ -331,8 +331,8 @@ final class ContainerControl {
 				.setCause(ex)
 				.log("Could not start {}. No other instance consumes its messages while this one leads role '{}'. "
 						+ "Trying again in {} seconds. Check whether the broker is down or refuses the connection. If "
-						+ "only this instance is affected, pause the role on it",
-						this.container.name(), role(), RETRY_DELAY.toSeconds());
+						+ "only this instance is affected, pause the role on it", this.container.name(), role(),
+						RETRY_DELAY.toSeconds());
 			this.startFailedAt = this.ticker.nanos();
 			// The container may be half started, or about to stop itself. Stop it here,
 			// so that its state is not mistaken for the application's wish

@@ -96,9 +96,11 @@ final class KafkaErrorHandling implements MethodInterceptor {
 		}
 		// The container commits nothing if the handler throws. It logs the exception at
 		// the level that is given here
-		throw new KafkaException("The record is left to the next leader, because this instance does not lead role '"
-				+ this.control.get().container().role() + "'. The next leader receives it again, so the listener must "
-				+ "be idempotent", KafkaException.Level.DEBUG, null);
+		throw new KafkaException(
+				"The record is left to the next leader, because this instance does not lead role '"
+						+ this.control.get().container().role()
+						+ "'. The next leader receives it again, so the listener must " + "be idempotent",
+				KafkaException.Level.DEBUG, null);
 	}
 
 	/**

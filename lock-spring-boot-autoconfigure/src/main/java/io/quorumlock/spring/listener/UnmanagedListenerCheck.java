@@ -41,8 +41,7 @@ public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers
 				.log("{} is a message listener whose container also runs on followers. There it throws "
 						+ "NotLeaderException, and the broker may give the message up after some attempts. Switch off "
 						+ "the container's automatic startup and call LeaderContainers.add(\"{}\", container). See "
-						+ "the page 'Leaders and listeners' of the reference", listener.name(),
-						listener.role());
+						+ "the page 'Leaders and listeners' of the reference", listener.name(), listener.role());
 		}
 	}
 

@@ -72,8 +72,10 @@ public final class CallObservations {
 	 */
 	void failed(RuntimeException failure) {
 		if (this.warned.compareAndSet(false, true)) {
-			logger.warn("An observation of an annotated method failed; the method itself is not affected. "
-					+ "Further failures are not logged. Check your observation handlers and conventions", failure);
+			logger.warn(
+					"An observation of an annotated method failed; the method itself is not affected. "
+							+ "Further failures are not logged. Check your observation handlers and conventions",
+					failure);
 		}
 	}
 

@@ -236,11 +236,10 @@ public final class MongoTransactionFence implements FurtherFence {
 	 * @param isLatest the request, which gets the seconds that it may take
 	 */
 	private void requireLatest(Entry entry, FenceWait wait, IntPredicate isLatest) {
-		Runnable cancel = this.later.run(() -> logger.warn(
-				"A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
-						+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'. It "
-						+ "may also be waiting for a new primary",
-				entry.lease().lock()));
+		Runnable cancel = this.later.run(() -> logger
+			.warn("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
+					+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'. It "
+					+ "may also be waiting for a new primary", entry.lease().lock()));
 		try {
 			if (!isLatest.test(wait.secondsLeft())) {
 				throw lost(entry.lease());

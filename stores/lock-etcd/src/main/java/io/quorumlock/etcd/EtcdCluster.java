@@ -80,8 +80,9 @@ final class EtcdCluster implements AutoCloseable {
 		this.current = this.members.get(chosen);
 		if (former == null) {
 			probes.survey.failures()
-				.forEach((failure) -> logger.warn("One etcd member cannot be used: {}. Locks work through the other "
-						+ "members", failure.getMessage()));
+				.forEach((failure) -> logger.warn(
+						"One etcd member cannot be used: {}. Locks work through the other " + "members",
+						failure.getMessage()));
 		}
 		else if (!former.uri().equals(chosen)) {
 			logger.debug("Moved from the etcd member {} to {}", former.uri().getAuthority(), chosen.getAuthority());

@@ -58,8 +58,9 @@ final class EtcdProblems {
 							+ "of its members are running"),
 			new Known("no leader", Kind.UNREACHABLE,
 					"etcd has no leader. Check that a majority of its members are running and can reach each other"),
-			new Known("leader changed", Kind.UNREACHABLE, "etcd has elected another leader. If that happens often, "
-					+ "check the disks of the members and the network between them"),
+			new Known("leader changed", Kind.UNREACHABLE,
+					"etcd has elected another leader. If that happens often, "
+							+ "check the disks of the members and the network between them"),
 			new Known("request timed out", Kind.SILENT,
 					"etcd could not complete the request in time. Check its disks, and that a majority of its "
 							+ "members are running"));
@@ -146,8 +147,9 @@ final class EtcdProblems {
 
 	static RecordStoreException otherScheme(URI member) {
 		return failure(Kind.TLS,
-				name(member) + (isSecure(member) ? " does not use TLS. Write etcd:// instead of etcds:// in "
-						+ "lock.nodes, and do not set lock.etcd.ssl.bundle"
+				name(member) + (isSecure(member)
+						? " does not use TLS. Write etcd:// instead of etcds:// in "
+								+ "lock.nodes, and do not set lock.etcd.ssl.bundle"
 						: " requires TLS. Write etcds:// instead of etcd:// in lock.nodes"));
 	}
 
@@ -186,8 +188,8 @@ final class EtcdProblems {
 	}
 
 	static RecordStoreException silent(String who, Duration timeout) {
-		return failure(Kind.SILENT, who + " did not answer within " + timeout.toMillis()
-				+ " ms. Check its load and the network");
+		return failure(Kind.SILENT,
+				who + " did not answer within " + timeout.toMillis() + " ms. Check its load and the network");
 	}
 
 	static RecordStoreException leftBehind(URI member) {

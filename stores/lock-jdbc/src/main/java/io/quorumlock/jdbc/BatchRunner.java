@@ -122,8 +122,7 @@ final class BatchRunner {
 		List<Request> open = requests.stream().filter(Request::isOpen).toList();
 		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
 			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessage.of(failure)
-					+ ". Look up that state in the manual of the database, and read its log"),
-					failure);
+					+ ". Look up that state in the manual of the database, and read its log"), failure);
 			return;
 		}
 		answer(open.subList(0, open.size() / 2));

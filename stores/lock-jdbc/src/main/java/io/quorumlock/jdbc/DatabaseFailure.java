@@ -95,8 +95,9 @@ final class DatabaseFailure {
 			return refusal;
 		}
 		return new NodeProblem(Kind.REFUSED,
-				(failure.getSQLState() == null) ? "the DataSource failed with " + root(failure) + ". The log has the "
-						+ "stack trace. One cause is a routing DataSource without a default target"
+				(failure.getSQLState() == null)
+						? "the DataSource failed with " + root(failure) + ". The log has the "
+								+ "stack trace. One cause is a routing DataSource without a default target"
 						: "the database answered with SQL state " + failure.getSQLState() + ServerMessage.of(failure)
 								+ ". Look up that state in the manual of the database, and read its log");
 	}
@@ -130,9 +131,10 @@ final class DatabaseFailure {
 					"the user may not use the tables for locks" + words + ". Grant the missing privilege");
 		}
 		if (state.equals("53300") || MYSQL_FULL.contains(code)) {
-			return new NodeProblem(Kind.REFUSED, "the database accepts no more connections" + words
-					+ ". Raise its limit, or make the connection pools smaller. Each instance needs up to two "
-					+ "connections for locks in addition to its pool");
+			return new NodeProblem(Kind.REFUSED,
+					"the database accepts no more connections" + words
+							+ ". Raise its limit, or make the connection pools smaller. Each instance needs up to two "
+							+ "connections for locks in addition to its pool");
 		}
 		if (state.startsWith("28") || MYSQL_LOGIN.contains(code)) {
 			return new NodeProblem(Kind.CREDENTIALS, "the database refused the user or the password" + words

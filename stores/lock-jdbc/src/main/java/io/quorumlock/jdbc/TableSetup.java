@@ -211,8 +211,8 @@ final class TableSetup {
 			if (isFirst) {
 				logger.info("The table of instances is missing, or this user may not use it. Locks work without it, "
 						+ "but instances do not notice if one of them uses another store: run {} from the jar of "
-						+ "lock-jdbc, and let this user read and write {}instance",
-						Schema.upgradeFile(this.dialect), prefix);
+						+ "lock-jdbc, and let this user read and write {}instance", Schema.upgradeFile(this.dialect),
+						prefix);
 			}
 			return false;
 		}

@@ -31,7 +31,8 @@ final class UnusableTablesException extends SQLException {
 	static UnusableTablesException forbidden(String grants, SQLException cause) {
 		return new UnusableTablesException(
 				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks. Let their owner "
-						+ "grant select, insert, update and delete on them", grants), cause);
+						+ "grant select, insert, update and delete on them", grants),
+				cause);
 	}
 
 	NodeProblem problem() {

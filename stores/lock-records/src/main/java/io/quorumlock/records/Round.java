@@ -89,8 +89,8 @@ final class Round {
 			view = attempt((view != null) ? view : this.records.read(keysOf(this.open)), false);
 			tries = this.open.stream().allMatch(Request::isOpen) ? tries : 0;
 		}
-		this.open.forEach((request) -> request.answer(new Answer.Failed(
-				"gave up after repeated conflicts; repeat the call")));
+		this.open.forEach(
+				(request) -> request.answer(new Answer.Failed("gave up after repeated conflicts; repeat the call")));
 	}
 
 	private boolean hasOpenRequests() {

@@ -102,11 +102,10 @@ class LettuceLeaseNodeTests {
 			fixture.node.start();
 			Await.until("the node gives up for now", () -> fixture.node.status(),
 					(seen) -> seen.equals("connection refused; check the host and the port"));
-			assertThat(fixture.run(OPEN)).isEqualTo(new Answer.NotSent(
-					"not connected (connection refused; check the host and the port)"));
-			assertThat(fixture.node.problem())
-				.contains(new NodeProblem(NodeProblem.Kind.UNREACHABLE,
-						"connection refused; check the host and the port"));
+			assertThat(fixture.run(OPEN))
+				.isEqualTo(new Answer.NotSent("not connected (connection refused; check the host and the port)"));
+			assertThat(fixture.node.problem()).contains(
+					new NodeProblem(NodeProblem.Kind.UNREACHABLE, "connection refused; check the host and the port"));
 			this.server.restart();
 			Await.until("the node is connected", fixture.node::connected);
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());

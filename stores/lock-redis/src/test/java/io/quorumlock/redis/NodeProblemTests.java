@@ -53,9 +53,8 @@ class NodeProblemTests {
 		try (RedisServer server = RedisServer.start();
 				StatefulRedisConnection<String, String> first = TestClient.connect(server)) {
 			first.sync().configSet("maxclients", "1");
-			assertThat(problem(server.uri()))
-				.isEqualTo(new NodeProblem(Kind.REFUSED,
-						"refused: the server has reached its maxclients limit; raise that limit"));
+			assertThat(problem(server.uri())).isEqualTo(new NodeProblem(Kind.REFUSED,
+					"refused: the server has reached its maxclients limit; raise that limit"));
 		}
 	}
 
@@ -101,19 +100,17 @@ class NodeProblemTests {
 
 	@Test
 	void commandThatTheUserMayNotRun() {
-		assertThat(problemOf("~lock:*", "+script|load"))
-			.isEqualTo(new NodeProblem(Kind.PERMISSION,
-					"refused: NOPERM, the user may not run INFO; grant that in its ACL"));
-		assertThat(problemOf("~lock:*", "+info", "+script|load"))
-			.isEqualTo(new NodeProblem(Kind.PERMISSION,
-					"refused: NOPERM, the user may not run EVALSHA; grant that in its ACL"));
+		assertThat(problemOf("~lock:*", "+script|load")).isEqualTo(
+				new NodeProblem(Kind.PERMISSION, "refused: NOPERM, the user may not run INFO; grant that in its ACL"));
+		assertThat(problemOf("~lock:*", "+info", "+script|load")).isEqualTo(new NodeProblem(Kind.PERMISSION,
+				"refused: NOPERM, the user may not run EVALSHA; grant that in its ACL"));
 	}
 
 	@Test
 	void keysThatTheUserMayNotUse() {
-		assertThat(problemOf("~other:*", "+info", "+script|load", "+evalsha")).isEqualTo(
-				new NodeProblem(Kind.PERMISSION,
-						"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
+		assertThat(problemOf("~other:*", "+info", "+script|load", "+evalsha"))
+			.isEqualTo(new NodeProblem(Kind.PERMISSION,
+					"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
 	}
 
 	@Test
@@ -121,9 +118,8 @@ class NodeProblemTests {
 		try (NodeFixture fixture = new NodeFixture(
 				userWith("~lock:*", "+info", "+script|load", "+evalsha", "+time", "+hget"))) {
 			fixture.node.start().toCompletableFuture().join();
-			assertThat(fixture.answers(new Operation.QueryStatus(0)))
-				.containsExactly(new Answer.Failed(
-						"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
+			assertThat(fixture.answers(new Operation.QueryStatus(0))).containsExactly(new Answer.Failed(
+					"refused: NOPERM, the user lacks permissions on the keys lock:*; grant that in its ACL"));
 		}
 		// Redis names the command since version 7
 		assertThat(problemOf("~lock:*", "+info", "+script|load", "+evalsha", "+time")).isIn(

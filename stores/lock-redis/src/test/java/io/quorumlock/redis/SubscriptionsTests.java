@@ -82,9 +82,8 @@ class SubscriptionsTests {
 			}));
 			awaitMessage(this.server);
 			awaitMessage(this.server);
-			assertThat(log.lines("io.quorumlock"))
-				.contains(
-						"ERROR Handling a message from the Redis server 'node-1' failed. Please report this as a bug");
+			assertThat(log.lines("io.quorumlock")).contains(
+					"ERROR Handling a message from the Redis server 'node-1' failed. Please report this as a bug");
 		}
 	}
 

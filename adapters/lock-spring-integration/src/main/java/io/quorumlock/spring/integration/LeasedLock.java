@@ -194,8 +194,8 @@ final class LeasedLock implements DistributedLock {
 
 	private Lease requireOwned() {
 		if (!this.local.isHeldByCurrentThread() || this.lease == null) {
-			throw new IllegalStateException("You do not own lock at '" + this.name
-					+ "'. Unlock and renew it on the thread that holds it");
+			throw new IllegalStateException(
+					"You do not own lock at '" + this.name + "'. Unlock and renew it on the thread that holds it");
 		}
 		return this.lease;
 	}
@@ -205,9 +205,10 @@ final class LeasedLock implements DistributedLock {
 			held.ensureHeld();
 		}
 		catch (LeaseLostException ex) {
-			throw new ConcurrentModificationException("Lock was released in the store due to expiration. "
-					+ "Others may have changed what '" + this.name
-					+ "' protects. The cause says whether the lease was lost or its time-to-live has ended", ex);
+			throw new ConcurrentModificationException(
+					"Lock was released in the store due to expiration. " + "Others may have changed what '" + this.name
+							+ "' protects. The cause says whether the lease was lost or its time-to-live has ended",
+					ex);
 		}
 	}
 

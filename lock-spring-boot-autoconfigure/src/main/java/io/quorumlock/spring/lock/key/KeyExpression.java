@@ -185,8 +185,10 @@ public final class KeyExpression {
 			return this.expression.getValue(context);
 		}
 		catch (EvaluationException ex) {
-			throw refused("cannot be evaluated: " + ex.getMessage()
-					+ ". Check whether a value within the path is null, or whether a property is misspelled", ex);
+			throw refused(
+					"cannot be evaluated: " + ex.getMessage()
+							+ ". Check whether a value within the path is null, or whether a property is misspelled",
+					ex);
 		}
 	}
 

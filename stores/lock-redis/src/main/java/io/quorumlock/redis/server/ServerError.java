@@ -41,9 +41,9 @@ public final class ServerError {
 		}
 		Matcher unknown = UNKNOWN.matcher(message);
 		if (unknown.find()) {
-			return new NodeProblem(Kind.REFUSED, "refused: the server does not know the command "
-					+ unknown.group(1).toUpperCase(Locale.ROOT)
-					+ ", which may have been renamed or disabled; enable it on the server");
+			return new NodeProblem(Kind.REFUSED,
+					"refused: the server does not know the command " + unknown.group(1).toUpperCase(Locale.ROOT)
+							+ ", which may have been renamed or disabled; enable it on the server");
 		}
 		if (message.contains("Lua scripting support disabled")) {
 			return new NodeProblem(Kind.REFUSED,
@@ -107,9 +107,12 @@ public final class ServerError {
 							+ "missing replicas");
 			case "OOM" ->
 				new NodeProblem(Kind.REFUSED, "refused: OOM, the server's memory is full; raise its maxmemory");
-			case "MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN" -> new NodeProblem(Kind.CLUSTER,
-					"refused: " + code + ", the Redis Cluster is moving the locks to another server, or is down; wait "
-							+ "until the move has ended, or repair the cluster");
+			case "MOVED", "ASK", "TRYAGAIN",
+					"CLUSTERDOWN" ->
+				new NodeProblem(Kind.CLUSTER,
+						"refused: " + code
+								+ ", the Redis Cluster is moving the locks to another server, or is down; wait "
+								+ "until the move has ended, or repair the cluster");
 			case "DENIED" -> new NodeProblem(Kind.REFUSED,
 					"refused: DENIED, the server is in protected mode and serves only its own machine; give it a "
 							+ "password");

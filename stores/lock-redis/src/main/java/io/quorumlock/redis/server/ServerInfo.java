@@ -54,9 +54,8 @@ public record ServerInfo(Map<String, String> values) {
 		}
 		String replicas = value("connected_slaves");
 		if (!replicas.isEmpty() && Integer.parseInt(replicas) < settings.replicas()) {
-			throw new UnfitServerException(NodeProblem.Kind.REFUSED,
-					"it has " + replicas + " of the " + settings.replicas()
-							+ " replicas that lock.replicas demands; repair the missing replicas");
+			throw new UnfitServerException(NodeProblem.Kind.REFUSED, "it has " + replicas + " of the "
+					+ settings.replicas() + " replicas that lock.replicas demands; repair the missing replicas");
 		}
 		if (!settings.failover() && !replicas.isEmpty() && !replicas.equals("0")) {
 			logger.atWarn()
