@@ -14,6 +14,9 @@ import java.util.concurrent.CompletionStage;
  * progress.save(importAfter(lastId), Duration.ofDays(7));
  * </pre>
  * <p>
+ * A later holder reads the last confirmed checkpoint, or a later one whose confirmation
+ * was lost. This does not depend on clocks.
+ * <p>
  * Only the current holder of the lock can read or save its checkpoints. Implementations
  * are thread-safe.
  */

@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command that changes who leads a role, or whether this instance campaigns for it.
  * Pass it to {@link Leadership#command}.
+ * <p>
+ * In a request to the {@code leadership} endpoint, the actions {@code stepDown} and
+ * {@code transfer} take the components of their records as further fields. If you set
+ * {@code expectedTerm} to the term of the current leader, a command that arrives late
+ * cannot affect the next leader.
  */
 public sealed interface LeadershipCommand {
 

@@ -99,6 +99,9 @@ import org.springframework.core.annotation.AliasFor;
  * <li>A duration has no unit, or the lease time is too short.
  * <li>A method that returns a primitive type has {@code SKIP}, so there is no value that
  * a skipped call could return.
+ * <li>The method returns a future other than a {@code CompletableFuture} or a
+ * {@code CompletionStage}, such as a plain {@code Future}. The library cannot observe
+ * when such a future ends.
  * <li>The value of {@link #onLeaseLost()} does not fit the return type.
  * <li>A name is used both for a plain lock and for a read-write lock.
  * </ul>
@@ -134,6 +137,8 @@ import org.springframework.core.annotation.AliasFor;
  * <li>If a method overrides the annotated one, the expression may also use the parameter
  * names of the overriding method. Where both methods use the same name, the parameter of
  * the annotated method takes precedence.
+ * <li>On Spring Boot 3.5, the expression cannot read the properties of a value inside an
+ * {@code Optional} argument.
  * <li>With a typo such as {@code #order.idd}, the application fails to start. If the
  * declared type of the argument is an interface or an abstract class, the library can
  * only find the typo when the method is called, and the call fails.
@@ -147,11 +152,19 @@ import org.springframework.core.annotation.AliasFor;
  * keeps its fencing token, and fenced transactions and requests to other services use
  * each key's own token.
  * <p>
+ * The second call holds key 7 while it waits for key 9, so it can deadlock. In that call,
+ * {@code Lease.current()} reports the token of key 9, and the next holder of key 7 may
+ * get a lower token. In a nested call that locks only one of the keys,
+ * {@code Lease.current()} has that key's own token.
+ * <p>
  * Key 9 is taken after the transaction has read data. On MySQL and MariaDB, use
  * {@code READ COMMITTED} or lock all keys before the transaction begins, or updates can
  * be lost. With JPA, flush between the calls. The library warns in both cases.
  *
  * <h2>Overriding the times</h2>
+ * <p>
+ * If the name of a lock contains dots, put it in brackets, as in
+ * {@code lock.locks.[my.name].wait-time}.
  * <p>
  * An environment variable such as {@code LOCK_LOCKS_NIGHTLYREPORT_WAITTIME} applies to a
  * lock named {@code nightlyReport} or {@code nightly-report}, unless the application has

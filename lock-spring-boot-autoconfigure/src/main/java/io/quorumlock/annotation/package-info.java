@@ -56,7 +56,7 @@
  * {@code Lease.current()} and nested calls do not find the lease, and transactions are
  * not fenced. Move these annotations to a method of another bean, or set all five order
  * properties. A caller then gets its timeout, and the lock stays held until the work has
- * ended.
+ * ended. On a {@code @Scheduled} method, remove these annotations instead.
  * <p>
  * On a method that returns a {@code Mono} or a {@code Flux}, {@code @Retry} keeps the
  * lease. {@code @TimeLimiter} cancels the subscription, which releases the lock as any
@@ -73,6 +73,7 @@
  * not map, the method may still find the entity, and the library warns.
  * <li>Entities with a {@code @Version} and their collections are left alone, and so are
  * {@code @Immutable} entities.
+ * <li>The refresh costs one statement for each entity and each loaded collection.
  * <li>The refresh costs nothing if the caller already holds the lock. The first refresh
  * of each entity class also takes a savepoint and a query, to check that its table
  * exists.
@@ -81,6 +82,20 @@
  * <li>A loop that takes a lock for each of its entities refreshes all of them each time.
  * Loop over ids and clear the {@code EntityManager} after each call, or lock all keys at
  * once.
+ * </ul>
+ * <p>
+ * If the library cannot refresh the data, updates can be lost, and the library warns once
+ * for each method. These are the main reasons:
+ * <ul>
+ * <li>The caller's transaction reads from a snapshot. That applies to MongoDB, and to the
+ * isolation levels {@code REPEATABLE READ} and {@code SERIALIZABLE}. With
+ * {@code spring.jpa.open-in-view}, a connection without auto-commit can have a snapshot
+ * too.
+ * <li>The persistence context has a change that has not been flushed, or more than 100
+ * entities without a {@code @Version}.
+ * <li>An entity was loaded as read-only and differs from its row, or an entity maps a
+ * collection with property access.
+ * <li>The JPA provider is not Hibernate 6.6 or 7.
  * </ul>
  *
  * <h2>Child and parent contexts</h2>
@@ -91,7 +106,7 @@
  * <ul>
  * <li>If a child context has no auto-configuration, its methods run without their locks.
  * That is usual for the own context of a {@code DispatcherServlet} or of the management
- * server.
+ * server. Move such beans to the context that has the auto-configuration.
  * <li>If the child has {@code @ImportAutoConfiguration(LockAutoConfiguration.class)},
  * {@code @DistributedLock} works on methods that are not scheduled.
  * <li>If {@code SpringApplicationBuilder} starts the child with auto-configuration, jobs

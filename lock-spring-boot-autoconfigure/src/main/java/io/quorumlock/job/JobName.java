@@ -12,6 +12,17 @@ import java.lang.annotation.Target;
  * its lock or role does not need this annotation, because the store knows the job by the
  * name of that lock or role.
  * <p>
+ * When you rename a job, two cases need care:
+ * <ul>
+ * <li>The store knows a job by its class and method if the job shares its lock or role,
+ * if its lock has the scope {@code GLOBAL}, or if it has items. Add this annotation and
+ * deploy it before you rename the class. To do both in one deployment, use the former
+ * class and method as the name, as in
+ * {@code @JobName("com.example.Catalog.refresh")}.</li>
+ * <li>If you rename a job and change its schedule in the same deployment, a job without
+ * this annotation keeps its pause, but loses its last run and its history.</li>
+ * </ul>
+ * <p>
  * On a scheduled method without a lock, the annotation also declares that the method
  * calls {@link Jobs#forEach}.
  *

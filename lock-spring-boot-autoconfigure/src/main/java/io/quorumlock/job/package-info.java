@@ -33,6 +33,9 @@
  * run that the deployment itself cuts short is still repeated. If the cron expression is
  * disabled on only some instances, the other instances run the job as usual.
  * <p>
+ * The same rules apply if you change the time zone, or enable a cron expression that was
+ * disabled with {@code -}.
+ * <p>
  * A job also follows a schedule that changes without a restart, because the library takes
  * the schedule from the task that Spring has scheduled. If a refresh creates a
  * {@code @RefreshScope} bean again with another schedule, or switches its cron expression
@@ -74,7 +77,8 @@
  * <ul>
  * <li>The library recognizes the scheduler's call by its thread. If an aspect outside the
  * lock continues on other threads, those calls run on every instance, and the job is
- * shown as overdue.</li>
+ * shown as overdue. Remove the aspect's {@code @Order}, so that it runs inside the lock,
+ * or pass the parts of the work to {@link Jobs#forEach}.</li>
  * <li>If you keep ShedLock's {@code @SchedulerLock}, the library cannot see whether a run
  * has failed, and methods that share a lock are not treated as jobs.</li>
  * <li>If you replace the {@code LockManager} bean with your own implementation, you

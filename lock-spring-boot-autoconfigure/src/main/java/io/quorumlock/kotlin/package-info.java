@@ -35,6 +35,26 @@
  * {@code null} from those. If your own code also calls such a function, make its return
  * type nullable all the same.
  * </ul>
+ *
+ * <h2>Locking in a coroutine</h2>
+ * <p>
+ * Use {@code executeAndAwait}, which takes the same request as {@code execute} and throws
+ * the same exceptions. If the lease is lost, the library cancels the block, so put work
+ * that must not be interrupted into {@code withContext(NonCancellable)}.
+ * <p>
+ * Do not call the blocking {@code execute} within {@code withContext(Dispatchers.IO)}
+ * instead. The waiting calls can occupy all threads of that dispatcher. If the holder of
+ * the lock then needs one of these threads, it cannot finish.
+ *
+ * <h2>Functions that return a Flow</h2>
+ * <p>
+ * {@code Lease.current()} returns the lease within the builder and the operators of the
+ * flow, but not in the collector.
+ * <p>
+ * If the function also suspends or is {@code @Transactional}, Spring collects the flow in
+ * a coroutine of its own. The lock is still held, but {@code Lease.current()} does not
+ * find the lease within the flow. Read the lease into a variable in the body of the
+ * function, and use that variable in the flow.
  */
 @NullMarked
 package io.quorumlock.kotlin;

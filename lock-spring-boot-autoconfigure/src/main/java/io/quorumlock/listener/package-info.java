@@ -87,6 +87,22 @@
  * the message after several failed attempts, so add the container to
  * {@link LeaderContainers}.
  * <p>
+ * With Spring Modulith, an event that a follower publishes remains incomplete, so let the
+ * leader resubmit such events. Here, {@code incomplete} is Spring Modulith's
+ * {@code IncompleteEventPublications} bean: <pre>
+ * &#064;LeaderOnly(role = "inventory", onFollower = OnFollower.THROW)
+ * &#064;ApplicationModuleListener
+ * public void on(OrderPlaced event) {
+ *     reserve(event);
+ * }
+ *
+ * &#064;LeaderOnly("inventory")
+ * &#064;Scheduled(fixedDelay = 10_000)
+ * public void takeOverEvents() {
+ *     this.incomplete.resubmitIncompletePublicationsOlderThan(Duration.ofMinutes(1));
+ * }
+ * </pre>
+ * <p>
  * On a listener of Spring Modulith, writing {@code onFollower = OnFollower.THROW} removes
  * the warning at startup. Spring still logs the exception for each event that a follower
  * publishes. Plain {@code @EventListener} methods are different: followers simply skip
