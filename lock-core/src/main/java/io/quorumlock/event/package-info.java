@@ -20,7 +20,7 @@
  * <li>{@code LOCK_LOST}: This instance loses a lock that it was holding.</li>
  * <li>{@code LOCK_FORCED}: An operator takes a lock away from this instance.</li>
  * <li>{@code LOCK_FORCE_REQUESTED}: A request to take a lock away is forwarded from one
- * instance to another.</li>
+ * instance to another. Both instances publish this event.</li>
  * <li>{@code JOB_PAUSED}, {@code JOB_RESUMED}, {@code JOB_RUN_REQUESTED}: Somebody
  * pauses, resumes or starts a job.</li>
  * <li>{@code LEADERSHIP_GRANTED}, {@code LEADERSHIP_REVOKED}: This instance becomes the
@@ -39,6 +39,19 @@
  * {@code AUDIT_CHAIN_BROKEN} marks a place where an entry was changed, removed or
  * inserted. {@code AUDIT_FORMAT_NEWER} stands for an entry that a later version of the
  * library has written.
+ * <p>
+ * In such a log, each entry contains the SHA-256 hash of the entry before it. If somebody
+ * changes, removes or inserts an entry, this chain breaks, and the request
+ * {@code /actuator/auditevents?type=AUDIT_CHAIN_BROKEN} shows where. With Micrometer, the
+ * meter {@code lock.audit.broken} has the result of the same check. Each instance checks
+ * at startup, and then once an hour for as long as its metrics are collected.
+ * <p>
+ * The chain cannot show that entries are missing at the beginning or the end of the log,
+ * or that somebody has rewritten the whole log. If you need to detect that, keep a copy
+ * of the latest hash in another place.
+ * <p>
+ * All instances can share one Redis stream. While its server does not answer, each event
+ * waits for {@code spring.data.redis.timeout}, which is 60 seconds by default.
  */
 @NullMarked
 package io.quorumlock.event;

@@ -16,6 +16,11 @@
  * transaction that begins under a lock. A transaction that began before a shared lock was
  * taken keeps that lock until it ends, but is not fenced. The library warns of that once
  * for each lock name.
+ * <p>
+ * The statement {@code set transaction isolation level} fails under a lock, because
+ * writing the token has to be the first statement of the transaction. Use the
+ * {@code isolation} attribute of {@code Transactional}, or
+ * {@code TransactionTemplate.setIsolationLevel}, instead.
  *
  * <h2>Waiting for a former holder</h2>
  * <p>
@@ -26,6 +31,9 @@
  * <li>Behind a lazy proxy, the method may get the exception from its first statement.
  * <li>If the lock was taken within a running transaction, that transaction cannot commit,
  * even if you catch the exception or the locked method has {@code REQUIRES_NEW}.
+ * <li>On PostgreSQL, the exception names the blocking session. If the pool had no spare
+ * connection or the wait was shorter than five seconds, it lists each session that may be
+ * the cause, or none if the transaction already had another lock.
  * <li>A web request that does not handle the exception ends with status 500.
  * <li>A shorter timeout of the transaction or the database ends the wait earlier. By
  * default, MySQL and MariaDB wait for a row for 50 seconds, and H2 for two.
