@@ -224,7 +224,7 @@
 										<argument>-Dseconds=${seconds}</argument>
 										<argument>-Dpublish=${publish}</argument>
 										<argument>-Dtarget=${project.build.directory}</argument>
-										<argument>-Ddocs=${maven.multiModuleProjectDirectory}/src/docs</argument>
+										<argument>-Dresults=${project.basedir}/results</argument>
 										<argument>-Dreleased=${maven.multiModuleProjectDirectory}/src/release/released</argument>
 										<argument>-cp</argument>
 										<classpath />

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +27,8 @@ public final class Report {
 
 	private final List<Path> files;
 
-	private final StringBuilder facts = new StringBuilder();
+	/** The lines of the list of facts, by the name of the fact. */
+	private final Map<String, String> facts = new LinkedHashMap<>();
 
 	private final StringBuilder tables = new StringBuilder();
 
@@ -46,28 +46,48 @@ public final class Report {
 	 * @param value its value
 	 */
 	public void fact(String name, String value) {
-		this.facts.append("- ").append(name).append(": ").append(value).append('\n');
+		this.facts.put(name, "- " + name + ": " + value + "\n");
 	}
 
 	/**
-	 * Adds a table, and writes the files.
+	 * Reports that a table could not be measured. A run that replaces only some tables
+	 * leaves the published table as it is.
+	 * @param title the title of the table
+	 * @param reason why it is missing
+	 */
+	public void omit(String title, String reason) {
+		logger.warn("{}: not measured, because {}", title, reason);
+		if (!this.isPartial) {
+			fact(title, "not measured, because " + reason);
+		}
+	}
+
+	/**
+	 * Adds a table without an explanation, and writes the files.
 	 * @param title its title
 	 * @param rows the values of each round, by row and column
 	 */
 	public void table(String title, Map<String, Map<String, List<Double>>> rows) {
-		Set<String> columns = rows.values().iterator().next().keySet();
-		StringBuilder table = new StringBuilder("\n## ").append(title)
-			.append("\n\n| | ")
-			.append(String.join(" | ", columns))
-			.append(" |\n")
-			.append("|---".repeat(columns.size() + 1))
-			.append("|\n");
-		rows.forEach((name,
-				row) -> table.append(row.values()
-					.stream()
-					.map(Report::show)
-					.collect(Collectors.joining(" | ", "| " + name + " | ", " |\n"))));
-		add(table.toString());
+		table(title, "", "", rows);
+	}
+
+	/**
+	 * Adds a table, and writes the files.
+	 * @param title its title, which names the store
+	 * @param note the lines above the table, or an empty string
+	 * @param firstColumn the heading of the column with the names of the rows
+	 * @param rows the values of each round, by row and column
+	 */
+	public void table(String title, String note, String firstColumn, Map<String, Map<String, List<Double>>> rows) {
+		List<String> columns = line(firstColumn, rows.values().iterator().next().keySet().stream());
+		Stream<List<String>> lines = rows.entrySet()
+			.stream()
+			.map((row) -> line(row.getKey(), row.getValue().values().stream().map(Report::show)));
+		add("\n## " + title + "\n" + (note.isEmpty() ? "" : "\n" + note) + table(columns, lines));
+	}
+
+	private static List<String> line(String first, Stream<String> others) {
+		return Stream.concat(Stream.of(first), others).toList();
 	}
 
 	/** Returns a table in Markdown, after an empty line. */
@@ -93,7 +113,7 @@ public final class Report {
 	}
 
 	private String whole() {
-		return this.head + this.facts + this.tables;
+		return this.head + String.join("", this.facts.values()) + this.tables;
 	}
 
 	private String merge(String page) {
@@ -109,19 +129,24 @@ public final class Report {
 	}
 
 	/**
-	 * Replaces the tables that were measured, each with the facts that differ from the
-	 * rest.
+	 * Replaces the tables that were measured. A fact that the page does not have yet is
+	 * added to the list at its top. A fact that contradicts that list stands below each
+	 * of the new tables.
 	 */
 	private String update(String page) {
 		Map<String, String> sections = sections(page);
 		String top = page.substring(0, page.indexOf("\n## "));
-		String differences = this.facts.toString()
-			.lines()
-			.filter((fact) -> !top.contains(fact + "\n"))
-			.collect(Collectors.joining("\n", "\nFrom a run of its own.\n\n", "\n"))
-			.stripTrailing() + "\n";
-		sections(this.tables.toString()).forEach((title, table) -> sections.put(title, table + differences));
-		return top + String.join("", sections.values());
+		StringBuilder additions = new StringBuilder();
+		StringBuilder differences = new StringBuilder();
+		this.facts.forEach((name, line) -> {
+			if (!top.contains("\n" + line)) {
+				(top.contains("\n- " + name + ": ") ? differences : additions).append(line);
+			}
+		});
+		String note = differences.isEmpty() ? ""
+				: "\nUnlike the rest of this page, this section was measured with:\n\n" + differences;
+		sections(this.tables.toString()).forEach((title, table) -> sections.put(title, table + note));
+		return top + additions + String.join("", sections.values());
 	}
 
 	private static Map<String, String> sections(String text) {

@@ -36,6 +36,30 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  */
 final class Sizes {
 
+	static final String METHOD = """
+			These tables show how the time for one lock and the memory of an instance grow with the number of
+			locks. Each table follows one instance of Quorum Lock through these steps:
+
+			- The instance holds no lock, and then more and more locks at the same time.
+			- It releases them, and then acquires and releases a million other names as fast as the store allows,
+			  so that as many as possible are in the store at the same time.
+			- It stays idle, so that the entries of free locks can be removed.
+
+			The columns mean:
+
+			- **Time for one lock** is how long one thread needs to acquire and release a lock with a new name, on
+			  the loopback interface. It is the median of the rounds, with the smallest and the largest value in
+			  brackets.
+			- **Additional heap** is what the process uses beyond what it used before it held any lock. H2 keeps
+			  its tables in that heap.
+			- **Entries in the store** are the rows of the table `lock_name`, or the fields of the hash in Redis.
+			  A free lock keeps its entry for at least a minute, so the names that the measurement itself has used
+			  count too.
+
+			On a database, the instance removes old entries once a minute. Redis removes them while it grants new
+			names, so an idle Redis keeps them. The first calls after the idle time do that work, and are slower.
+			""";
+
 	private static final int AT_A_TIME = 200;
 
 	private static final int ROUNDS = 5;
@@ -64,12 +88,7 @@ final class Sizes {
 	}
 
 	static void run(Report report) throws InterruptedException {
-		report.fact("rounds",
-				ROUNDS + " of " + CALLS + " calls of one thread, each for a new name, on the loopback interface");
-		report.fact("used once", "as fast as the store can, so that all are there at the same time");
-		report.fact("heap", "of the instance, beyond what it had without any name; H2 has its tables there");
-		report.fact("free names",
-				"a database removes them each minute; Redis does while new ones come, so an idle one keeps them");
+		report.fact("Rounds", ROUNDS + " of " + CALLS + " calls in each situation");
 		try (PostgresServer postgres = PostgresServer.start()) {
 			on("PostgreSQL", postgres.url()).measure(report);
 		}
@@ -93,7 +112,7 @@ final class Sizes {
 			look(TIDY.toSeconds() + " s later");
 			use(50_000);
 		}
-		report.table(this.store, this.table);
+		report.table(this.store, "", "Situation", this.table);
 	}
 
 	private static Sizes on(String store, String url) {
@@ -107,13 +126,13 @@ final class Sizes {
 			micros();
 		}
 		this.heapBefore = heap();
-		look("none held");
+		look("No lock is held");
 		Deque<List<Lease>> held = new ArrayDeque<>();
 		for (int size : List.of(1000, 10_000, 100_000)) {
 			while (held.size() * AT_A_TIME < size) {
 				held.add(acquire());
 			}
-			look(String.format(Locale.ROOT, "%,d held", size));
+			look(String.format(Locale.ROOT, "%,d locks are held", size));
 		}
 		while (!held.isEmpty()) {
 			release(held.remove());
@@ -125,7 +144,7 @@ final class Sizes {
 		for (int used = 0; used < count; used += AT_A_TIME) {
 			release(acquire());
 		}
-		look(String.format(Locale.ROOT, "%,d used once in %d s", count,
+		look(String.format(Locale.ROOT, "%,d names were used once, within %d s", count,
 				TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun)));
 	}
 
@@ -149,9 +168,9 @@ final class Sizes {
 	private void look(String situation) throws InterruptedException {
 		Map<String, List<Double>> row = new LinkedHashMap<>();
 		List<Double> times = new ArrayList<>();
-		row.put("one lock [µs]", times);
-		row.put("heap [MB]", List.of(Math.max(0, heap() - this.heapBefore) / 1e6));
-		row.put("rows or fields", List.of((double) this.rows.getAsLong()));
+		row.put("Time for one lock [µs]", times);
+		row.put("Additional heap [MB]", List.of(Math.max(0, heap() - this.heapBefore) / 1e6));
+		row.put("Entries in the store", List.of((double) this.rows.getAsLong()));
 		for (int i = 0; i < ROUNDS; i++) {
 			times.add(micros());
 		}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import com.mongodb.client.MongoClient;
 import io.etcd.jetcd.Client;
+import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.testkit.Programs;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
@@ -30,6 +31,15 @@ public final class Versions {
 			.concat(Stream.of("mongod", "etcd").flatMap((name) -> Programs.find(name).stream()).map(Versions::of),
 					Stream.of(MongoClient.class, MongoLockProvider.class, Client.class).map(Library::version))
 			.collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * Returns the list with the options and versions of a section on MongoDB and etcd,
+	 * after an empty line.
+	 */
+	public static String ofSecondField(String workload) {
+		return "\n- Options: `-Dworkloads=" + workload + " -Dstores=" + Field.OPTION + "`\n- Versions: "
+				+ ofMongoDbAndEtcd() + "\n";
 	}
 
 	private static String of(Path program) {

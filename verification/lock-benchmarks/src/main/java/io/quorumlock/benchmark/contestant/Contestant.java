@@ -11,9 +11,9 @@ public enum Contestant {
 
 	QUORUM_LOCK_THREE("Quorum Lock, 3 Redis", Store.THREE_REDIS, QuorumLocks::onRedis),
 
-	QUORUM_LOCK_TOKEN("Quorum Lock, 1 Redis, token by hand", Store.REDIS, QuorumLocks::onRedis),
+	QUORUM_LOCK_TOKEN("Quorum Lock, 1 Redis, token checked in SQL", Store.REDIS, QuorumLocks::onRedis),
 
-	QUORUM_LOCK_PLAIN("Quorum Lock, 1 Redis, no fence", Store.REDIS, QuorumLocks::onRedis),
+	QUORUM_LOCK_PLAIN("Quorum Lock, 1 Redis, without fencing", Store.REDIS, QuorumLocks::onRedis),
 
 	SHEDLOCK_JDBC("ShedLock, PostgreSQL", Store.POSTGRES, ShedLocks::onDatabase),
 
@@ -37,7 +37,7 @@ public enum Contestant {
 
 	ETCD("etcd lease", Store.ETCD, JetcdLocks::new),
 
-	ETCD_FENCED("etcd lease, revision by hand", Store.ETCD, JetcdLocks::new),
+	ETCD_FENCED("etcd lease, revision checked in SQL", Store.ETCD, JetcdLocks::new),
 
 	SET_NX("`SET NX`", Store.REDIS, (setup) -> new SetNxLocks(setup, false)),
 
@@ -91,7 +91,17 @@ public enum Contestant {
 	/** Where locks are kept. Contestants of one store share its servers. */
 	public enum Store {
 
-		POSTGRES, REDIS, THREE_REDIS, MONGODB, ETCD
+		POSTGRES, REDIS, THREE_REDIS, MONGODB, ETCD;
+
+		/** The name of the product, for headings. */
+		public String title() {
+			return switch (this) {
+				case POSTGRES -> "PostgreSQL";
+				case REDIS, THREE_REDIS -> "Redis";
+				case MONGODB -> "MongoDB";
+				case ETCD -> "etcd";
+			};
+		}
 
 	}
 

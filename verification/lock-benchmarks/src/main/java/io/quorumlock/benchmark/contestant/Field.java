@@ -41,11 +41,12 @@ public enum Field {
 	}
 
 	/**
-	 * Returns the heading of a table in Markdown. The tables of the second field are
-	 * subsections.
+	 * Returns the heading of a table in Markdown, which names the stores of its rows. The
+	 * tables of the second field are subsections.
 	 */
-	public String heading(String title) {
-		return (this == REDIS_AND_DATABASES) ? "\n## " + title + "\n" : "\n### " + title + " (" + TITLE + ")\n";
+	public String heading(String title, List<String> stores) {
+		String names = String.join(", ", stores).replaceFirst(", (\\w+)$", " and $1");
+		return ((this == REDIS_AND_DATABASES) ? "\n## " : "\n### ") + title + " (" + names + ")\n";
 	}
 
 }

@@ -10,8 +10,9 @@ import io.quorumlock.benchmark.contestant.Contestant;
 /** What a fault has done to one contestant. Times are milliseconds. */
 record Outcome(Contestant contestant, List<Account> accounts, long longestGap, int probes) {
 
-	static final List<String> COLUMNS = List.of("", "updates lost", "two holders [s]", "holder told [s]",
-			"its lock free in vain [s]", "any lock in vain [s]", "rival done [s]");
+	static final List<String> COLUMNS = List.of("Library", "Lost updates", "Two holders at once [s]",
+			"Holder warned after [s]", "Rival's delay [s]", "Longest time without new locks [s]", "New locks granted",
+			"Rival committed after [s]");
 
 	int lost() {
 		return this.accounts.stream().mapToInt(Account::lost).sum();
@@ -31,7 +32,7 @@ record Outcome(Contestant contestant, List<Account> accounts, long longestGap, i
 		return List.of(this.contestant.title(), lost() + " of " + deposits(),
 				spread((account) -> OptionalLong.of(account.overlap())), spread(Account::told),
 				(neverFree ? "> " : "") + spread((account) -> OptionalLong.of(account.vacancy())),
-				seconds(this.longestGap) + ", n=" + this.probes, spread(Account::rivalDone));
+				seconds(this.longestGap), Integer.toString(this.probes), spread(Account::rivalDone));
 	}
 
 	private String spread(Function<Account, OptionalLong> figure) {
@@ -42,14 +43,21 @@ record Outcome(Contestant contestant, List<Account> accounts, long longestGap, i
 			.mapToObj(Outcome::seconds)
 			.toList();
 		if (values.isEmpty()) {
-			return "0 of " + this.accounts.size();
+			return "never";
 		}
 		String last = values.get(values.size() - 1);
 		return values.get(values.size() / 2)
-				+ (values.get(0).equals(last) ? "" : " (" + values.get(0) + "–" + last + ")") + ", n=" + values.size();
+				+ (values.get(0).equals(last) ? "" : " (" + values.get(0) + "–" + last + ")")
+				+ ((values.size() < this.accounts.size()) ? ", for " + values.size() + " of " + this.accounts.size()
+						: "");
 	}
 
-	private static String seconds(long millis) {
+	/** Returns the median time until the rivals had their locks. */
+	long medianVacancy() {
+		return this.accounts.stream().mapToLong(Account::vacancy).sorted().toArray()[this.accounts.size() / 2];
+	}
+
+	static String seconds(long millis) {
 		return String.format(Locale.ROOT, "%.1f", millis / 1e3);
 	}
 

@@ -8,15 +8,18 @@ import java.util.concurrent.locks.LockSupport;
 final class Burst {
 
 	static final String METHOD = """
-			5,000 threads ask for 5,000 free locks at the same moment, and release them at once. A round trip to the
-			store takes 30 ms. On MariaDB there are 3,000 threads and 40 ms. The contestants take turns, each with
-			its default settings, so a connection pool has ten connections, and fails a call that has waited 30 s for
-			one. Each holds another lock meanwhile. The time to recover runs from the end of the last call until a
-			new call has ended successfully, which takes two round trips at least.
+			5,000 threads ask for 5,000 free locks at the same moment, and release them at once. A round trip to
+			the store takes 30 ms. On MariaDB there are 3,000 threads and 40 ms. The libraries take turns, and
+			each holds another lock meanwhile. The time to recover runs from the end of the last call until a new
+			call has ended successfully, which takes at least two round trips.
+
+			Each library has its default settings, so a connection pool has ten connections, and fails a call that
+			has waited 30 s for one. On a database, Quorum Lock combines the requests of many callers into one SQL
+			statement, while the other libraries use a pooled connection for each call.
 			""";
 
-	static final List<String> COLUMNS = List.of("", "failed calls", "all calls ended [s]", "time to recover [s]",
-			"held lock");
+	static final List<String> COLUMNS = List.of("Library", "Failed calls", "Time until all calls had ended [s]",
+			"Time to recover [s]", "Lock held meanwhile");
 
 	private static final long STACK_BYTES = 512 * 1024;
 

@@ -15,14 +15,18 @@ import io.quorumlock.quorum.QuorumLockManager;
 final class Flood {
 
 	static final String METHOD = """
-			The same burst and one that is ten times as large, for Quorum Lock alone and through `executeAsync`, as
-			so many threads are not realistic. Calls that the store cannot serve within their wait time of 5 s fail.
-			The lock that is held meanwhile has a lease time of only 6.1 s, and is checked after a lease time. The
-			heap is what the larger burst keeps alive once all its calls have been made, measured in a repetition.
+			Quorum Lock alone gets the same burst, and then a burst that is ten times as large. The calls use
+			`executeAsync`, because so many threads are not realistic. A call fails if the store cannot serve it
+			within its wait time of 5 s. The lock that is held meanwhile has a lease time of only 6.1 s, and is
+			checked after one lease time.
+
+			The last four columns describe the large burst. The heap is the memory that it keeps alive once all
+			its calls have been made, and is measured in a repetition.
 			""";
 
-	static final List<String> COLUMNS = List.of("", "served in the burst [/s]", "served at ten times [/s]",
-			"failed calls", "time to recover [s]", "held lock", "heap [MB]");
+	static final List<String> COLUMNS = List.of("Library", "Calls served per second in the burst",
+			"Calls served per second in the large burst", "Failed calls", "Time to recover [s]", "Lock held meanwhile",
+			"Heap [MB]");
 
 	/**
 	 * Close to the shortest lease time that the default settings for a database allow.

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.Report;
+import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.overload.DistantStore.Kind;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -28,8 +29,8 @@ public final class Overloads {
 	private static final int WARM_UP_BURSTS = 4;
 
 	private static final String SECOND_METHOD = """
-			The same faults as in the sections "Slow store", "Burst" and "Ten times the burst", for a single MongoDB
-			server and one member of etcd. Both libraries on MongoDB wait for the journal. ShedLock
+			The method is the same as in the sections "Slow store", "Burst" and "Ten times the burst", for a
+			single MongoDB server and one member of etcd. Both libraries on MongoDB wait for the journal. ShedLock
 			has the driver's default pool of 100 connections.
 			""";
 
@@ -56,7 +57,8 @@ public final class Overloads {
 			}
 			entrants.removeIf((entrant) -> !entrant.title().contains(System.getProperty("contestant", "")));
 			if (!isFirst) {
-				report.add("\n## " + Field.TITLE + " under overload\n\n" + SECOND_METHOD);
+				report.add("\n## " + Field.TITLE + " under overload\n\n" + SECOND_METHOD
+						+ Versions.ofSecondField("overload"));
 			}
 			measure(field, entrants, report);
 		}
@@ -71,13 +73,16 @@ public final class Overloads {
 				Burst.atOnce(WARM_UP_CALLERS, new Calls(entrant.locks()));
 			}
 		}
-		report.add(section(field, "Slow store", SlowStore.METHOD, SlowStore.COLUMNS, new SlowStore(entrants).run()));
+		boolean isFirst = field == Field.REDIS_AND_DATABASES;
+		List<String> stores = isFirst ? List.of("PostgreSQL", "MariaDB", "Redis", "etcd") : List.of("MongoDB", "etcd");
+		report.add(section(field, field.heading("Slow store", stores), SlowStore.METHOD, SlowStore.COLUMNS,
+				new SlowStore(entrants).run()));
 		List<List<String>> bursts = new ArrayList<>();
 		List<List<String>> floods = new ArrayList<>();
 		for (Entrant entrant : entrants) {
 			bursts.add(Burst.run(entrant));
 		}
-		report.add(section(field, "Burst", Burst.METHOD, Burst.COLUMNS, bursts));
+		report.add(section(field, field.heading("Burst", stores), Burst.METHOD, Burst.COLUMNS, bursts));
 		for (Entrant entrant : entrants) {
 			QuorumLockManager manager = entrant.manager();
 			if (manager != null) {
@@ -85,13 +90,15 @@ public final class Overloads {
 				floods.add(Flood.run(entrant, manager));
 			}
 		}
-		report.add(section(field, "Ten times the burst", Flood.METHOD, Flood.COLUMNS, floods));
+		// In the first field, only another library runs on etcd
+		List<String> ours = stores.stream().filter((store) -> !isFirst || !store.equals("etcd")).toList();
+		report.add(section(field, field.heading("Ten times the burst", ours), Flood.METHOD, Flood.COLUMNS, floods));
 	}
 
 	/** The method is described only in the sections of the first field. */
-	private static String section(Field field, String title, String method, List<String> columns,
+	private static String section(Field field, String heading, String method, List<String> columns,
 			List<List<String>> rows) {
-		return field.heading(title) + ((field == Field.REDIS_AND_DATABASES) ? "\n" + method : "")
+		return heading + ((field == Field.REDIS_AND_DATABASES) ? "\n" + method : "")
 				+ Report.table(columns, rows.stream());
 	}
 

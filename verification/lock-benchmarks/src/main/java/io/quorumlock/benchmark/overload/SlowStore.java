@@ -14,17 +14,18 @@ import java.util.concurrent.TimeUnit;
 final class SlowStore {
 
 	static final String METHOD = """
-			Each contestant has its default settings, holds one lock, and asks for new ones. First the store stalls
-			five times, for 0.5 to 2 s, while ten calls arrive each second. Then every request takes 300 ms for 15 s,
-			while four calls arrive each second. Half of the calls to Quorum Lock have no wait time. A call has
-			failed if it did not get its free lock, or if the release threw an exception. The time to recover runs
-			from the end of the fault until a new call has ended successfully. The held lock counts as lost if its
-			library said so, or failed to release it. `SET NX PX` is never renewed, so it expires however fast the
-			store is.
+			Each library has its default settings, holds one lock, and asks for new ones. First the store stalls
+			five times, for 0.5 to 2 s, while ten calls arrive each second. Then every request takes 300 ms for 15
+			s, while four calls arrive each second. Half of the calls to Quorum Lock have no wait time.
+
+			A call has failed if it did not get its free lock, or if the release threw an exception. The time to
+			recover runs from the end of the fault until a new call has ended successfully. The lock that was held
+			meanwhile counts as lost if its library said so, or failed to release it. `SET NX PX` is never
+			renewed, so it expires however fast the store is.
 			""";
 
-	static final List<String> COLUMNS = List.of("", "failed in stalls", "failed at 300 ms", "time to recover [s]",
-			"held lock");
+	static final List<String> COLUMNS = List.of("Library", "Failed calls during the stalls", "Failed calls at 300 ms",
+			"Time to recover [s]", "Lock held meanwhile");
 
 	private static final long[] STALL_MILLIS = { 2000, 500, 2000, 1000, 2000 };
 

@@ -3,6 +3,7 @@ package io.quorumlock.benchmark.sidebyside;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +37,9 @@ import org.openjdk.jmh.util.Statistics;
  */
 public final class SideBySide {
 
+	/** The description of the method, for the top of the page. */
+	public static final String METHOD = Explanations.METHOD;
+
 	private static final int WARM_UP_SECONDS = 5;
 
 	/** Many threads leave the compiler little of the processors, so it is done later. */
@@ -46,7 +50,7 @@ public final class SideBySide {
 	 */
 	private static final int READ_WRITE_FACTOR = 4;
 
-	private static final String RATE = "acquire and release [/s]";
+	private static final String RATE = "Locks per second";
 
 	private final int rounds;
 
@@ -71,19 +75,12 @@ public final class SideBySide {
 			throw new IllegalArgumentException("Expected some of the workloads " + known + ", but got " + selected);
 		}
 		try (Nodes nodes = new Nodes()) {
-			report.fact("nodes", nodes.version());
-			report.fact("clients", Library.versions());
-			report.fact("distant nodes", "round trip of %.2f ms".formatted(nodes.roundTripMillis()));
-			report.fact("rounds", "%d of %s s for each contestant, after %d s to warm up, or %d s with many threads"
+			report.fact("Server", nodes.version());
+			report.fact("Clients", Library.versions());
+			report.fact("Rounds", "%d of %s s for each library, after a warm-up of %d s, or of %d s with many threads"
 				.formatted(rounds, seconds, WARM_UP_SECONDS, CROWDED_WARM_UP_SECONDS));
-			if (selected.contains(Workload.READ_WRITE.id())) {
-				report.fact("read-write lock",
-						"rounds of %s s; a writer holds the lock for 0.1 ms, and a reader releases it at once"
-							.formatted(READ_WRITE_FACTOR * seconds));
-			}
 			if (selected.stream().map(Workload::of).anyMatch(Workload::isOnRecords)) {
 				report.fact("MongoDB and etcd", Versions.ofMongoDbAndEtcd());
-				report.fact("write concern on MongoDB", "journal, and majority in a replica set, for both libraries");
 			}
 			SideBySide comparison = new SideBySide(rounds, seconds);
 			for (String id : selected) {
@@ -95,7 +92,7 @@ public final class SideBySide {
 	private void measure(Workload workload, Nodes nodes, Report report) {
 		Optional<String> missing = workload.program().filter((program) -> Programs.find(program).isEmpty());
 		if (missing.isPresent()) {
-			report.fact(workload.id(), "not measured, as " + missing.get() + " is not installed");
+			report.omit(workload.title(), missing.get() + " is not installed");
 			return;
 		}
 		Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
@@ -117,14 +114,22 @@ public final class SideBySide {
 		if (workload.hasRatios()) {
 			addRatios(figures, workload.contestants().get(1).label());
 		}
-		report.table(workload.title(), figures);
+		report.table(workload.title(), note(workload, nodes.roundTripMillis()), "Library", figures);
+	}
+
+	/** Returns the text above the table of a workload. */
+	static String note(Workload workload, double roundTripMillis) {
+		String explanation = Explanations.of(workload);
+		String roundTrip = String.format(Locale.ROOT, " The measured round trip was %.2f ms.", roundTripMillis);
+		return (explanation.isEmpty() ? "" : explanation + "\n") + "Option: `-Dworkloads=" + workload.id() + "`."
+				+ (workload.isFar() ? roundTrip : "") + "\n";
 	}
 
 	/** Within each round, in which the machine was the same for all. */
 	private static void addRatios(Map<String, Map<String, List<Double>>> figures, String peer) {
 		List<Double> base = figures.getOrDefault(peer, Map.of()).getOrDefault(RATE, List.of());
 		figures.values()
-			.forEach((row) -> row.put("ratio to " + peer,
+			.forEach((row) -> row.put("Relative to " + peer,
 					IntStream.range(0, base.size())
 						.mapToObj((round) -> row.getOrDefault(RATE, base).get(round) / base.get(round))
 						.toList()));
@@ -186,8 +191,8 @@ public final class SideBySide {
 			.toList();
 		Map<String, List<Double>> figures = new LinkedHashMap<>();
 		figures.put(RATE, rounds.stream().map((nanos) -> workload.threads() * 1e9 / nanos.getMean()).toList());
-		figures.put("p50 [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(50) / 1e6).toList());
-		figures.put("p99 [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(99) / 1e6).toList());
+		figures.put("Median time [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(50) / 1e6).toList());
+		figures.put("99th percentile [ms]", rounds.stream().map((nanos) -> nanos.getPercentile(99) / 1e6).toList());
 		return figures;
 	}
 
@@ -198,7 +203,7 @@ public final class SideBySide {
 					.warmupIterations(0)
 					.measurementIterations(1)
 					.build());
-		return Map.of("heap per held lease [bytes]",
+		return Map.of("Heap for each held lock [bytes]",
 				run.getSecondaryResults().values().stream().map((bytes) -> bytes.getScore()).toList());
 	}
 

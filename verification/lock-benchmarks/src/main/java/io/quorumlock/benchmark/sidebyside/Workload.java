@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
  */
 enum Workload {
 
-	FAR("1 thread, distinct keys, 1 ms round trip", 1),
+	FAR("Redis, 1 thread, distinct keys, 1 ms round trip", 1),
 
-	FAR_32("32 threads, distinct keys, 1 ms round trip", 32),
+	FAR_32("Redis, 32 threads, distinct keys, 1 ms round trip", 32),
 
-	NEAR("1 thread, distinct keys, loopback", 1),
+	NEAR("Redis, 1 thread, distinct keys, loopback", 1),
 
-	NEAR_32("32 threads, distinct keys, loopback", 32),
+	NEAR_32("Redis, 32 threads, distinct keys, loopback", 32),
 
-	HOT("16 threads on one key, loopback", 16),
+	HOT("Redis, 16 threads on one key, loopback", 16),
 
-	INSTANCES("4 instances × 4 threads on one key, loopback", 16),
+	INSTANCES("Redis, 4 instances × 4 threads on one key, loopback", 16),
 
-	PERMITS("4 instances × 4 threads on 3 permits, loopback", 16),
+	PERMITS("Redis, 4 instances × 4 threads on 3 permits, loopback", 16),
 
-	READ_WRITE("4 instances × 8 threads on one read-write lock, 1 write in 100, 1 ms round trip", 32),
+	READ_WRITE("Redis, 4 instances × 8 threads on one read-write lock, 1 write in 100, 1 ms round trip", 32),
 
-	HELD("held leases, loopback", 1),
+	HELD("Redis, memory of held locks", 1),
 
 	DATABASE_FAR("PostgreSQL, 1 thread, distinct keys, 1 ms round trip", 1),
 
@@ -194,7 +194,7 @@ enum Workload {
 		String label() {
 			String title = this.library.title() + ((this.release != null) ? " " + this.release : "");
 			return this.library.isOnDatabase() ? title
-					: title + ((this.nodes == 1) ? ", 1 node" : ", " + this.nodes + " nodes");
+					: title + ((this.nodes == 1) ? ", 1 server" : ", " + this.nodes + " servers");
 		}
 
 	}

@@ -20,9 +20,9 @@ import org.openjdk.jmh.util.ListStatistics;
  */
 public final class WriterWaits implements InternalProfiler {
 
-	static final String MEDIAN = "writer's wait, p50 [ms]";
+	static final String MEDIAN = "Median wait of a writer [ms]";
 
-	static final String P99 = "writer's wait, p99 [ms]";
+	static final String P99 = "99th percentile of that wait [ms]";
 
 	private static final Queue<Long> waits = new ConcurrentLinkedQueue<>();
 

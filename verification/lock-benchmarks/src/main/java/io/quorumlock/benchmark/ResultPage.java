@@ -1,0 +1,41 @@
+package io.quorumlock.benchmark;
+
+import io.quorumlock.benchmark.faults.Faults;
+import io.quorumlock.benchmark.sidebyside.SideBySide;
+
+/** The pages in the folder {@code results}. */
+enum ResultPage {
+
+	SIDE_BY_SIDE("side-by-side.md", "Speed beside other libraries", "", SideBySide.METHOD),
+
+	FAULTS("faults.md", "Locks under faults and overload", " -Dworkloads=faults", Faults.METHOD),
+
+	SIZES("sizes.md", "Large numbers of locks", " -Dworkloads=sizes", Sizes.METHOD);
+
+	private final String file;
+
+	private final String head;
+
+	ResultPage(String file, String title, String options, String method) {
+		this.file = file;
+		this.head = """
+				# %s
+
+				This page is written by `mvn -q -pl :lock-benchmarks -am verify -Pbenchmark -Dpublish%s`.
+
+				%s
+				The figures were measured with:
+
+				""".formatted(title, options, method);
+	}
+
+	String file() {
+		return this.file;
+	}
+
+	/** Returns the text up to the list of facts about the machine. */
+	String head() {
+		return this.head;
+	}
+
+}
