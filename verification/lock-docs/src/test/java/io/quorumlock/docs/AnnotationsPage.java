@@ -17,10 +17,10 @@ final class AnnotationsPage {
 
 	private static final Map<Class<?>, String> INTRODUCTIONS = Map.of(DistributedLock.class, """
 			This annotation runs a method under a lock. For examples, see
-			xref:locks.adoc[Locking methods with @DistributedLock].
+			xref:locks.adoc[Locks].
 			""", LeaderOnly.class, """
 			This annotation runs a method only on the instance that leads a role. For examples, see
-			xref:leaders.adoc[Leader election].
+			xref:leaders.adoc[Leaders and listeners].
 			""");
 
 	private AnnotationsPage() {

@@ -32,7 +32,7 @@ final class Javadoc {
 
 	/** What each constant of an enum means, by its name. */
 	static Map<String, String> constants(Class<?> type) {
-		return find(type, Pattern.compile(COMMENT + "([A-Z_]+)[,;\\s]", Pattern.DOTALL));
+		return find(type, Pattern.compile(COMMENT + "([A-Z_]+)[,;(\\s]", Pattern.DOTALL));
 	}
 
 	private static Map<String, String> find(Class<?> type, Pattern pattern) {
@@ -70,7 +70,7 @@ final class Javadoc {
 
 	/** The text of a comment or description in one line of AsciiDoc. */
 	static String asciidoc(String comment) {
-		String line = comment.replaceAll("\\n\\s*\\* ?", " ").replaceAll("\\s+", " ").strip();
+		String line = comment.replaceAll("\\n\\s*\\* ?", " ").replace("<p>", "").replaceAll("\\s+", " ").strip();
 		line = CODE.matcher(line)
 			.replaceAll((inline) -> quoted((inline.group(1) != null) ? inline.group(1) : inline.group(2)));
 		// Without the package, and as code refers to it

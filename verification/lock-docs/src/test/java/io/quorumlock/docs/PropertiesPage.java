@@ -25,6 +25,11 @@ import org.springframework.boot.json.JsonParserFactory;
  */
 final class PropertiesPage {
 
+	/** The properties that stand first, in this order, and in no other section. */
+	private static final List<String> COMMON = List.of("lock.enabled", "lock.nodes", "lock.namespace",
+			"lock.lease-time", "lock.wait-time", "lock.max-hold", "lock.fence-transactions", "lock.allow-failover",
+			"lock.jdbc.initialize-schema", "lock.restart-guard");
+
 	/** The sections, the more special ones first. */
 	private static final List<String> PREFIXES = List.of("lock.leader.roles.", "lock.leader.", "lock.locks.",
 			"lock.policy.", "lock.audit.", "lock.clock-drift.", "lock.retry.", "lock.", "management.");
@@ -41,39 +46,46 @@ final class PropertiesPage {
 
 	/** The text above the table or list of each section. */
 	private static final Map<String, String> INTRODUCTIONS = Map.of("lock.", """
-			These properties choose the store and set the defaults for all locks. A property that has _node_ in its name
-			refers to a server of the store, and never to an instance of your application.
+			These properties configure the store and all locks, in addition to the <<common,common properties>>.
+			A property that has _node_ in its name refers to a server of the store, and never to an instance of
+			your application.
 			""", "lock.locks.", """
-			These properties apply to the locks with one name, whatever their keys are. Replace `<name>` with the lock
-			name. They override the attributes of the annotation, so you can tune a lock without changing the code.
+			These properties apply to the locks with one name, whatever their keys are. Replace `<name>` with
+			the lock name. They override the attributes of the annotation, so you can tune a lock without
+			changing the code. A property that you leave out keeps the value of the annotation, or else the
+			default for all locks.
 			""", "lock.policy.", """
 			These properties limit which locks the application may take, and for how long. If a property or an
-			annotation violates a limit, the application fails to start. A call of the `LockManager` that violates a
-			limit throws an exception.
+			annotation violates a limit, the application fails to start. A call of the `LockManager` that
+			violates a limit throws an exception.
 			""", "lock.clock-drift.", """
-			No two clocks run at exactly the same rate, so a holder treats its lock as expired slightly before the store
-			does. These properties set that safety margin.
+			No two clocks run at exactly the same rate, so a holder treats its lock as expired slightly before
+			the store does. These properties set that safety margin.
 			""", "lock.retry.", """
-			While a call waits for a lock that is taken, it tries again after pauses that grow. These properties set the
-			length of the pauses. You rarely need to change them.
+			While a call waits for a lock that is taken, it tries again after pauses that grow. These properties
+			set the length of the pauses. You rarely need to change them.
 			""", "lock.leader.", """
-			These properties are the defaults for all roles. See xref:leaders.adoc[Leader election] for examples.
+			These properties are the defaults for all roles. See xref:leaders.adoc[Leaders and listeners] for
+			examples.
 			""", "lock.leader.roles.", """
-			Each of these properties overrides the property of the same name under `lock.leader` for one role. Replace
-			`<role>` with the name of the role.
+			Each of these properties overrides the property of the same name under `lock.leader` for one role.
+			Replace `<role>` with the name of the role.
 			""", "lock.audit.", """
 			These properties choose where the audit events of locks are kept, and for how long.
 			""", "management.", """
-			These properties work in the same way as those for Spring Boot's own endpoints and health indicators. By
-			default, the endpoints are `read_only` and their responses are not cached, and the health indicators are
-			enabled. See xref:operations.adoc[Monitoring and operations] for how to expose the endpoints.
+			These properties work in the same way as those for Spring Boot's own endpoints and health
+			indicators. By default, the endpoints are `read_only` and their responses are not cached, and the
+			health indicators are enabled. See xref:operations.adoc#endpoints[Operations] for how to expose the
+			endpoints.
 			""");
 
 	private PropertiesPage() {
 	}
 
 	static String text() {
-		Map<String, Map<String, Row>> sections = rows().stream()
+		List<Row> all = rows();
+		Map<String, Map<String, Row>> sections = all.stream()
+			.filter((row) -> !COMMON.contains(row.name()))
 			.collect(
 					Collectors.groupingBy(
 							(row) -> PREFIXES.stream()
@@ -86,11 +98,21 @@ final class PropertiesPage {
 				// Written by GeneratedPageTests from the configuration metadata. Do not edit.
 
 				This page lists the configuration properties of the starter, followed by the attributes of its
-				annotations. Most applications need only a few of them. xref:glossary.adoc[Concepts and glossary]
-				explains the terms that the descriptions use, such as _store_, _lease_ and _role_.
+				annotations. The xref:glossary.adoc[glossary] explains the terms that the descriptions use, such as
+				_store_, _lease_ and _role_.
 
 				Write each duration with a unit, such as `500ms`, `30s`, `10m` or `1h`.
+
+				[#common]
+				== Common properties
+
+				Most applications need only a few properties, and these ten are the most common ones.
+				xref:stores.adoc#which-store[Stores] explains which store the library chooses if you name none.
+
 				""");
+		text.append(table(COMMON.stream()
+			.map((name) -> all.stream().filter((row) -> row.name().equals(name)).findFirst().orElseThrow())
+			.toList()));
 		for (String prefix : ORDER) {
 			String anchor = prefix.replaceAll("\\W", "-").replaceAll("-$", "");
 			text.append("\n[#%s]\n== %s\n\n".formatted(anchor, TITLES.get(prefix)));

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  */
 record Row(String name, String type, Object value, String meaning) {
 
-	/** Editors have no place for a default that is no value, so descriptions tell it. */
-	private static final Pattern TOLD_DEFAULT = Pattern.compile(" (?:If not set,|Default:) (.*?)\\.(?= [A-Z+]|$)");
+	/** Editors have no place for a default that is computed, so descriptions tell it. */
+	private static final Pattern TOLD_DEFAULT = Pattern
+		.compile(" (?:If not set, (?:it is|there is(?= no limit))|Default:) (.*?)\\.(?= [A-Z+]|$)");
 
 	String text() {
 		String byDefault = (this.value == null || this.value.equals("")) ? "" : " `" + this.value + "`";
@@ -18,6 +19,10 @@ record Row(String name, String type, Object value, String meaning) {
 		if (byDefault.isEmpty() && told.find()) {
 			byDefault = " " + told.group(1);
 			rest = told.replaceFirst("");
+		}
+		else if (byDefault.isEmpty() && (rest.contains(" If not set, ") || rest.contains(" If empty, "))) {
+			// The sentence describes a behavior and not a value, so it stays where it is
+			byDefault = " not set";
 		}
 		return "\n| `%s`\n| `%s`\n|%s\n| %s\n".formatted(this.name, this.type, byDefault, rest);
 	}

@@ -14,12 +14,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * schema, as in 'infrastructure.lock_'.
  * @param url JDBC URL of the database in which the locks are kept. Set it to keep the
  * locks apart from the application's data, or to bypass a proxy. The library neither
- * needs nor creates a DataSource bean for it. If not set, the application's DataSource is
- * used, or its R2DBC database if it has no DataSource.
+ * needs nor creates a DataSource bean for it. If not set, locks in a database use the
+ * application's DataSource, or its R2DBC database if it has no DataSource.
  * @param username User name with which the library connects to 'lock.jdbc.url' or to the
- * R2DBC database. If not set, the user in the URL or in the R2DBC settings is used.
+ * R2DBC database. If not set, it is the user in the URL or in the R2DBC settings.
  * @param password Password with which the library connects to 'lock.jdbc.url' or to the
- * R2DBC database. If not set, the password in the URL or in the R2DBC settings is used.
+ * R2DBC database. If not set, it is the password in the URL or in the R2DBC settings.
  */
 @ConfigurationProperties("lock.jdbc")
 public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initializeSchema,

@@ -9,8 +9,8 @@ import org.springframework.util.StringUtils;
 /**
  * Configuration properties for keeping locks in MongoDB.
  *
- * @param database MongoDB database in which the locks are kept. If not set, the database
- * of the application is used, or the database of the URI in 'lock.nodes'.
+ * @param database MongoDB database in which the locks are kept. If not set, it is the
+ * database of the application, or the database of the URI in 'lock.nodes'.
  * @param collection MongoDB collection in which the locks are kept. The library also uses
  * a second collection, whose name has the suffix '_messages'. It creates both.
  */

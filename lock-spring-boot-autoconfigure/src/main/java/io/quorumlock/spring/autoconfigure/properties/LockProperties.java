@@ -27,20 +27,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * 'redis://host:6379' or 'mongodb://host/database' names another server. URIs such as
  * 'etcd://host:2379' name the members of one etcd cluster, which has one vote. If you
  * list several independent servers, a majority of them must grant each lock. If not set,
- * the library uses the first of these that the application has: 'lock.jdbc.url', Spring
- * Data Redis, a relational database, MongoDB.
+ * the library uses 'lock.jdbc.url' or a store that the application already has, and names
+ * its choice in the log at startup.
  * @param startupCheck What to do if the store cannot grant locks when the application
  * starts, for example because it is down. Unless the value is 'none', missing tables or
  * missing grants on them stop the application in any case.
  * @param quorum Number of the servers in 'lock.nodes' that must grant a lock. It must be
  * at least a majority. You usually set it only while you add or remove servers. If not
- * set, a majority is needed.
+ * set, it is a majority of the servers.
  * @param namespace Name that separates the locks of this application from those of other
  * applications in the same store. Give several applications the same namespace to let
- * them share locks. If not set, 'spring.application.name' is used, or 'application' if
- * the application has no name.
- * @param instanceId Name of this instance in logs, endpoints and events. If not set, the
- * host name followed by a few random characters is used.
+ * them share locks. If not set, it is 'spring.application.name', or 'application' if the
+ * application has no name.
+ * @param instanceId Name of this instance in logs, endpoints and events. If not set, it
+ * is the host name followed by a few random characters.
  * @param leaseTime How long a lock stays taken after its holder has crashed. It does not
  * limit how long a method may run, because the library renews the lock every third of
  * this time. A shorter time frees locks sooner, and a longer time tolerates longer pauses
@@ -67,8 +67,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * have lost data, for example in a restart of Redis. During this quarantine, the locks
  * that it has forgotten expire. The value must be at least the longest lease time in use,
  * so raise it if an annotation has a longer lease time than the properties. If not set,
- * it is the longest lease time in the properties. Use 0 only in tests that start or empty
- * the store, because a held lock can then be granted a second time.
+ * it is the longest lease time in the properties, such as 'lock.lease-time'. Use 0 only
+ * in tests that start or empty the store, because a held lock can then be granted a
+ * second time.
  * @param rollCall Whether a quarantine of Redis or PostgreSQL ends after about two
  * seconds, once all instances have registered their locks again. That needs at least two
  * instances. In return, after all of them were killed, a new instance has leases of two
@@ -90,8 +91,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * holder of the same lock has already begun a transaction. This protects your data from
  * an instance that has lost its lock without noticing. Fencing needs the table or
  * collection 'lock_fence' in each database that it protects. Set it to 'true' to protect
- * all databases, including MongoDB, wherever the locks are kept. If not set, transactions
- * are fenced only if the locks are kept in the application's DataSource, and only there.
+ * all databases, including MongoDB, wherever the locks are kept. If not set, the library
+ * fences only the transactions of the application's DataSource, and only if the locks are
+ * kept in that DataSource.
  * @param fenceWaitTime How long a fenced transaction waits for an open transaction of a
  * former holder, such as a frozen instance, before the call fails. It is rounded up to
  * whole seconds, and is at least 1 s. If not set, it is 30 s, or the wait time of the
@@ -167,8 +169,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * annotation nor under 'lock.locks'. Enable it to catch misspelled or generated names
 	 * in calls of the LockManager.
 	 * @param order What happens to a call that takes locks in the opposite order to an
-	 * earlier call, which can deadlock. 'warn' logs each such order once. 'refuse' fails
-	 * each such call, and is meant for tests. In observe mode, 'refuse' only warns.
+	 * earlier call, which can deadlock. In observe mode, 'refuse' only warns.
 	 */
 	public record Policy(@Nullable Duration maxLeaseTime, @Nullable Duration maxWaitTime,
 			@DefaultValue List<String> names, @DefaultValue("false") boolean refuseUndeclared,
@@ -200,7 +201,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * @param retain How long an instance keeps the lock after a release, so that its next
 	 * caller gets the lock without asking the store. Set it for a lock that one instance
 	 * takes very often. The instance gives the lock up at once if another instance waits
-	 * for it. If not set, the lock is not kept.
+	 * for it. If not set, each release gives the lock back to the store.
 	 */
 	public record Lock(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
 			@Nullable Duration minHold, @Nullable Duration retain) {
@@ -242,8 +243,8 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * @param type Where to keep the audit events of locks if the application defines no
 	 * AuditEventRepository. Requires Spring Boot Actuator.
 	 * @param file File to which audit events are written if 'lock.audit.type' is 'file'.
-	 * Each process needs its own file. If not set, the application fails to start with
-	 * that type.
+	 * Each process needs its own file. If not set, the application fails to start when
+	 * 'lock.audit.type' is 'file'.
 	 * @param stream Key of the Redis stream to which audit events are written if
 	 * 'lock.audit.type' is 'redis'.
 	 * @param maxRecords Number of audit events to keep. Older events are removed.
@@ -280,8 +281,8 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * followers. It does not affect your own calls of 'LeaderElection.campaign', through
 	 * which the instance can still become the leader.
 	 * @param leaseTime How long a role stays taken after its leader has crashed, so that
-	 * no other instance can lead. Lower it for a faster failover. If not set,
-	 * 'lock.lease-time' is used.
+	 * no other instance can lead. Lower it for a faster failover. If not set, it is
+	 * 'lock.lease-time'.
 	 * @param retryInterval Longest pause before a follower asks the store again whether
 	 * the role is free. If not set, it is 1 s, or 5 s if the store is or includes a
 	 * database, MongoDB or etcd.

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for keeping locks in Redis.
  *
  * @param username User name for the Redis servers in 'lock.nodes' whose URI contains no
- * credentials. Requires 'lock.password'. If not set, the default user of Redis is used.
+ * credentials. Requires 'lock.password'. If not set, it is the default user of Redis.
  * @param password Password for the Redis servers in 'lock.nodes' whose URI contains no
  * credentials. If not set, no password is sent to these servers.
  * @param ssl TLS for the Redis servers in 'lock.nodes'.
