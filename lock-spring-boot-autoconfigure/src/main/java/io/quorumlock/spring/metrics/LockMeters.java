@@ -17,113 +17,145 @@ import io.micrometer.core.instrument.docs.MeterDocumentation;
  * keys, because keys come from data and can have any number of values.
  * <p>
  * In the names and descriptions, a <em>node</em> is one server of the store: the database
- * or a Redis server. It is never an instance of your application.
+ * or a Redis server. It is never an instance of your application. The page "Meters" of
+ * the manual is generated from these descriptions.
  */
 @SuppressWarnings({ "BadImport", "ImmutableEnumChecker" })
 public enum LockMeters implements MeterDocumentation {
 
-	ACQUIRE("lock.acquire", "How long callers waited for a lock, by outcome", Type.TIMER, Tag.NAME, Tag.OUTCOME),
+	ACQUIRE("lock.acquire",
+			"How long callers have waited for a lock. The outcome is 'acquired', 'contended', "
+					+ "'unavailable', 'abandoned' or 'closed'.",
+			Type.TIMER, Tag.NAME, Tag.OUTCOME),
 
-	HOLD("lock.hold", "How long locks were held, by outcome", Type.TIMER, Tag.NAME, Tag.OUTCOME),
-
-	HELD("lock.held", "How many locks this instance holds now", Type.GAUGE, Tag.NAME),
-
-	WAITING("lock.waiting", "How many callers of this instance wait for a lock now", Type.GAUGE, Tag.NAME),
-
-	HAND_OFFS("lock.handoffs", "How often this instance handed a lock on, to its own callers or another instance",
-			Type.COUNTER, Tag.NAME, Tag.TO),
-
-	LOST("lock.lost", "How often a lease was lost", Type.COUNTER, Tag.NAME, Tag.CAUSE),
-
-	TOKEN_RETRIES("lock.token.retries", "How often a request was repeated with a higher fencing token", Type.COUNTER,
-			Tag.NAME),
-
-	OBSERVED("lock.observed", "How often a lock would have blocked a call, in observe mode", Type.COUNTER, Tag.NAME,
+	HOLD("lock.hold", "How long locks were held. The outcome is 'released' or 'lost'.", Type.TIMER, Tag.NAME,
 			Tag.OUTCOME),
 
-	RENEWALS("lock.renewals", "Renewals of this instance's leases, by outcome", Type.COUNTER, Tag.NODE, Tag.OUTCOME),
+	HELD("lock.held", "How many locks this instance holds at the moment. Each reader of a read-write lock counts.",
+			Type.GAUGE, Tag.NAME),
 
-	RENEWAL_MARGIN("lock.renewal.margin", "How much time was left when a renewal was confirmed", Type.TIMER, Tag.NODE),
+	WAITING("lock.waiting", "How many callers on this instance are waiting for a lock.", Type.GAUGE, Tag.NAME),
+
+	HAND_OFFS("lock.handoffs",
+			"How often a lock went to a waiting caller. With 'same_instance', this instance passed the "
+					+ "lock on without asking the store, or a reader joined its other readers. With 'another', it "
+					+ "released the lock for another instance.",
+			Type.COUNTER, Tag.NAME, Tag.TO),
+
+	LOST("lock.lost", "How often a lock was lost, by cause.", Type.COUNTER, Tag.NAME, Tag.CAUSE),
+
+	TOKEN_RETRIES("lock.token.retries",
+			"How often a request to the store had to be repeated with a higher fencing token.", Type.COUNTER, Tag.NAME),
+
+	OBSERVED("lock.observed", "How many calls would have been blocked, if 'lock.mode' is 'observe'.", Type.COUNTER,
+			Tag.NAME, Tag.OUTCOME),
+
+	RENEWALS("lock.renewals",
+			"How often this instance has tried to renew its leases. The outcome is 'renewed', 'failed' or 'gone'.",
+			Type.COUNTER, Tag.NODE, Tag.OUTCOME),
+
+	RENEWAL_MARGIN("lock.renewal.margin", "How much of the lease time was left when a renewal was confirmed.",
+			Type.TIMER, Tag.NODE),
 
 	RENEWAL_MARGIN_SHARE("lock.renewal.margin.share",
-			"The share of the lease time that was left when the last renewal was confirmed", Type.GAUGE, Tag.NODE),
+			"The share of the lease time that was left when the last renewal was confirmed. Two thirds are normal.",
+			Type.GAUGE, Tag.NODE),
 
-	WAKEUPS_LATE("lock.wakeups.late", "How late the thread that renews leases woke up, if 100 ms or more", Type.TIMER),
+	WAKEUPS_LATE("lock.wakeups.late",
+			"Delays of 100 ms or more of the thread that renews leases. They point to pauses of the JVM.", Type.TIMER),
 
-	NODE_CALLS("lock.node.calls", "Calls that a node answered in time, and how long they took", Type.TIMER, Tag.NODE),
+	NODE_CALLS("lock.node.calls", "How many calls the node has answered in time, and how long they took.", Type.TIMER,
+			Tag.NODE),
 
-	NODE_FAILURES("lock.node.failures", "Calls that a node did not answer in time, or that were not sent", Type.COUNTER,
-			Tag.NODE, Tag.REASON),
+	NODE_FAILURES("lock.node.failures",
+			"How many calls the node did not answer in time ('unanswered'), or were not sent to it ('skipped').",
+			Type.COUNTER, Tag.NODE, Tag.REASON),
 
-	NODE_LATENCY("lock.node.latency", "How long the last answer of a node took", Type.GAUGE, Tag.NODE),
+	NODE_LATENCY("lock.node.latency", "How long the last answer of the node took.", Type.GAUGE, Tag.NODE),
 
-	NODE_USABLE("lock.node.usable", "1 while a node is connected and takes writes, else 0", Type.GAUGE, Tag.NODE),
+	NODE_USABLE("lock.node.usable",
+			"1 if the node was connected and accepted writes at the last renewal or health check, and 0 otherwise.",
+			Type.GAUGE, Tag.NODE),
 
-	NODE_BREAKER("lock.node.breaker", "1 for the current state of a node's circuit breaker, else 0", Type.GAUGE,
-			Tag.NODE, Tag.STATE),
+	NODE_BREAKER("lock.node.breaker",
+			"1 for the current state of the node's circuit breaker, and 0 for the other states. The state"
+					+ " is 'closed', 'open' or 'half_open'.",
+			Type.GAUGE, Tag.NODE, Tag.STATE),
 
-	NODE_QUARANTINED("lock.node.quarantined", "1 while a node is quarantined, else 0", Type.GAUGE, Tag.NODE),
+	NODE_QUARANTINED("lock.node.quarantined", "1 while the node is quarantined, and 0 otherwise.", Type.GAUGE,
+			Tag.NODE),
 
-	NODE_RESTARTS("lock.node.restarts", "How often a node was restarted or emptied", Type.COUNTER, Tag.NODE),
+	NODE_RESTARTS("lock.node.restarts", "How often the node was quarantined, whatever the cause.", Type.COUNTER,
+			Tag.NODE),
 
-	NODE_QUARANTINES("lock.node.quarantines", "How often a node stopped voting because it may have lost data",
-			Type.COUNTER, Tag.NODE, Tag.CAUSE),
+	NODE_QUARANTINES("lock.node.quarantines",
+			"How often the node was quarantined because it may have lost data, by cause.", Type.COUNTER, Tag.NODE,
+			Tag.CAUSE),
 
-	CLOCK_AHEAD("lock.clock.ahead", "How often a node refused a grant, as this instance's clock is too far ahead",
-			Type.COUNTER, Tag.NODE),
+	CLOCK_AHEAD("lock.clock.ahead",
+			"How often the node has refused a lock because the clock of this instance is too far ahead.", Type.COUNTER,
+			Tag.NODE),
 
-	NODES_VOTING("lock.nodes.voting", "How many nodes vote now, as far as this instance can tell", Type.GAUGE),
+	NODES_VOTING("lock.nodes.voting", "How many nodes vote at the moment, as far as this instance can tell.",
+			Type.GAUGE),
 
-	NODES_QUORUM("lock.nodes.quorum", "How many votes a lease needs", Type.GAUGE),
+	NODES_QUORUM("lock.nodes.quorum", "How many votes a lease needs.", Type.GAUGE),
 
-	AUDIT_BROKEN("lock.audit.broken", "Tampered entries of the audit log, when it was last checked", Type.GAUGE),
+	AUDIT_BROKEN("lock.audit.broken", "At how many places the audit log had been changed at the last check.",
+			Type.GAUGE),
 
-	JOB_SUCCESS_AGE("lock.job.success.age", "Time since a scheduled method last succeeded on any instance", Type.GAUGE,
+	JOB_SUCCESS_AGE("lock.job.success.age",
+			"The time since the job last succeeded on any instance, as far as this instance knows.", Type.GAUGE,
 			Tag.JOB),
 
-	JOB_PAUSED("lock.job.paused", "How long a scheduled method has been paused, 0 if it is not", Type.GAUGE, Tag.JOB),
-
-	JOB_OVERDUE("lock.job.overdue", "How long a scheduled method has been late, 0 if it is not overdue", Type.GAUGE,
+	JOB_PAUSED("lock.job.paused", "For how long the job has been paused, or 0 if it is not paused.", Type.GAUGE,
 			Tag.JOB),
 
-	JOB_FAILURES("lock.job.failures", "How many runs of a scheduled method have failed in a row, on any instance",
+	JOB_OVERDUE("lock.job.overdue", "How late the job is, or 0 if it is not overdue.", Type.GAUGE, Tag.JOB),
+
+	JOB_FAILURES("lock.job.failures",
+			"How many runs in a row have failed or were cut short, on any instance. The count stops at "
+					+ "20, and a success resets it.",
 			Type.GAUGE, Tag.JOB),
 
-	JOB_RUNS("lock.job.runs", "The runs of a scheduled method that ended on this instance, by outcome", Type.TIMER,
-			Tag.JOB, Tag.OUTCOME),
+	JOB_RUNS("lock.job.runs",
+			"The number and the duration of the runs that have ended on this instance. The outcome is "
+					+ "'succeeded', 'failed', 'cut_short', 'skipped' or, under ShedLock's annotation, 'ended'.",
+			Type.TIMER, Tag.JOB, Tag.OUTCOME),
 
-	LEADER_STATUS("lock.leader.status", "1 if this instance leads a role, else 0", Type.GAUGE, Tag.ROLE),
+	LEADER_STATUS("lock.leader.status", "1 if this instance leads the role, and 0 otherwise.", Type.GAUGE, Tag.ROLE),
 
-	LEADER_TERM("lock.leader.term", "The latest known term of a role", Type.GAUGE, Tag.ROLE),
+	LEADER_TERM("lock.leader.term", "The number of the latest term that this instance knows of.", Type.GAUGE, Tag.ROLE),
 
-	LEADER_KNOWN("lock.leader.known", "1 if a leader of the role is known, else 0", Type.GAUGE, Tag.ROLE),
+	LEADER_KNOWN("lock.leader.known", "1 if this instance knows of a leader, and 0 otherwise.", Type.GAUGE, Tag.ROLE),
 
-	LEADER_TRUST("lock.leader.trust", "How long this instance still leads if no renewal succeeds", Type.GAUGE,
-			Tag.ROLE),
+	LEADER_TRUST("lock.leader.trust", "For how long this instance would still lead if no further renewal succeeded.",
+			Type.GAUGE, Tag.ROLE),
 
-	LEADER_IN_FLIGHT("lock.leader.in.flight", "How many calls run on this instance as the leader", Type.GAUGE,
+	LEADER_IN_FLIGHT("lock.leader.in.flight", "How many tasks this instance is running as the leader.", Type.GAUGE,
 			Tag.ROLE),
 
 	LEADER_CONTAINERS_STOPPED("lock.leader.containers.stopped",
-			"How many listener containers do not consume although this instance leads their role", Type.GAUGE,
-			Tag.ROLE),
+			"How many listener containers have stopped although this instance leads.", Type.GAUGE, Tag.ROLE),
 
-	LEADER_TRANSITIONS("lock.leader.transitions", "How often this instance became the leader, or stopped " + "leading",
+	LEADER_TRANSITIONS("lock.leader.transitions",
+			"How often this instance became the leader or stopped leading. The tag 'transition' is "
+					+ "'granted' or 'revoked', and the tag 'cause' says why.",
 			Type.COUNTER, Tag.ROLE, Tag.TRANSITION, Tag.CAUSE),
 
-	LEADER_VACANCY("lock.leader.vacancy", "Time from the end of this instance's term to the next leader", Type.TIMER,
-			Tag.ROLE),
+	LEADER_VACANCY("lock.leader.vacancy",
+			"The time from the end of this instance's term until there was a next leader.", Type.TIMER, Tag.ROLE),
 
-	LEADER_HANDOVER("lock.leader.handover", "Time from when this instance began to step down to the next leader",
+	LEADER_HANDOVER("lock.leader.handover",
+			"The time from when this instance began to step down until there was a next leader.", Type.TIMER, Tag.ROLE),
+
+	LEADER_DRAIN("lock.leader.drain", "How long this instance waited for its running work when it stepped down.",
 			Type.TIMER, Tag.ROLE),
 
-	LEADER_DRAIN("lock.leader.drain", "How long this instance waited for its work before it released a " + "role",
+	LEADER_EVENT_LAG("lock.leader.event.lag", "How late the events of the role were delivered to listeners.",
 			Type.TIMER, Tag.ROLE),
 
-	LEADER_EVENT_LAG("lock.leader.event.lag", "How long the events of a role took to reach listeners", Type.TIMER,
-			Tag.ROLE),
-
-	LEADER_SKIPPED("lock.leader.skipped", "Calls that were skipped because this instance is not the leader",
+	LEADER_SKIPPED("lock.leader.skipped", "How many calls were skipped because this instance was not the leader.",
 			Type.COUNTER, Tag.ROLE);
 
 	private final String name;

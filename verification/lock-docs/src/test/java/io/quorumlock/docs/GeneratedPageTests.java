@@ -10,18 +10,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the lists of properties and attributes say what the code says.
+ * Tests that the appendices say what the code and the results of the benchmarks say.
  */
 class GeneratedPageTests {
 
 	private static final String RECORD = "docs.record";
 
-	private static final String ADVICE = "Properties, attributes or their Javadoc have changed. Write the page anew: "
-			+ "mvn -q -pl :lock-docs -am test -Dtest=GeneratedPageTests " + "-Ddocs.record=true";
+	private static final String ADVICE = "The code or the results from which this page is made have changed. "
+			+ "Write it anew: mvn -q -pl :lock-docs -am test -Dtest=GeneratedPageTests -Ddocs.record=true";
 
 	static Stream<Page> pages() {
-		return Stream
-			.of(new Page(Page.FOLDER.resolve("properties.adoc"), PropertiesPage.text() + AnnotationsPage.text()));
+		return Stream.of(
+				new Page(Page.FOLDER.resolve("properties.adoc"), PropertiesPage.text() + AnnotationsPage.text()),
+				new Page(Page.FOLDER.resolve("meters.adoc"), MetersPage.text()),
+				new Page(Page.FOLDER.resolve("results.md"), ResultsPage.text()));
 	}
 
 	@ParameterizedTest

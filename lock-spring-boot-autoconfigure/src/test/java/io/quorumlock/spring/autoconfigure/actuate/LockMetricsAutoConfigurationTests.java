@@ -29,7 +29,7 @@ class LockMetricsAutoConfigurationTests {
 			.run((context) -> {
 				String metrics = context.getBean(PrometheusMeterRegistry.class).scrape();
 				assertThat(metrics.lines().filter((line) -> line.startsWith("# HELP lock_"))).isNotEmpty()
-					.contains("# HELP lock_nodes_quorum How many votes a lease needs")
+					.contains("# HELP lock_nodes_quorum How many votes a lease needs.")
 					.allSatisfy((line) -> assertThat(line).matches("# HELP \\S+ \\S.*"));
 			});
 	}

@@ -1,0 +1,159 @@
+package io.quorumlock.docs;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quorumlock.docs.ResultFile.Table;
+
+/**
+ * The sections of {@link ResultsPage} on failures and on overload.
+ */
+final class FaultResults {
+
+	private static final String LOST = "All faults";
+
+	private static final String FAILED = "Failed calls";
+
+	private static final String DURATION = "Time until all calls had ended [s]";
+
+	private static final String SECOND = " (MongoDB and etcd)";
+
+	private static final String OVERLOADED = " (PostgreSQL, MariaDB, Redis and etcd)";
+
+	private static final List<Lock> LOCKS = List.of(
+			new Lock("Quorum Lock, PostgreSQL", "**Quorum Lock**", "PostgreSQL", true),
+			new Lock("Quorum Lock, 1 Redis", "**Quorum Lock**", "Redis", true),
+			new Lock("Quorum Lock, MongoDB", "**Quorum Lock**", "MongoDB", true),
+			new Lock("Quorum Lock, etcd", "**Quorum Lock**", "etcd", true),
+			new Lock("Redisson `RFencedLock`", "Redisson `RFencedLock`", "Redis", true),
+			new Lock("etcd lease, revision checked in SQL", "etcd's own lock", "etcd", true),
+			new Lock("Quorum Lock, 1 Redis, without fencing", "**Quorum Lock**", "Redis", false),
+			new Lock("Redisson `RLock`", "Redisson `RLock`", "Redis", false),
+			new Lock("ShedLock, PostgreSQL", "ShedLock", "PostgreSQL", false),
+			new Lock("ShedLock, Redis", "ShedLock", "Redis", false),
+			new Lock("ShedLock, MongoDB", "ShedLock", "MongoDB", false),
+			new Lock("Spring Integration, PostgreSQL", "Spring Integration", "PostgreSQL", false),
+			new Lock("Spring Integration, Redis", "Spring Integration", "Redis", false),
+			new Lock("`pg_advisory_lock`", "`pg_advisory_lock`", "PostgreSQL", false),
+			new Lock("etcd lease", "etcd's own lock", "etcd", false));
+
+	private static final String FAILURES = """
+			## Lost updates under failures
+
+			We ran nine failure scenarios, such as a frozen instance, a broken connection, a crashed server and a
+			failover. In each scenario, one instance reads the balance of an account under a lock, the failure strikes,
+			and a second instance asks for the same lock to make a deposit. The first instance then writes its own
+			deposit, even if its library has warned it that the lock is lost. An update is lost if a committed deposit
+			is missing from the balance.
+
+			With [fencing](guarantees.adoc#fencing), no library lost an update. Without fencing, every library lost
+			some, including Quorum Lock. [Guarantees and limits](guarantees.adoc#transactions) explains when your
+			transactions are fenced.
+
+			%s
+			The last column counts the updates that were lost although the library had given no warning before the
+			write. ShedLock is meant for scheduled tasks, and reports a failed renewal only to the log. The totals
+			differ because a write that was refused is no update, and because not every scenario applies to every store.
+
+			Other locks are sometimes available again sooner. After a crash of Redis or PostgreSQL, Quorum Lock waits
+			before it grants new locks, and the other libraries do not. When a holder dies, an advisory lock is free at
+			once, but a lock of Quorum Lock is free only when its lease has expired. See the [recovery
+			times](guarantees.adoc#recovery-times).
+
+			%s
+			For MongoDB and etcd, add `-Dstores=mongodb-etcd`.
+			""";
+
+	private static final String OVERLOAD = """
+			## A slow store and a burst of calls
+
+			When the store stalled for up to two seconds, or took 300 ms for each request, no call failed in any
+			library.
+
+			In the burst, 5,000 threads asked for 5,000 different locks at the same moment, and a round trip to the
+			store took 30 ms. All libraries had their default settings.
+
+			- On PostgreSQL, Quorum Lock served all calls in %s s. The other libraries need a connection from a pool of
+			  ten for each call. ShedLock took %s s, and %s calls failed. With Spring Integration, %s calls failed, and
+			  with `pg_advisory_lock` %s.
+			- On Redis, Quorum Lock served all calls in %s s, and ShedLock in %s s. Spring Integration took %s s.
+			  Redisson took %s s, and %s calls failed.
+			- On MongoDB, Quorum Lock served all calls in %s s, and ShedLock in %s s.
+			- On etcd, Quorum Lock served all calls in %s s, and etcd's own lock in %s s. Quorum Lock needed about its
+			  default wait time, so some of its calls fail in a larger burst.
+
+			The machine and the versions were the same as for the failures, and `-Dworkloads=overload` measures only
+			this section.
+			""";
+
+	private final ResultFile file = ResultFile.read("faults.md");
+
+	private FaultResults() {
+	}
+
+	static String text() {
+		FaultResults results = new FaultResults();
+		return results.failures() + "\n" + results.overload();
+	}
+
+	private String failures() {
+		Table first = this.file.table("Lost updates (PostgreSQL, Redis and etcd)");
+		Table second = this.file.table("Lost updates" + SECOND);
+		Stream<List<String>> rows = LOCKS.stream().map((lock) -> {
+			Table table = first.rowNames().contains(lock.row()) ? first : second;
+			ResultsPage.require((table.number(lock.row(), LOST) == 0) == lock.isFenced(),
+					"updates are lost without fencing, and only then");
+			return List.of(lock.library(), lock.store(), lock.isFenced() ? "yes" : "no", table.cell(lock.row(), LOST),
+					table.cell(lock.row(), "Without a warning").replaceFirst(" of .*", ""));
+		});
+		String versions = String.join(", ", this.file.fact("Servers").replace(", one member of etcd", ""),
+				this.file.fact("Clients").replaceFirst(", jetcd.*", ""), this.file.fact("Versions"));
+		return FAILURES.formatted(ResultsPage
+			.table(List.of("Library", "Store", "Fencing", "Lost updates", "Lost without a warning"), 3, rows),
+				ResultsPage.source(this.file, versions));
+	}
+
+	private String overload() {
+		for (String stores : List.of(OVERLOADED, SECOND)) {
+			Table slow = this.file.table("Slow store" + stores);
+			for (String column : List.of("Failed calls during the stalls", "Failed calls at 300 ms")) {
+				ResultsPage.require(slow.rowNames().stream().allMatch((row) -> slow.number(row, column) == 0),
+						"no call failed in any library");
+			}
+		}
+		Table first = this.file.table("Burst" + OVERLOADED);
+		Table second = this.file.table("Burst" + SECOND);
+		ResultsPage.require(Math.abs(second.number("Quorum Lock, etcd", DURATION) - 5) < 1.5,
+				"that is about the default wait time");
+		return OVERLOAD.formatted(servedAll(first, "Quorum Lock, PostgreSQL"),
+				first.cell("ShedLock, PostgreSQL", DURATION), failed(first, "ShedLock, PostgreSQL"),
+				failed(first, "Spring Integration, PostgreSQL"), failed(first, "`pg_advisory_lock`"),
+				servedAll(first, "Quorum Lock, 1 Redis"), servedAll(first, "ShedLock, Redis"),
+				servedAll(first, "Spring Integration, Redis"), first.cell("Redisson `RLock`", DURATION),
+				failed(first, "Redisson `RLock`"), servedAll(second, "Quorum Lock, MongoDB"),
+				servedAll(second, "ShedLock, MongoDB"), servedAll(second, "Quorum Lock, etcd"),
+				servedAll(second, "etcd lease"));
+	}
+
+	/** Returns the seconds that a library needed for a burst in which no call failed. */
+	private static String servedAll(Table burst, String row) {
+		ResultsPage.require(burst.cell(row, FAILED).equals("0 of 5,000"), row + " served all 5,000 calls");
+		return burst.cell(row, DURATION);
+	}
+
+	private static String failed(Table burst, String row) {
+		return burst.cell(row, FAILED).replaceFirst(" of .*", "");
+	}
+
+	/**
+	 * A row of the table of lost updates.
+	 *
+	 * @param row its name in the result file
+	 * @param library the name of the library on the page
+	 * @param store where it keeps its locks
+	 * @param isFenced whether the writes were fenced
+	 */
+	private record Lock(String row, String library, String store, boolean isFenced) {
+	}
+
+}

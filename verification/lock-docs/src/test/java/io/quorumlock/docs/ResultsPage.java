@@ -1,0 +1,63 @@
+package io.quorumlock.docs;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The summary of the benchmarks. Each section takes its figures from a
+ * {@link ResultFile}, and fails if they contradict one of its sentences.
+ */
+final class ResultsPage {
+
+	private static final String INTRODUCTION = """
+			# Results
+
+			<!-- Written by GeneratedPageTests from the results of the benchmarks. Do not edit. -->
+
+			This page compares Quorum Lock with other lock libraries. The libraries and their servers shared one small
+			machine, so compare the figures with each other, and do not expect the same figures in your system. Run the
+			commands in the root of the repository. `verification/lock-benchmarks/README.md` describes what they need.
+			""";
+
+	private ResultsPage() {
+	}
+
+	static String text() {
+		return String.join("\n", INTRODUCTION, SpeedResults.text(), FaultResults.text());
+	}
+
+	/** Returns a table in Markdown, whose columns after the given number are figures. */
+	static String table(List<String> columns, int textColumns, Stream<List<String>> rows) {
+		List<String> alignments = Stream
+			.concat(Collections.nCopies(textColumns, "---").stream(),
+					Collections.nCopies(columns.size() - textColumns, "---:").stream())
+			.toList();
+		return Stream.concat(Stream.of(columns, alignments), rows)
+			.map((cells) -> "| " + String.join(" | ", cells) + " |\n")
+			.collect(Collectors.joining());
+	}
+
+	/** Returns the paragraphs that say how the figures of a section were measured. */
+	static String source(ResultFile file, String versions) {
+		return """
+				The machine had %s.
+				The versions were %s.
+
+				`%s` has the method and all figures, and this command measures them:
+
+				```
+				%s
+				```
+				""".formatted(file.machine(), versions, file.path(), file.command());
+	}
+
+	/** Fails if the figures do not support a statement of the page. */
+	static void require(boolean holds, String statement) {
+		if (!holds) {
+			throw new IllegalStateException("The results contradict the page, so rewrite this part: " + statement);
+		}
+	}
+
+}
