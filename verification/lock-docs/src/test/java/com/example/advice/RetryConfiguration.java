@@ -3,10 +3,8 @@ package com.example.advice;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.retry.annotation.EnableRetry;
 
-// tag::retry-outside[]
 @Configuration
 @EnableRetry(order = 1)
 class RetryConfiguration {
 
 }
-// end::retry-outside[]

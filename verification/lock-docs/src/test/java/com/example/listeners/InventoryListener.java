@@ -24,7 +24,6 @@ class InventoryListener {
 		this.incomplete = incomplete;
 	}
 
-	// tag::stored-events[]
 	@LeaderOnly(role = "inventory", onFollower = OnFollower.THROW)
 	@ApplicationModuleListener
 	public void on(OrderPlaced event) {
@@ -36,7 +35,6 @@ class InventoryListener {
 	public void takeOverEvents() {
 		this.incomplete.resubmitIncompletePublicationsOlderThan(Duration.ofMinutes(1));
 	}
-	// end::stored-events[]
 
 	private void reserve(OrderPlaced event) {
 		this.reservations.add(event);

@@ -9,12 +9,10 @@ class FromLock4j {
 
 	static class Before extends Shop {
 
-		// tag::lock4j-before[]
 		@Lock4j(name = "orders", keys = "#order.id", acquireTimeout = 5000)
 		public void pay(Order order) {
 			this.payments.insert(order);
 		}
-		// end::lock4j-before[]
 
 	}
 

@@ -46,14 +46,12 @@ class FromRedisson {
 			this.lockManager = lockManager;
 		}
 
-		// tag::redisson-after[]
 		void pay(Order order) throws InterruptedException {
 			LeaseRequest request = LeaseRequest.of("orders", order.id()).withWaitTime(Duration.ofSeconds(5));
 			try (Lease lease = this.lockManager.acquire(request)) {
 				this.payments.insert(order, lease.fencingToken().value());
 			}
 		}
-		// end::redisson-after[]
 
 	}
 

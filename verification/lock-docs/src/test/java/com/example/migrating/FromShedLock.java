@@ -38,14 +38,12 @@ class FromShedLock {
 
 	static class Between {
 
-		// tag::shedlock-job-between[]
 		@Scheduled(cron = "0 0 3 * * *")
 		@SchedulerLock(name = "nightlyReport", lockAtMostFor = "30m", lockAtLeastFor = "1m")
 		@DistributedLock("nightlyReport")
 		public void nightlyReport() {
 			writeReport();
 		}
-		// end::shedlock-job-between[]
 
 	}
 

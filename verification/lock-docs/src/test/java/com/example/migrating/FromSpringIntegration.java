@@ -25,13 +25,10 @@ class FromSpringIntegration {
 		this.payments = payments;
 	}
 
-	// tag::integration-before[]
 	@Bean
 	RedisLockRegistry lockRegistry(RedisConnectionFactory connectionFactory) {
 		return new RedisLockRegistry(connectionFactory, "shop", Duration.ofMinutes(1));
 	}
-
-	// end::integration-before[]
 
 	boolean pay(Order order) throws InterruptedException {
 		Lock lock = this.lockRegistry.obtain(order.id());

@@ -15,31 +15,24 @@ final class Invoices {
 	private Invoices() {
 	}
 
-	// tag::without-spring[]
 	static int sendAlone() throws InterruptedException {
 		try (QuorumLockManager locks = RedisLocks.connect("redis://one", "redis://two", "redis://three")) {
 			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
 		}
 	}
-	// end::without-spring[]
 
-	// tag::on-database[]
 	static int sendAloneOnDatabase(DataSource dataSource) throws InterruptedException {
 		try (QuorumLockManager locks = JdbcLocks.connect("billing", dataSource)) {
 			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
 		}
 	}
-	// end::on-database[]
 
-	// tag::on-mongodb[]
 	static int sendAloneOnMongoDb() throws InterruptedException {
 		try (QuorumLockManager locks = MongoLocks.connect("billing", "mongodb://db/shop")) {
 			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
 		}
 	}
-	// end::on-mongodb[]
 
-	// tag::on-etcd[]
 	static int sendAloneOnEtcd(String password) throws InterruptedException {
 		EtcdSettings etcd = EtcdSettings.of("https://etcd-1", "https://etcd-2", "https://etcd-3")
 			.withUser("billing", password);
@@ -47,7 +40,6 @@ final class Invoices {
 			return locks.execute(LeaseRequest.of("invoices"), (lease) -> send());
 		}
 	}
-	// end::on-etcd[]
 
 	private static int send() {
 		return 0;

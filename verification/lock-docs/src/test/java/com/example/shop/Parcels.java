@@ -15,11 +15,9 @@ class Parcels {
 
 	private final RestClient warehouse;
 
-	// tag::client[]
 	Parcels(RestClient.Builder builder, FencingTokenInterceptor fencingTokens) {
 		this.warehouse = builder.baseUrl("https://warehouse").requestInterceptor(fencingTokens).build();
 	}
-	// end::client[]
 
 	@DistributedLock(name = "parcels", key = "#order")
 	void send(String order) {
@@ -28,12 +26,10 @@ class Parcels {
 
 	static class Warehouse {
 
-		// tag::filter[]
 		@Bean
 		FencingTokenFilter fencingTokenFilter() {
 			return new FencingTokenFilter();
 		}
-		// end::filter[]
 
 	}
 
@@ -45,12 +41,10 @@ class Parcels {
 			this.fencedRedis = fencedRedis;
 		}
 
-		// tag::redis[]
 		@DistributedLock(name = "prices", key = "#article")
 		public void update(String article) {
 			this.fencedRedis.set("price:" + article, compute(article));
 		}
-		// end::redis[]
 
 		private static String compute(String article) {
 			return article;
