@@ -66,7 +66,8 @@ public final class AuditMetrics implements MeterBinder {
 			this.broken = log.find(null, null, BROKEN).size();
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Cannot read the audit log to check it for changes. The next check is in an hour", ex);
+			logger.warn("Cannot read the audit log to check it for changes. The next check is in an hour. Check the "
+					+ "audit repository, whose disk may be full or whose Redis may be down", ex);
 		}
 	}
 
