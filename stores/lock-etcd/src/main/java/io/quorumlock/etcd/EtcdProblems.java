@@ -104,7 +104,10 @@ final class EtcdProblems {
 			return failure(Kind.UNREACHABLE, answered + ". If that lasts, check that etcd's own certificate allows "
 					+ "client authentication, because the gateway uses it to connect to etcd");
 		}
-		return mayPass ? failure(Kind.UNREACHABLE, answered) : failure(Kind.OTHER,
+		if (mayPass) {
+			return failure(Kind.UNREACHABLE, answered + ". If that lasts, look at the log of that member");
+		}
+		return failure(Kind.OTHER,
 				answered + ". Check that lock.nodes has the client port of etcd, and not that of a proxy");
 	}
 

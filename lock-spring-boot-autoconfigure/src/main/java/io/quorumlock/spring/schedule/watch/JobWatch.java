@@ -285,7 +285,8 @@ public final class JobWatch {
 			.setCause(failure)
 			.log("Unexpected error while checking whether job {} is due. The library keeps trying. While the error "
 					+ "lasts, this instance may not catch up missed runs or take over runs. Look at the stack trace, "
-					+ "which may lead to your TaskScheduler or its TaskDecorator", this.job.name());
+					+ "which may lead to your TaskScheduler or its TaskDecorator. This error is logged again "
+					+ "only after a check has succeeded", this.job.name());
 		this.hasLoggedError = true;
 	}
 

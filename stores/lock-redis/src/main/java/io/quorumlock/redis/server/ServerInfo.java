@@ -45,7 +45,8 @@ public record ServerInfo(Map<String, String> values) {
 		}
 		if (!"master".equals(value("role"))) {
 			throw new UnfitServerException(NodeProblem.Kind.REPLICA,
-					"it is a replica, which may not know of a grant yet; list independent servers in lock.nodes");
+					"it is a replica, which may not know of a grant yet; connect to a primary server, "
+							+ "or list independent servers in lock.nodes");
 		}
 		if (!settings.failover() && "1".equals(value("cluster_enabled"))) {
 			throw new UnfitServerException(NodeProblem.Kind.CLUSTER,
