@@ -49,7 +49,9 @@ public enum LockOrderPolicy {
 
 	/**
 	 * Each such call throws a {@link LockPolicyException} before the store is asked. This
-	 * value is meant for tests.
+	 * value is meant for tests. The lock manager remembers the orders from test to test.
+	 * The test that fails may therefore be the one with the right order, but the message
+	 * names both places.
 	 */
 	REFUSE
 

@@ -25,7 +25,10 @@ public enum LeadershipState {
 	WARMING,
 	/** The instance is the leader. */
 	LEADING,
-	/** The instance is the leader, but its lease was not renewed on time. */
+	/**
+	 * The instance is the leader, but a renewal of its lease has failed or is late, or
+	 * the first attempt to reconnect to the store has failed.
+	 */
 	AT_RISK,
 	/**
 	 * The instance is stepping down. It starts no new work, and holds the lease until the

@@ -63,6 +63,10 @@
  * roles.</li>
  * <li>The executors stop, and then the library closes its connections to the store.</li>
  * </ol>
+ * <p>
+ * If work outlasts the drain timeout, its role stays taken until that work ends, unless
+ * {@code lock.leader.release-on-drain-timeout} is {@code true}. If the process ends
+ * first, the role becomes free when its lease expires.
  */
 @NullMarked
 package io.quorumlock.election;

@@ -106,6 +106,8 @@ import org.springframework.core.annotation.AliasFor;
  * <li>A name is used both for a plain lock and for a read-write lock.
  * </ul>
  * <p>
+ * A single report lists all mistakes, each with its place and its remedy.
+ * <p>
  * Reactive types other than {@code Mono} and {@code Flux} work if Spring's
  * {@code ReactiveAdapterRegistry} knows them and Reactor is on the class path. If a
  * method returns a {@code Stream} or Kotlin's {@code Sequence}, its steps run without the
@@ -153,8 +155,8 @@ import org.springframework.core.annotation.AliasFor;
  * each key's own token.
  * <p>
  * The second call holds key 7 while it waits for key 9, so it can deadlock. In that call,
- * {@code Lease.current()} reports the token of key 9, and the next holder of key 7 may
- * get a lower token. In a nested call that locks only one of the keys,
+ * {@code Lease.current()} reports the higher of the two tokens, and the next holder of
+ * the other key may get a lower token. In a nested call that locks only one of the keys,
  * {@code Lease.current()} has that key's own token.
  * <p>
  * Key 9 is taken after the transaction has read data. On MySQL and MariaDB, use

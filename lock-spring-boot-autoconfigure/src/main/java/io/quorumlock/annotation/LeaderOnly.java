@@ -34,6 +34,10 @@ import org.springframework.core.annotation.AliasFor;
  * the method only during startup, as with an {@code ApplicationRunner}, because the
  * instance cannot be the leader yet. Use {@link #runOnGrant()} for such work.
  * <p>
+ * The application also fails to start if the name of the role is not valid, if a method
+ * with {@code runOnGrant} has parameters, or if a method has a {@code fallbackMethod} but
+ * is skipped on followers.
+ * <p>
  * You can also put the annotation in these places:
  * <ul>
  * <li>On a class or an interface, it applies to all public methods, including inherited

@@ -24,8 +24,10 @@
  * </ul>
  * <p>
  * If a method has several {@code @Scheduled} annotations, the job follows all of their
- * schedules. If the clock of an instance is up to a minute ahead, that instance runs a
- * {@code cron} job by its own clock, and the others skip it.
+ * schedules. A one-time schedule, which has only an {@code initialDelay}, is the
+ * exception: it runs the method after each start of an instance. If the clock of an
+ * instance is up to a minute ahead, that instance runs a {@code cron} job by its own
+ * clock, and the others skip it.
  *
  * <h2>Schedules that change</h2>
  * <p>
@@ -44,7 +46,8 @@
  * After a refresh, Spring creates such a bean only when it is next used, so give the bean
  * an {@code @EventListener} for {@code RefreshScopeRefreshedEvent}. An instance on which
  * the task is cancelled does not run the job. While no instance has a task, the job's
- * runs count as missed.
+ * runs count as missed. On Spring Boot 3.5, the former tasks of a proxied
+ * {@code @RefreshScope} bean end when the bean is created again.
  *
  * <h2>Tasks that are registered in code</h2>
  * <p>
@@ -95,7 +98,8 @@
  * If the store loses its data, the instances that know of a pause save it again. To leave
  * time for that, the other instances do not run the job for three seconds. A later resume
  * always wins over a pause that is saved again. An instance on which the job is disabled
- * does not know of its pause.
+ * does not know of its pause. A {@code @LeaderOnly} job waits for as long as the store
+ * cannot say whether the job is paused.
  * <p>
  * On PostgreSQL, each save of a run, a pause or a checkpoint also writes the logged table
  * {@code lock_text}, in the same transaction. A save therefore waits for the disk and for
