@@ -7,11 +7,15 @@ import io.quorumlock.Lease;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -19,6 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests an application that has a database and the light starter.
@@ -58,11 +63,13 @@ class LightStarterTests {
 	}
 
 	@Test
-	void redisWithoutAClientNamesTheOtherStarter() {
-		this.runner.withPropertyValues("lock.nodes=redis://127.0.0.1:1")
-			.run((context) -> assertThat(context).getFailure()
-				.hasStackTraceContaining("the client for Redis is missing")
-				.hasStackTraceContaining("'lock-spring-boot-starter'"));
+	@ExtendWith(OutputCaptureExtension.class)
+	void redisWithoutAClientNamesTheOtherStarter(CapturedOutput output) {
+		assertThatRuntimeException()
+			.isThrownBy(() -> SpringApplication.run(Application.class, "--lock.nodes=redis://127.0.0.1:1"));
+		assertThat(output).contains("APPLICATION FAILED TO START",
+				"The locks belong in Redis, because 'lock.nodes' says so. However, the client for Redis is missing. "
+						+ "Use 'lock-spring-boot-starter'");
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -16,6 +16,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /**
  * Explains that a lock manager is missing because the application has no store, although
@@ -29,8 +30,11 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 
 	private final @Nullable BeanFactory beans;
 
-	NoStoreFailureAnalyzer(@Nullable BeanFactory beans) {
+	private final @Nullable Environment environment;
+
+	NoStoreFailureAnalyzer(@Nullable BeanFactory beans, @Nullable Environment environment) {
 		this.beans = beans;
+		this.environment = environment;
 	}
 
 	@Override
@@ -42,7 +46,7 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 		}
 		return new FailureAnalysis(
 				"A bean asks for a " + type.getSimpleName() + ", but the application has no store for locks.",
-				MissingStore.advice() + ".", cause);
+				MissingStore.advice(this.beans, this.environment) + ".", cause);
 	}
 
 	private boolean has(Class<?> type) {

@@ -19,7 +19,7 @@ public record InvalidAnnotation(String where, String problem, String remedy) {
 	 * Begins the remedy for a method that lacks a store. The failure analysis then lists
 	 * the supported stores.
 	 */
-	public static final String ADD_STORE = "Add lock-spring-boot-starter and a store";
+	public static final String ADD_STORE = "Add a store for the locks and its client";
 
 	public static InvalidAnnotation of(Class<?> type, Method method, String problem, String remedy) {
 		return new InvalidAnnotation(describe(type, method), problem, remedy);

@@ -278,7 +278,7 @@ class LockAutoConfigurationTests {
 						.containsExactlyInAnyOrder(Misused.class.getName() + ".hidden()",
 								Misused.class.getName() + ".count()", FinalStock.class.getName() + ".take()",
 								AlsoMisused.class.getName() + ".unnamed()");
-					String text = new InvalidAnnotationFailureAnalyzer().analyze(ex).getDescription();
+					String text = new InvalidAnnotationFailureAnalyzer(null, null).analyze(ex).getDescription();
 					assertThat(text).contains("  4. ", "the class is final", "the method is private");
 				}));
 	}

@@ -4,8 +4,11 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.lock.LockMode;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -23,13 +26,16 @@ public final class MissingStore {
 	 * the fallback, with which it would get a lock manager in any case.
 	 */
 	public static boolean isTolerated(ConfigurableListableBeanFactory beans) {
+		return !hasFallback(beans) && LockUsage.of(beans, LockMode.ENFORCE) == LockUsage.NONE;
+	}
+
+	private static boolean hasFallback(ConfigurableListableBeanFactory beans) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		boolean hasFallback = StoreTypes.load(loader)
+		return StoreTypes.load(loader)
 			.fallback()
 			.requiredClasses()
 			.stream()
 			.allMatch((type) -> ClassUtils.isPresent(type, loader));
-		return !hasFallback && LockUsage.of(beans, LockMode.ENFORCE) == LockUsage.NONE;
 	}
 
 	/**
@@ -40,6 +46,24 @@ public final class MissingStore {
 	public static InvalidLockPropertyException failure() {
 		return InvalidLockPropertyException.notSet("lock.nodes",
 				"the application has no store for locks, or several of the same kind", advice());
+	}
+
+	/**
+	 * Says why an application has got no lock manager. With the light starter, it may
+	 * have asked for the fallback and lack only its client. Otherwise, the text is the
+	 * general {@linkplain #advice() advice}.
+	 */
+	public static String advice(@Nullable BeanFactory factory, @Nullable Environment environment) {
+		if (factory instanceof ConfigurableListableBeanFactory beans && environment != null && !hasFallback(beans)) {
+			StoreChoice choice = StoreChoice.choose(beans, environment);
+			StoreType fallback = choice.stores().stream().filter(StoreType::isFallback).findFirst().orElse(null);
+			if (fallback != null && choice.reason() != StoreReason.LAST_RESORT) {
+				InvalidLockPropertyException missing = fallback.missing();
+				return "The locks belong in %s, because %s. However, %s. %s".formatted(fallback.description(),
+						choice.reason().text(), missing.getReason(), missing.getRemedy());
+			}
+		}
+		return advice();
 	}
 
 	/**
