@@ -226,6 +226,11 @@
 										<argument>-Dtarget=${project.build.directory}</argument>
 										<argument>-Dresults=${project.basedir}/results</argument>
 										<argument>-Dreleased=${maven.multiModuleProjectDirectory}/src/release/released</argument>
+										<argument>-Dfootprint=${project.basedir}/footprint</argument>
+										<argument>-Dlock.version=${project.version}</argument>
+										<argument>-Dshedlock.version=${shedlock.version}</argument>
+										<argument>-Dmaven.home=${maven.home}</argument>
+										<argument>-Dmaven.repo.local=${settings.localRepository}</argument>
 										<argument>-cp</argument>
 										<classpath />
 										<argument>io.quorumlock.benchmark.Benchmarks</argument>

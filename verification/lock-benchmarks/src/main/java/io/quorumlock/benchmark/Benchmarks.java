@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.faults.Faults;
+import io.quorumlock.benchmark.footprint.Footprint;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.versions.VersionComparison;
@@ -54,6 +55,9 @@ final class Benchmarks {
 		else if (workloads.equals("sizes")) {
 			Sizes.run(report);
 		}
+		else if (workloads.equals("footprint")) {
+			Footprint.run(Integer.parseInt(property("rounds", "12")), report);
+		}
 		else if (workloads.equals("faults")) {
 			Faults.run(Field.selected(), report);
 		}
@@ -70,6 +74,7 @@ final class Benchmarks {
 		ResultPage page = switch (workloads) {
 			case "faults", OVERLOAD -> ResultPage.FAULTS;
 			case "sizes" -> ResultPage.SIZES;
+			case "footprint" -> ResultPage.FOOTPRINT;
 			default -> ResultPage.SIDE_BY_SIDE;
 		};
 		Path target = Path.of(property("target", "target")).resolve(page.file());

@@ -1,6 +1,7 @@
 package io.quorumlock.benchmark;
 
 import io.quorumlock.benchmark.faults.Faults;
+import io.quorumlock.benchmark.footprint.Footprint;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 
 /** The pages in the folder {@code results}. */
@@ -10,7 +11,9 @@ enum ResultPage {
 
 	FAULTS("faults.md", "Locks under faults and overload", " -Dworkloads=faults", Faults.METHOD),
 
-	SIZES("sizes.md", "Large numbers of locks", " -Dworkloads=sizes", Sizes.METHOD);
+	SIZES("sizes.md", "Large numbers of locks", " -Dworkloads=sizes", Sizes.METHOD),
+
+	FOOTPRINT("footprint.md", "The cost of adding a lock library", " -Dworkloads=footprint", Footprint.METHOD);
 
 	private final String file;
 

@@ -25,7 +25,7 @@ final class ResultsPage {
 	}
 
 	static String text() {
-		return String.join("\n", INTRODUCTION, SpeedResults.text(), FaultResults.text());
+		return String.join("\n", INTRODUCTION, SpeedResults.text(), FaultResults.text(), FootprintResults.text());
 	}
 
 	/** Returns a table in Markdown, whose columns after the given number are figures. */

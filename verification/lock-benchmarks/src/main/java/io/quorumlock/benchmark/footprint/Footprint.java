@@ -24,13 +24,15 @@ public final class Footprint {
 
 	/** The text that explains the figures. */
 	public static final String METHOD = """
-			Run `mvn install -DskipTests` first, because the service gets the starters from the local Maven repository.
+			Run `mvn install -DskipTests` first, because the service gets the starters from the local Maven
+			repository.
 
-			The service in the folder `footprint` has PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled jobs. Each
-			build of it starts in a JVM with default options, and reports its loaded classes and the processor time of all its threads
-			when it is ready. The classes include those that the JVM generates for lambdas. The builds take turns, after one start
-			each that creates the tables and is not counted. Each start is compared with the start without locks in the same round.
-			The figures are medians, and the brackets hold the middle half of the rounds.
+			The service in the folder `footprint` has PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled
+			jobs. Each build of it starts in a JVM with default options, and reports its loaded classes and the
+			processor time of all its threads when it is ready. The classes include those that the JVM generates for
+			lambdas. The builds take turns, after one start each that creates the tables and is not counted. Each
+			start is compared with the start without locks in the same round. The figures are medians, and the
+			brackets hold the middle half of the rounds.
 			""";
 
 	private static final List<String> COLUMNS = List.of("Library", "Jars added", "Size of these jars [MB]",

@@ -1,5 +1,6 @@
 /**
- * Measures what a lock library adds to the start of an ordinary service.
+ * Measures what a lock library adds to the start of an ordinary service. Begin with
+ * {@link Footprint}.
  */
 @NullMarked
 package io.quorumlock.benchmark.footprint;

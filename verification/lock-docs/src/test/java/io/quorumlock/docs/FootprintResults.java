@@ -1,0 +1,31 @@
+package io.quorumlock.docs;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The section of the results on what a library adds to the start of a service.
+ */
+final class FootprintResults {
+
+	private static final String INTRODUCTION = """
+			## The cost at startup
+
+			A service with PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled jobs was started without locks,
+			with ShedLock, and with each of the two starters. The table shows what each library adds until the service is
+			ready. The processor time is the median of %s rounds, and the brackets hold the middle half of the rounds.
+			""";
+
+	private FootprintResults() {
+	}
+
+	static String text() {
+		ResultFile file = ResultFile.read("footprint.md");
+		ResultFile.Table table = file.table("Starting a service on PostgreSQL");
+		Stream<List<String>> rows = table.rows().stream();
+		return String.join("\n", INTRODUCTION.formatted(file.fact("Rounds")),
+				ResultsPage.table(table.columns(), 1, rows),
+				ResultsPage.source(file, "those of the build, with ShedLock " + file.fact("ShedLock")));
+	}
+
+}
