@@ -18,6 +18,14 @@ public interface LeaseNode {
 	 */
 	String name();
 
+	/**
+	 * Returns what to call the server, such as "PostgreSQL", if this kind of node
+	 * supports several products. Any thread may call this.
+	 */
+	default Optional<String> product() {
+		return Optional.empty();
+	}
+
 	/** Returns whether batches can be sent. Any thread may call this. */
 	default boolean connected() {
 		return true;

@@ -26,8 +26,8 @@ public record Member(String namespace, String id, Duration lifetime) {
 	private static final String THIS_PROCESS = "/" + digits();
 
 	/**
-	 * The suffix of an id. Ids from version 0.2 have only 32 digits, which is how they
-	 * are recognized.
+	 * The suffix of an id: the major and the minor version, which the console shows. Ids
+	 * from version 0.2 have only 32 digits, which is how they are recognized.
 	 */
 	private static final String VERSION = "05";
 

@@ -1,5 +1,6 @@
 package io.quorumlock.node.set;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -7,7 +8,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -134,6 +137,24 @@ public final class NodeSetGuard {
 	 */
 	public List<String> olderInstances() {
 		return this.older;
+	}
+
+	/**
+	 * Asks the nodes which instances are registered. Any thread may call this.
+	 * @return a future that fails if fewer nodes than a quorum can answer
+	 */
+	public CompletableFuture<List<RegisteredInstance>> readInstances() {
+		CompletableFuture<List<RegisteredInstance>> result = new CompletableFuture<>();
+		Duration lifetime = member().lifetime();
+		InstanceQuery query = new InstanceQuery(lifetime, lifetime.dividedBy(this.ticksPerLifetime), result);
+		if (!this.timers.runOrQueue(() -> query.start(registries(), this.settings.quorum()))) {
+			result.completeExceptionally(new IllegalStateException("The engine has stopped"));
+		}
+		return result;
+	}
+
+	private List<NodeSetRegistry> registries() {
+		return this.nodes.values().stream().map((used) -> used.registry).filter(Objects::nonNull).toList();
 	}
 
 	/**

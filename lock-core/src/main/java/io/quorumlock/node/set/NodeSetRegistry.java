@@ -1,5 +1,7 @@
 package io.quorumlock.node.set;
 
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -22,6 +24,12 @@ public interface NodeSetRegistry {
 	 * instances.
 	 */
 	CompletionStage<RegisteredPeers> register(String identity, PeerNodeSet self);
+
+	/**
+	 * Reads for how long the entry of each instance that keeps its locks on this server
+	 * still counts, by the ids of the {@linkplain Member members}.
+	 */
+	CompletionStage<Map<String, Duration>> members();
 
 	/** Removes the node set of this instance, if the connection still works. */
 	void withdraw();

@@ -1,6 +1,8 @@
 package io.quorumlock.node.worker;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -39,6 +41,12 @@ public interface WorkerConnection {
 	 * @param own the node set to register first, or {@code null} to register nothing
 	 */
 	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws Exception;
+
+	/**
+	 * Reads for how long the entry of each instance that keeps its locks in this store
+	 * still counts, by the ids of the members in the namespace of the given member.
+	 */
+	Map<String, Duration> members(Member self) throws Exception;
 
 	/** Removes the registration of an instance. */
 	void withdraw(Member self) throws Exception;

@@ -1,5 +1,7 @@
 package io.quorumlock.node.worker;
 
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.node.NodeProblem;
@@ -44,6 +46,11 @@ final class WorkerRegistry implements NodeSetRegistry {
 			return new RegisteredPeers(found.identity(),
 					found.others().stream().map((other) -> other.inFormat(this.format)).toList());
 		});
+	}
+
+	@Override
+	public CompletionStage<Map<String, Duration>> members() {
+		return this.node.ask((connection) -> connection.members(this.member));
 	}
 
 	@Override

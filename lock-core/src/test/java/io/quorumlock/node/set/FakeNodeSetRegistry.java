@@ -1,5 +1,6 @@
 package io.quorumlock.node.set;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ final class FakeNodeSetRegistry {
 	final Map<String, String> entries = new LinkedHashMap<>();
 
 	@Nullable String identity;
+
+	/** The answer to the question for the members. */
+	final CompletableFuture<Map<String, Duration>> members = new CompletableFuture<>();
 
 	private final String run;
 
@@ -86,6 +90,11 @@ final class FakeNodeSetRegistry {
 			};
 			next.run();
 			return answer;
+		}
+
+		@Override
+		public CompletionStage<Map<String, Duration>> members() {
+			return FakeNodeSetRegistry.this.members;
 		}
 
 		@Override

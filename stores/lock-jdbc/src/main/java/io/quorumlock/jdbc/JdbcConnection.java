@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
@@ -335,6 +336,11 @@ final class JdbcConnection implements WorkerConnection {
 			}
 			return new RegisteredPeers(stored, this.instances.representatives(self, stored));
 		});
+	}
+
+	@Override
+	public Map<String, Duration> members(Member self) throws SQLException {
+		return this.hasInstances ? answer(() -> this.instances.residents(self.namespace())) : Map.of();
 	}
 
 	@Override

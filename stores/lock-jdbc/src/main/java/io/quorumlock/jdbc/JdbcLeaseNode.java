@@ -47,6 +47,8 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	private volatile @Nullable String url;
 
+	private volatile String product = "The database";
+
 	private volatile Function<Throwable, @Nullable NodeProblem> explanation = (failure) -> null;
 
 	private long connections;
@@ -85,6 +87,11 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	 */
 	public void explainFailuresWith(Function<Throwable, @Nullable NodeProblem> explanation) {
 		this.explanation = explanation;
+	}
+
+	@Override
+	public Optional<String> product() {
+		return Optional.of(this.product);
 	}
 
 	@Override
@@ -142,6 +149,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		this.connections++;
 		this.location = opened.location();
 		this.url = opened.url();
+		this.product = opened.dialect().product();
 		return opened;
 	}
 

@@ -93,6 +93,9 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 					PeerNodeSet.of("ed", "1", 1, Map.of("cd", "redis")));
 			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
 				.containsExactly("bob", "cy", "di", "ed");
+			this.database.execute("update lock_instance set expires_at = 1 where instance = 'cy/0c'");
+			assertThat(instances.residents("fleet")).containsOnlyKeys("ann/0a", "bob/0b", "di/0d")
+				.allSatisfy((id, left) -> assertThat(left).isPositive().isLessThanOrEqualTo(self.lifetime()));
 		}
 		finally {
 			this.database.execute("delete from lock_instance where namespace = 'fleet'");

@@ -1,6 +1,8 @@
 package io.quorumlock.records;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import io.quorumlock.node.set.Member;
@@ -70,6 +72,11 @@ final class RecordConnection implements WorkerConnection {
 		// Renewals are waiting for a store that has just come back
 		RegisteredPeers known = (isConnecting && this.isRegistered) ? this.instances.recall(own) : null;
 		return (known != null) ? known : ask(() -> this.instances.meet(self, identity, own, isConnecting));
+	}
+
+	@Override
+	public Map<String, Duration> members(Member self) {
+		return ask(() -> this.instances.residents(self));
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.quorumlock.records;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,23 @@ public final class RecordInstances {
 		}
 		throw new RecordStoreException(NodeProblem.Kind.OTHER,
 				"this instance could not register; check that nothing else deletes or changes the records", null);
+	}
+
+	/**
+	 * Returns for how long the entry of each instance that keeps its locks in this store
+	 * still counts, by the ids of the members in the namespace of the given member.
+	 */
+	Map<String, Duration> residents(Member self) {
+		String prefix = prefix(self);
+		long now = nowMillis(read(self));
+		Map<String, Duration> residents = new LinkedHashMap<>();
+		Records.forEach(this.store, prefix, (key, stored) -> {
+			Entry entry = Entry.of(stored);
+			if (entry != null && !entry.isElsewhere() && entry.expiresAt() > now) {
+				residents.put(key.substring(prefix.length()), Duration.ofMillis(entry.expiresAt() - now));
+			}
+		});
+		return residents;
 	}
 
 	private RegisteredPeers peers(Member self, String identity, Reading reading) {

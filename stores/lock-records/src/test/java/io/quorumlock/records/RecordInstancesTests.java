@@ -48,6 +48,16 @@ class RecordInstancesTests {
 	}
 
 	@Test
+	void residentsAreListedUntilTheirEntriesExpire() {
+		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
+		this.instances.look(BOB, nodes("bob", "def"));
+		this.time.advance(Duration.ofMinutes(1));
+		assertThat(this.instances.residents(ANN)).isEqualTo(Map.of(ANN.id(), Duration.ofMinutes(2)));
+		this.time.advance(Duration.ofMinutes(2));
+		assertThat(this.instances.residents(ANN)).isEmpty();
+	}
+
+	@Test
 	void reconnectingInstanceWritesOnlyIfItsEntryIsOldOrDiffers() {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), true);
 		Map<String, Stored> before = Map.copyOf(this.records.records());

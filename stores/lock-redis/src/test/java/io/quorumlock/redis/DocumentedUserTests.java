@@ -47,7 +47,7 @@ class DocumentedUserTests {
 	@Test
 	void mayUseTheCommandsThatAreSentAndNoOthers() {
 		Set<String> needed = new TreeSet<>(SENT);
-		CALL.matcher(LeaseScript.SOURCE + LeaseScript.read("node-sets.lua"))
+		CALL.matcher(LeaseScript.SOURCE + LeaseScript.read("node-sets.lua") + LeaseScript.read("members.lua"))
 			.results()
 			.map((MatchResult call) -> call.group(1).toLowerCase(Locale.ROOT))
 			.forEach(needed::add);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.lettuce.core.RedisClient;
@@ -13,6 +14,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
@@ -97,6 +99,21 @@ class NodeSetRegistryTests {
 			assertThat(this.redis.hvals(FORMER_PEERS)).singleElement(STRING).matches("\\d+ 2");
 		}
 		Await.until("it has withdrawn", () -> this.redis.exists(FORMER_PEERS), (seen) -> seen == 0);
+	}
+
+	@Test
+	void instancesAreListedWithoutExpiredOrUnreadableEntries() {
+		try (Instance instance = new Instance("one", 0)) {
+			instance.start();
+			this.redis.hset(PEERS,
+					Map.of("old/" + "a".repeat(32) + "04", "0" + in(LIFETIME) + " 1 1 a1@node-0", "gone/0f",
+							in(Duration.ZERO) + " 1 1 a1@node-0", "agreed",
+							"until " + in(LIFETIME) + " 1 1 a1@node-0"));
+			assertThat(instance.guard.readInstances().join()).extracting(RegisteredInstance::id)
+				.containsExactlyInAnyOrder("one", "old");
+			this.redis.set(PEERS, "not ours");
+			assertThat(instance.guard.readInstances().join()).isEmpty();
+		}
 	}
 
 	@Test
@@ -244,14 +261,17 @@ class NodeSetRegistryTests {
 
 		private final List<LettuceLeaseNode> nodes = new ArrayList<>();
 
+		private final NodeSetGuard guard;
+
 		private Instance(String id, int... servers) {
 			this(id, LIFETIME, servers);
 		}
 
 		private Instance(String id, Duration lifetime, int... servers) {
-			RedisServers shared = new RedisServers(new NodeSetGuard(NodeSetGuardSettings
+			this.guard = new NodeSetGuard(NodeSetGuardSettings
 				.of(new Member("shop", id + "/" + Entropy.system().id(), lifetime), "1", servers.length / 2 + 1, true),
-					this.loop.timers()));
+					this.loop.timers());
+			RedisServers shared = new RedisServers(this.guard);
 			for (int each : servers) {
 				RedisAddress address = RedisAddress.of("node-" + each,
 						RedisURI.create(NodeSetRegistryTests.this.uris.get(each)));

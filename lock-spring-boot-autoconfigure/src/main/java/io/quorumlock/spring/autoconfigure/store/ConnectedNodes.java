@@ -18,6 +18,7 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -140,6 +141,19 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	 */
 	public @Nullable String conflict() {
 		return this.context.guard().conflict();
+	}
+
+	/** Asks the nodes which instances are registered. */
+	public CompletableFuture<List<RegisteredInstance>> readInstances() {
+		return this.context.guard().readInstances();
+	}
+
+	/** Returns what each node is, such as "PostgreSQL", by the name of the node. */
+	public Map<String, String> products() {
+		Map<String, String> products = new HashMap<>();
+		this.types.forEach((name, type) -> products.put(name, type.description()));
+		this.nodes.forEach((node) -> node.product().ifPresent((product) -> products.put(node.name(), product)));
+		return products;
 	}
 
 	@Override

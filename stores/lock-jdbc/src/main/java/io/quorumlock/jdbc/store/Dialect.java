@@ -82,7 +82,8 @@ public enum Dialect {
 			.orElseThrow(() -> new UnsupportedDatabaseException(product));
 	}
 
-	String product() {
+	/** Returns the name of the product, such as "PostgreSQL". */
+	public String product() {
 		return this.product;
 	}
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -165,6 +166,23 @@ public final class Instances {
 	 */
 	public Map<String, PeerNodeSet> registered(Member self, String identity) throws SQLException {
 		return nodeSets(self, identity, entries(self.namespace()));
+	}
+
+	/**
+	 * Returns for how long the entry of each instance that keeps its locks here still
+	 * counts, by the ids of the entries.
+	 */
+	public Map<String, Duration> residents(String namespace) throws SQLException {
+		Map<String, Duration> residents = new HashMap<>();
+		try (PreparedStatement statement = prepare(
+				"select instance, expires_at - " + this.now
+						+ " from lock_instance where namespace = ? and format not like ? and expires_at > " + this.now,
+				namespace, ELSEWHERE + "%"); ResultSet row = statement.executeQuery()) {
+			while (row.next()) {
+				residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
+			}
+		}
+		return residents;
 	}
 
 	/** Returns the node sets that count for an instance that keeps its locks here. */

@@ -1,7 +1,10 @@
 package io.quorumlock.redis.nodeset;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +44,8 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	static final String FORMER_PEERS_KEY = "lock:members:";
 
 	static final String SOURCE = LeaseScript.read("node-sets.lua");
+
+	private static final String LISTING = LeaseScript.read("members.lua");
 
 	private static final int IDENTITY_LENGTH = 16;
 
@@ -114,6 +119,25 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 					+ "work, but instances may not notice if one of them uses another store or version. Rename the "
 					+ "key, or choose another 'lock.namespace' for all instances", key);
 		}
+	}
+
+	@Override
+	public CompletionStage<Map<String, Duration>> members() {
+		try {
+			return this.connection.evaluate(LISTING, new String[] { PEERS_KEY + this.member.namespace() })
+				.thenApply(ScriptNodeSetRegistry::readMembers);
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	private static Map<String, Duration> readMembers(List<Object> answer) {
+		Map<String, Duration> members = new HashMap<>();
+		for (int i = 0; i + 1 < answer.size(); i += 2) {
+			members.put(String.valueOf(answer.get(i)), Duration.ofMillis((Long) answer.get(i + 1)));
+		}
+		return members;
 	}
 
 	@Override
