@@ -1,5 +1,6 @@
 package io.quorumlock.sample.browser;
 
+import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.testkit.junit.RealTime;
@@ -22,6 +23,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 @BrowserTest
 @RealTime
 class ControlRoomPageTests {
+
+	/** Finds what a table or the bar of a timeline shows only in part. */
+	private static final String CUT_LABELS = """
+			return [...document.querySelectorAll('.table :is(.name, .instance, button), .timeline span')]
+				.filter((label) => {
+					const inner = label.getBoundingClientRect();
+					const outer = label.closest('foreignObject, .table').getBoundingClientRect();
+					return inner.top < outer.bottom - 1 && inner.right > outer.right + 1;
+				})
+				.map((label) => label.textContent);
+			""";
 
 	@AutoClose
 	private static RunningSample sample;
@@ -63,6 +75,7 @@ class ControlRoomPageTests {
 		this.page.screenshot("overview");
 		this.page.load("actuator/lockconsole");
 		this.page.await("the loss", () -> this.page.text("#lock-losses").contains("expired"));
+		this.page.await("a lock", () -> !this.page.all("[data-lock]").isEmpty());
 		this.page.screenshot("console");
 	}
 
@@ -89,7 +102,7 @@ class ControlRoomPageTests {
 		assertThat(focused().getAccessibleName()).isEqualTo("Pause redis-3");
 		assertThat(focused().getCssValue("outline-style")).isEqualTo("solid");
 		tabTo("Resume redis-3").sendKeys(Keys.SPACE);
-		this.page.await("the vote", () -> this.page.text("#lock-summary").contains("3 of 3 vote"));
+		this.page.await("the vote", () -> this.page.text("#lock-summary").contains("3 of 3 nodes vote"));
 		String time = this.page.text("#lock-heading time");
 		tabTo("Step down settlement");
 		this.page.await("a refresh", () -> !this.page.text("#lock-heading time").equals(time));
@@ -102,6 +115,7 @@ class ControlRoomPageTests {
 		this.page.look(width, 780, dark);
 		assertThat(Accessibility.issues(this.page)).isEmpty();
 		assertThat((long) this.page.script("return document.documentElement.scrollWidth")).isLessThanOrEqualTo(width);
+		assertThat(this.page.script(CUT_LABELS)).isEqualTo(List.of());
 		this.page.screenshot(((width < 500) ? "narrow-" : "wide-") + (dark ? "dark" : "light"));
 	}
 
@@ -111,7 +125,7 @@ class ControlRoomPageTests {
 		try {
 			this.page.load("actuator/lockconsole");
 			assertThat(this.page.text("#lock-roles")).contains("reports", "settlement").doesNotContain("Step down");
-			assertThat(this.page.text("#lock-summary")).contains("3 of 3 vote");
+			assertThat(this.page.text("#lock-summary")).contains("3 of 3 nodes vote");
 		}
 		finally {
 			driver.executeCdpCommand("Emulation.setScriptExecutionDisabled", Map.of("value", false));

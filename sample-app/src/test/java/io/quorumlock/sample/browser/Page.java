@@ -33,7 +33,7 @@ final class Page {
 	 */
 	void open() {
 		load("");
-		await("all nodes vote", () -> text("#lock-console").contains("3 of 3 vote"));
+		await("all nodes vote", () -> text("#lock-console").contains("3 of 3 nodes vote"));
 		await("all processes run", () -> all("#processes [data-state=running]").size() == 6);
 		await("somebody leads", () -> all("[data-role] td .instance").size() >= 2);
 	}

@@ -70,9 +70,10 @@ class ControlRoomTests {
 			.supplyAsync(() -> this.page.press("postgresql", action).statusCode());
 		this.page.await("the quarantine", (page) -> page.locks().contains(">quarantined</span>"));
 		assertThat(status.join()).isEqualTo(202);
-		this.page.await("the vote", (page) -> page.locks().contains(">votes</span>"));
+		this.page.await("its end", (page) -> page.locks().contains("PostgreSQL is up"));
 		this.page.awaitCalm();
 		this.page.await("a lock", (page) -> page.locks().contains("data-lock="));
+		this.page.await("an instance", (page) -> page.locks().contains("Library version\">0."));
 	}
 
 	private void moneyIsCompleteAndNoStackTraceIsPrinted() {
@@ -120,7 +121,7 @@ class ControlRoomTests {
 	private void wipedNodeIsQuarantined() {
 		assertThat(this.page.press("redis-1", "wipe").statusCode()).isEqualTo(202);
 		this.page.await("the quarantine", (page) -> page.locks().contains(">quarantined</span>"));
-		this.page.await("the vote", (page) -> page.locks().contains("3 of 3 vote"));
+		this.page.await("the vote", (page) -> page.locks().contains("3 of 3 nodes vote"));
 	}
 
 	private void nothingIsLeftIfTheLauncherIsKilledWhileAnInstanceIsPaused() throws Exception {

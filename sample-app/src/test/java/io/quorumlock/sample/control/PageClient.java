@@ -85,7 +85,7 @@ final class PageClient {
 
 	String leader(String role) {
 		Matcher row = Pattern
-			.compile("data-role=\"" + role + "\">.*?</th><td><span class=\"instance [^>]*>(\\w)</span> for")
+			.compile("data-role=\"" + role + "\">.*?</th><td[^>]*><span class=\"instance [^>]*>(\\w)</span> for")
 			.matcher(locks());
 		return row.find() ? row.group(1) : "";
 	}

@@ -18,8 +18,8 @@ import io.quorumlock.Claim;
 import io.quorumlock.HeldLock;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
-import io.quorumlock.NodeHealth;
 import io.quorumlock.election.Leader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the console as HTML. The page is complete without JavaScript. The script only
@@ -37,6 +37,9 @@ final class ConsolePage {
 	 */
 	private static final int MAX_LOSSES = 50;
 
+	/** The summary names at most this many leaders or roles. */
+	private static final int MAX_NAMES = 3;
+
 	private static final int COLORS = 6;
 
 	/**
@@ -48,6 +51,9 @@ final class ConsolePage {
 	private final Overview overview;
 
 	private final JobTable jobs;
+
+	/** Is {@code null} if the application has built its lock manager itself. */
+	private final @Nullable InstanceTable running;
 
 	private final String files;
 
@@ -61,8 +67,10 @@ final class ConsolePage {
 
 	private final Predicate<LockName> isOfJob;
 
-	ConsolePage(Overview overview, JobTable jobs, String files, Predicate<LockName> isOfJob) {
+	ConsolePage(Overview overview, JobTable jobs, @Nullable InstanceTable running, String files,
+			Predicate<LockName> isOfJob) {
 		this.jobs = jobs;
+		this.running = running;
 		this.isOfJob = isOfJob;
 		this.overview = overview;
 		this.files = files;
@@ -78,8 +86,9 @@ final class ConsolePage {
 		Stream<String> noted = Stream.of(overview.terms(), overview.losses(), overview.waits(), overview.holds())
 			.flatMap(List::stream)
 			.map(Note::instance);
+		Stream<String> registered = (running != null) ? running.ids() : Stream.empty();
 		this.instances = List
-			.copyOf(Stream.of(holders, candidates, noted, jobs.instances(), Stream.of(overview.instance()))
+			.copyOf(Stream.of(holders, candidates, noted, registered, jobs.instances(), Stream.of(overview.instance()))
 				.flatMap(Function.identity())
 				.collect(Collectors.toCollection(TreeSet::new)));
 	}
@@ -100,49 +109,73 @@ final class ConsolePage {
 				<body>
 				<main id="lock-console">
 				<header id="lock-heading"><h1>Locks of %1$s</h1>
-				<p>As %3$s sees them at <time datetime="%4$s">%5$s</time></p></header>
+				<p>As seen by the instance %3$s at <time datetime="%4$s">%5$s</time></p></header>
 				%6$s
 				</main>
 				</body>
 				</html>
 				""".formatted(Html.escape(this.overview.namespace()), this.files, badge(this.overview.instance()),
-				this.overview.at(), this.clock.format(this.overview.at()), String.join("\n", summary(), nodes(),
-						roles(), this.jobs.html(this::badge), locks(), waits(), losses()));
+				this.overview.at(), this.clock.format(this.overview.at()),
+				String.join("\n", summary(), this.overview.store().html(),
+						(this.running != null) ? this.running.html(this::badge) : "", roles(),
+						this.jobs.html(this::badge), locks(), waits(), losses()));
 	}
 
 	private String summary() {
-		int nodes = this.overview.health().nodes().size();
-		int voting = this.overview.health().voting();
-		int needed = this.overview.health().needed();
-		int held = granted().size();
-		int roles = this.overview.roles().size();
 		int losses = this.overview.losses().size();
+		return "<dl id=\"lock-summary\">" + this.overview.store().tile() + locksTile() + leadersTile()
+				+ Html.tile((losses == 0) ? "good" : "bad", "Lost locks",
+						(losses == 0) ? "None" : (losses > MAX_LOSSES) ? "More than " + MAX_LOSSES : "" + losses,
+						"in the last hour")
+				+ this.jobs.tile() + "</dl>";
+	}
+
+	private String locksTile() {
+		int held = granted().size();
+		if (!isComplete()) {
+			return Html.tile("", "Locks", (held > 0) ? "At least " + held + " held" : "Unknown",
+					"the store has not answered in full");
+		}
 		long waiting = this.overview.locks()
 			.locks()
 			.stream()
 			.filter((lock) -> !lock.waiting().isEmpty() && !this.isOfJob.test(lock.lock()))
 			.count();
-		List<String> leaderless = this.overview.roles()
-			.stream()
+		return Html.tile("", "Locks", held + " held",
+				(waiting == 0) ? "nobody waits" : "callers wait for " + Html.count(waiting, "lock"));
+	}
+
+	private String leadersTile() {
+		List<Overview.Role> roles = this.overview.roles();
+		if (roles.isEmpty()) {
+			return "";
+		}
+		List<String> leaderless = roles.stream()
 			.filter((role) -> role.leader() == null)
 			.map(Overview.Role::name)
 			.toList();
-		int led = roles - leaderless.size();
-		return "<dl id=\"lock-summary\">"
-				+ Html.tile((voting < needed) ? "bad" : (voting < nodes) ? "warn" : "good", "Nodes",
-						voting + " of " + nodes + " vote",
-						(voting < needed) ? "no lock can be acquired" : "a lock needs " + needed)
-				+ Html.tile("", "Locks", isComplete() ? held + " held" : held + " or more held",
-						!isComplete() ? "the store has not answered in full"
-								: (waiting == 0) ? "nobody waits" : waiting + " contended")
-				+ Html.tile((led == roles) ? "good" : "bad", "Roles", led + " of " + roles + " led",
-						(led == roles) ? ""
-								: (isComplete() ? "no leader: " : "unknown: ")
-										+ Html.escape(String.join(", ", leaderless)))
-				+ Html.tile((losses == 0) ? "good" : "bad", "Lost leases",
-						(losses == 0) ? "none" : (losses > MAX_LOSSES) ? "more than " + MAX_LOSSES : "" + losses,
-						"in the last hour")
-				+ this.jobs.tile() + "</dl>";
+		if (!leaderless.isEmpty()) {
+			return Html.tile("bad", "Leaders", isComplete() ? "No leader" : "Unknown",
+					"for " + names(leaderless, "role"));
+		}
+		List<String> leaders = roles.stream()
+			.flatMap((role) -> Stream.ofNullable(role.leader()))
+			.map(Leader::instanceId)
+			.distinct()
+			.toList();
+		boolean isOne = leaders.size() == 1;
+		return Html.tile("good", isOne ? "Leader" : "Leaders", names(leaders, "instance"),
+				(isOne ? "leads " : "lead ") + names(roles.stream().map(Overview.Role::name).toList(), "role"));
+	}
+
+	/** Lists a few names, or counts many. */
+	private static String names(List<String> names, String noun) {
+		return (names.size() > MAX_NAMES) ? Html.count(names.size(), noun)
+				: names.stream().map(Html::name).collect(Collectors.joining(", "));
+	}
+
+	private int needed() {
+		return this.overview.store().health().needed();
 	}
 
 	/**
@@ -150,34 +183,17 @@ final class ConsolePage {
 	 * is not held yet.
 	 */
 	private List<HeldLock> granted() {
-		return this.overview.locks()
-			.locks()
-			.stream()
-			.filter((lock) -> lock.nodes() >= this.overview.health().needed())
-			.toList();
+		return this.overview.locks().locks().stream().filter((lock) -> lock.nodes() >= needed()).toList();
 	}
 
 	private boolean isComplete() {
 		return this.overview.locks().complete();
 	}
 
-	private String nodes() {
-		return Html.section("nodes", "Nodes",
-				Html.table(List.of("Node", "State", "Latency"), this.overview.health()
-					.nodes()
-					.stream()
-					.map((node) -> Html.row("data-node=\"" + Html.escape(node.node()) + '"', Html.escape(node.node()),
-							state(node), (node.latency() != null) ? Times.text(node.latency()) : "–")),
-						"The store has not answered."));
-	}
-
-	private static String state(NodeHealth node) {
-		String mood = !node.up() ? "bad" : node.voting() ? "good" : "warn";
-		String word = !node.up() ? "down" : node.voting() ? "votes" : "quarantined";
-		return "<span class=\"state %s\">%s</span> %s".formatted(mood, word, Html.escape(node.detail()));
-	}
-
 	private String roles() {
+		if (this.overview.roles().isEmpty()) {
+			return "";
+		}
 		Instant latest = this.overview.at().minus(SHORTEST_HISTORY);
 		Instant begin = this.overview.terms()
 			.stream()
@@ -185,22 +201,22 @@ final class ConsolePage {
 			.min(Comparator.naturalOrder())
 			.filter((at) -> at.isBefore(latest))
 			.orElse(latest);
-		return Html.section("roles", "Roles",
-				Html.table(List.of("Role", "Leader", "Other candidates", "Since " + this.clock.format(begin), ""),
-						this.overview.roles().stream().map((role) -> row(role, begin)),
-						"No instance campaigns for a role."));
+		return Html.section("roles", "Leaders",
+				Html.table(
+						List.of("Role", "Leader", "Other candidates", "Leaders since " + this.clock.format(begin), ""),
+						this.overview.roles().stream().map((role) -> row(role, begin)), ""));
 	}
 
-	private String row(Overview.Role role, Instant begin) {
+	private Html.Row row(Overview.Role role, Instant begin) {
 		Leader leader = role.leader();
 		String next = role.candidates()
 			.stream()
 			.filter((candidate) -> leader == null || !candidate.equals(leader.instanceId()))
 			.map(this::badge)
 			.collect(Collectors.joining(" "));
-		return Html.row("data-role=\"" + Html.escape(role.name()) + '"', Html.escape(role.name()),
+		return Html.row("data-role=\"" + Html.escape(role.name()) + '"', Html.name(role.name()),
 				(leader != null) ? badge(leader.instanceId()) + " for " + since(leader.since())
-						: "<span class=\"state bad\">" + (isComplete() ? "none" : "unknown") + "</span>",
+						: Html.state("bad", isComplete() ? "none" : "unknown"),
 				next, history(role, begin), stepDown(role));
 	}
 
@@ -236,24 +252,23 @@ final class ConsolePage {
 
 	private String locks() {
 		List<HeldLock> locks = this.overview.locks().locks();
-		String more = (locks.size() > MAX_LOCKS) ? "<p>… and " + (locks.size() - MAX_LOCKS) + " more</p>" : "";
 		return Html.section("locks", "Locks that are held",
 				Html.table(List.of("Lock", "Holder", "Requested", "Waiting", ""),
 						locks.stream().limit(MAX_LOCKS).map(this::row),
-						isComplete() ? "No lock is held now." : "Unknown, because the store has not answered.") + more);
+						isComplete() ? "No lock is held now." : "Unknown, because the store has not answered.")
+						+ Html.more(locks.size() - MAX_LOCKS));
 	}
 
-	private String row(HeldLock lock) {
+	private Html.Row row(HeldLock lock) {
 		String name = Note.shortened(lock.lock().toString());
 		String global = (lock.lock().scope() == LockScope.GLOBAL) ? " <small>global</small>" : "";
-		int needed = this.overview.health().needed();
-		String missing = (lock.nodes() < needed)
-				? " <small>on " + lock.nodes() + " of " + needed + " nodes that it needs</small>" : "";
+		String missing = (lock.nodes() < needed() && this.overview.store().hasSeveralNodes())
+				? " <small>has " + lock.nodes() + " of the " + needed() + " votes that it needs</small>" : "";
 		String waiting = lock.waiting()
 			.stream()
-			.map((each) -> badge(each.instanceId())
-					+ (this.isOfJob.test(lock.lock()) ? " stands by" : " for " + since(each.askedAt())))
-			.collect(Collectors.joining(", "));
+			.map((each) -> "<div>" + badge(each.instanceId())
+					+ (this.isOfJob.test(lock.lock()) ? " stands by" : " for " + since(each.askedAt())) + "</div>")
+			.collect(Collectors.joining());
 		String shared = lock.readers().isEmpty() ? "" : " <small>shared</small>";
 		String holders = lock.holders()
 			.stream()
@@ -263,8 +278,8 @@ final class ConsolePage {
 			.stream()
 			.map((holder) -> release(lock, holder, name))
 			.collect(Collectors.joining(" "));
-		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.escape(name) + global + shared + missing,
-				holders, since(lock.askedAt()) + " ago", waiting, buttons.strip());
+		return Html.row("data-lock=\"" + Html.escape(name) + '"', Html.name(name) + global + shared + missing, holders,
+				since(lock.askedAt()) + " ago", waiting, buttons.strip());
 	}
 
 	private String release(HeldLock held, Claim holder, String name) {
@@ -275,12 +290,17 @@ final class ConsolePage {
 		String key = lock.keys().isEmpty() ? "" : " data-arg-key=\"" + Html.escape(lock.keys().get(0)) + '"';
 		String instance = holder.instanceId();
 		boolean shared = !held.readers().isEmpty();
-		return Html.button(shared ? "Take away from " + Html.escape(instance) : "Take away", name,
-				this.overview.release() + "/" + lock.name(),
-				"Take " + name + " away from " + instance
-						+ (shared ? "? All its readers lose the lock, and may still be running."
-								: "? Its method may still be running."),
-				"data-arg-token=\"" + holder.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
+		String question = """
+				Take the lock %1$s away from %2$s?
+
+				This does not stop %3$s on %2$s. Another caller can get the lock at once, so that both run at the \
+				same time and may overwrite each other's data. You cannot undo this.
+
+				Continue only if %2$s hangs while it holds the lock.""".formatted(name, instance,
+				shared ? "the readers that share the lock" : "the code that holds the lock");
+		return Html.button(shared ? "Take away from " + Html.name(instance) : "Take away", name,
+				this.overview.release() + "/" + lock.name(), question, "class=\"danger\" data-arg-token=\""
+						+ holder.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
 	}
 
 	private String waits() {
@@ -292,7 +312,7 @@ final class ConsolePage {
 							.stream()
 							.filter((note) -> shown.add(note.subject()))
 							.limit(MAX_NOTES)
-							.map((note) -> Html.row("", Html.escape(note.subject()), Times.text(note.duration()),
+							.map((note) -> Html.row("", Html.name(note.subject()), Times.text(note.duration()),
 									badge(note.instance()) + " at " + this.clock.format(note.at()),
 									holders.html(note.subject(), this::color))),
 						"Nobody had to wait."));
@@ -300,18 +320,18 @@ final class ConsolePage {
 
 	private String losses() {
 		return Html
-			.section("losses", "Lost leases of the last hour",
+			.section("losses", "Locks that were lost in the last hour",
 					Html.table(List.of("Lock", "Instance", "At", "Why"),
 							this.overview.losses()
 								.stream()
 								.limit(MAX_NOTES)
-								.map((note) -> Html.row("", Html.escape(note.subject()), badge(note.instance()),
+								.map((note) -> Html.row("", Html.name(note.subject()), badge(note.instance()),
 										this.clock.format(note.at()), Html.escape(note.detail()))),
-							"No lease was lost."));
+							"No lock was lost."));
 	}
 
 	private String badge(String instance) {
-		return "<span class=\"instance %s\">%s</span>".formatted(color(instance), Html.escape(instance));
+		return Html.name("instance " + color(instance), instance);
 	}
 
 	private String color(String instance) {

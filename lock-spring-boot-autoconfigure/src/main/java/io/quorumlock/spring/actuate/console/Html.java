@@ -1,6 +1,7 @@
 package io.quorumlock.spring.actuate.console;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -10,6 +11,13 @@ import org.springframework.web.util.HtmlUtils;
  * Helpers that render the building blocks of the console page.
  */
 final class Html {
+
+	/** A name up to this length stays on one line. */
+	private static final int SHORT_NAME = 22;
+
+	/** The places between the words of a name: after a separator, or in camel case. */
+	private static final Pattern WORD_BOUNDARY = Pattern
+		.compile("(?<=[/._:,-])(?=[^/._:,-])|(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})");
 
 	private Html() {
 	}
@@ -24,8 +32,8 @@ final class Html {
 	}
 
 	/** Renders a table, or the given sentence if there are no rows. */
-	static String table(List<String> titles, Stream<String> rows, String empty) {
-		String content = rows.collect(Collectors.joining("\n"));
+	static String table(List<String> titles, Stream<Row> rows, String empty) {
+		String content = rows.map((row) -> row.html(titles)).collect(Collectors.joining("\n"));
 		return content.isEmpty() ? "<p>" + empty + "</p>"
 				: titles.stream()
 					.map((title) -> title.isEmpty() ? "<td></td>" : "<th scope=\"col\">" + title + "</th>")
@@ -33,10 +41,8 @@ final class Html {
 							"</tr></thead><tbody>\n" + content + "\n</tbody></table>"));
 	}
 
-	/** Renders a table row whose first cell is its header. */
-	static String row(String attributes, String title, String... cells) {
-		return "<tr " + attributes + "><th scope=\"row\">" + title + "</th><td>" + String.join("</td><td>", cells)
-				+ "</td></tr>";
+	static Row row(String attributes, String title, String... cells) {
+		return new Row(attributes, title, List.of(cells));
 	}
 
 	/** Renders a button that asks for confirmation and then sends a request. */
@@ -54,9 +60,59 @@ final class Html {
 		return HtmlUtils.htmlEscape(text, "UTF-8").replace("\r", "&#13;");
 	}
 
+	/** Renders a name. If it is long, the browser may break it between its words. */
+	static String name(String name) {
+		return name("name", name);
+	}
+
+	static String name(String classes, String name) {
+		return "<span class=\"" + classes + ((name.length() > SHORT_NAME) ? " long" : "") + "\">" + words(name)
+				+ "</span>";
+	}
+
+	/**
+	 * Escapes text, and lets the browser break the long names in it, such as that of an
+	 * exception, between their words.
+	 */
+	static String words(String text) {
+		return Stream.of(text.split(" ", -1))
+			.map((part) -> (part.length() <= SHORT_NAME) ? escape(part)
+					: WORD_BOUNDARY.splitAsStream(part).map(Html::escape).collect(Collectors.joining("<wbr>")))
+			.collect(Collectors.joining(" "));
+	}
+
+	static String state(String mood, String word) {
+		return "<span class=\"state " + mood + "\">" + word + "</span>";
+	}
+
+	/** Returns a number with a noun whose plural is regular. */
+	static String count(long number, String noun) {
+		return number + " " + noun + ((number == 1) ? "" : "s");
+	}
+
+	/** Renders the number of rows that a table has left out, if there are any. */
+	static String more(int rows) {
+		return (rows > 0) ? "<p>… and " + rows + " more</p>" : "";
+	}
+
 	static String tile(String mood, String title, String text, String detail) {
 		return "<div class=\"%s\"><dt>%s</dt><dd><b>%s</b> <span>%s</span></dd></div>".formatted(mood, title, text,
 				detail);
+	}
+
+	/** A table row whose first cell is its header. */
+	record Row(String attributes, String title, List<String> cells) {
+
+		/** Each cell repeats the title of its column, which a narrow window shows. */
+		private String html(List<String> titles) {
+			StringBuilder html = new StringBuilder(
+					"<tr " + this.attributes + "><th scope=\"row\">" + this.title + "</th>");
+			for (int i = 0; i < this.cells.size(); i++) {
+				html.append("<td data-title=\"%s\">%s</td>".formatted(titles.get(i + 1), this.cells.get(i)));
+			}
+			return html.append("</tr>").toString();
+		}
+
 	}
 
 }

@@ -58,7 +58,7 @@ record ItemSummary(ItemProgress items, Instant now) {
 			.stream()
 			.collect(Collectors.groupingBy(ItemProgress.Failure::error, LinkedHashMap::new,
 					Collectors.mapping((failure) -> code(failure.item()), Collectors.joining(", "))))
-			.forEach((error, names) -> lines.add("Failed: " + names + " with " + Html.escape(error)));
+			.forEach((error, names) -> lines.add("Failed: " + names + " with " + Html.words(error)));
 		int unnamed = this.items.failed() - this.items.failures().size();
 		if (unnamed > 0 && !this.items.failures().isEmpty()) {
 			lines.add(unnamed + " more failed; see the logs");
@@ -67,7 +67,7 @@ record ItemSummary(ItemProgress items, Instant now) {
 	}
 
 	private static String code(String item) {
-		return "<code>" + Html.escape(item) + "</code>";
+		return "<code>" + Html.words(item) + "</code>";
 	}
 
 }

@@ -57,10 +57,13 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 		long paused = this.jobs.stream().filter((job) -> job.paused() != null).count();
 		String mood = (overdue + failing > 0) ? "bad" : (paused > 0) ? "warn" : "good";
 		String headline = (overdue > 0) ? overdue + " of " + this.jobs.size() + " overdue"
-				: ((failing > 0) ? failing : "none") + " of " + this.jobs.size() + " failing";
+				: (failing > 0) ? failing + " of " + this.jobs.size() + " failing" : this.jobs.size() + " scheduled";
 		List<String> details = new ArrayList<>();
 		if (overdue > 0 && failing > 0) {
 			details.add(failing + " failing");
+		}
+		if (overdue + failing == 0) {
+			details.add("none failing");
 		}
 		if (paused > 0) {
 			details.add(paused + " paused");
@@ -72,7 +75,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 		if (this.jobs.isEmpty()) {
 			return "";
 		}
-		Stream<String> rows = this.jobs.stream()
+		Stream<Html.Row> rows = this.jobs.stream()
 			.sorted(Comparator.comparing((JobStatus job) -> job.overdue() == null)
 				.thenComparing((job) -> failures(job).isEmpty())
 				.thenComparing((job) -> job.paused() == null))
@@ -84,7 +87,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 
 	private static String title(JobStatus job) {
 		String schedule = job.schedule() + ((job.zone() != null) ? " (" + job.zone() + ")" : "");
-		return Html.escape(shortName(job)) + "<small>" + Html.escape(schedule) + "</small>";
+		return Html.name(shortName(job)) + "<small>" + Html.escape(schedule) + "</small>";
 	}
 
 	private static String shortName(JobStatus job) {
@@ -110,7 +113,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 			HistoryEntry first = failures.get(failures.size() - 1);
 			lines.add(word("bad", "failing") + "since " + time(first.startedAt())
 					+ ((job.runs().indexOf(first) == BARS - 1) ? " or earlier" : "") + "<br><small>"
-					+ Html.escape(outcome(failures.get(0))) + "</small>");
+					+ Html.words(outcome(failures.get(0))) + "</small>");
 		}
 		job.runs().stream().filter((run) -> run.outcome() != Outcome.SKIPPED).findFirst().ifPresent((last) -> {
 			String where = Times.text(duration(last)) + " on " + badge.apply(last.instance());
@@ -127,8 +130,8 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 			.limit(2)
 			.filter((run) -> run.outcome() == Outcome.SKIPPED)
 			.findFirst()
-			.ifPresent((run) -> lines.add(word("warn", "skipped") + "what was due from " + time(run.dueAt())));
-		return lines.isEmpty() ? "no run is known" : "<div>" + String.join("</div><div>", lines) + "</div>";
+			.ifPresent((run) -> lines.add(word("warn", "skipped") + "the runs due from " + time(run.dueAt())));
+		return lines.isEmpty() ? "no run is recorded" : "<div>" + String.join("</div><div>", lines) + "</div>";
 	}
 
 	private String items(JobStatus job, UnaryOperator<String> badge) {
@@ -152,7 +155,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 	}
 
 	private static String word(String mood, String word) {
-		return "<span class=\"state " + mood + "\">" + word + "</span> ";
+		return Html.state(mood, word) + " ";
 	}
 
 	/**

@@ -6,21 +6,28 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.Claim;
 import io.quorumlock.HeldLock;
 import io.quorumlock.HeldLocks;
+import io.quorumlock.LockScope;
+import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
+import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
@@ -35,8 +42,8 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.MimeType;
 
 /**
- * {@link WebEndpoint @WebEndpoint} that shows the locks, jobs and roles of all instances
- * as a web page. This endpoint changes nothing. The page's buttons call the
+ * {@link WebEndpoint @WebEndpoint} that shows all instances with their locks, jobs and
+ * roles as a web page. This endpoint changes nothing. The page's buttons call the
  * {@code locks}, {@code lockjobs} and {@code leadership} endpoints, and appear only if
  * those endpoints allow changes.
  */
@@ -67,19 +74,27 @@ public class LockConsoleEndpoint {
 
 	private final ConsoleLinks links;
 
+	private final @Nullable ConsoleStore store;
+
 	private String page = "";
 
 	private long readAt;
 
 	private long readFor;
 
+	/**
+	 * Creates the endpoint.
+	 * @param store {@code null} if the application has built its lock manager itself. The
+	 * page then lists no instances
+	 */
 	public LockConsoleEndpoint(LockEngine engine, LeaderElection election, LockHistory history,
-			JobCoordinator coordinator, ConsoleLinks links) {
+			JobCoordinator coordinator, ConsoleLinks links, @Nullable ConsoleStore store) {
 		this.coordinator = coordinator;
 		this.engine = engine;
 		this.election = election;
 		this.history = history;
 		this.links = links;
+		this.store = store;
 	}
 
 	private static MimeType utf8(String type, String subtype) {
@@ -104,14 +119,35 @@ public class LockConsoleEndpoint {
 	private String read() throws InterruptedException {
 		this.history.ask();
 		CompletableFuture<List<JobStatus>> jobs = this.coordinator.readStatus();
-		CompletableFuture<QuorumHealth> health = new CompletableFuture<>();
-		this.engine.probe(health::complete);
-		Overview overview = overview(await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false)),
-				await(health, new QuorumHealth(this.engine.settings().quorum(), List.of())));
+		CompletableFuture<List<RegisteredInstance>> registered = (this.store != null) ? this.store.instances().get()
+				: null;
+		CompletableFuture<QuorumHealth> probe = new CompletableFuture<>();
+		this.engine.probe(probe::complete);
+		HeldLocks held = await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false));
+		QuorumHealth health = await(probe, new QuorumHealth(this.engine.settings().quorum(), List.of()));
+		Overview overview = overview(held, health);
 		return new ConsolePage(overview,
 				new JobTable(await(jobs, this.coordinator.status()), overview.at(), this.links.jobs()),
-				this.links.files(), this.history::isOfJob)
+				(registered != null) ? instances(registered, held, health) : null, this.links.files(),
+				this.history::isOfJob)
 			.html();
+	}
+
+	private static InstanceTable instances(CompletionStage<List<RegisteredInstance>> registered, HeldLocks held,
+			QuorumHealth health) throws InterruptedException {
+		if (health.nodes().stream().filter(NodeHealth::up).count() < health.needed()) {
+			// The page must not wait a second time for nodes that do not answer
+			return new InstanceTable(null, Set.of());
+		}
+		// The holder of a global lock may belong to another application
+		Set<String> active = held.locks()
+			.stream()
+			.filter((lock) -> lock.lock().scope() != LockScope.GLOBAL && lock.nodes() >= health.needed())
+			.flatMap((lock) -> lock.holders().stream())
+			.map(Claim::instanceId)
+			.collect(Collectors.toSet());
+		Optional<List<RegisteredInstance>> found = await(registered.thenApply(Optional::of), Optional.empty());
+		return new InstanceTable(found.orElse(null), active);
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
@@ -141,7 +177,8 @@ public class LockConsoleEndpoint {
 				.thenComparing(HeldLock::askedAt))
 			.toList();
 		return new Overview(this.engine.settings().instanceId(), this.engine.settings().namespace(),
-				this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS), health,
+				this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS),
+				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(Note.Kind.WAITED),
 				this.history.latest(Note.Kind.HELD), this.history.latest(Note.Kind.LOST),
 				this.history.latest(Note.Kind.LED), this.links.release(), this.links.stepDown());

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 
 import io.quorumlock.HeldLocks;
-import io.quorumlock.QuorumHealth;
 import io.quorumlock.election.Leader;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param stepDown the endpoint that changes leaders, or {@code null} if that is not
  * allowed
  */
-record Overview(String instance, String namespace, Instant at, QuorumHealth health, HeldLocks locks, List<Role> roles,
+record Overview(String instance, String namespace, Instant at, StoreTable store, HeldLocks locks, List<Role> roles,
 		List<Note> waits, List<Note> holds, List<Note> losses, List<Note> terms, @Nullable String release,
 		@Nullable String stepDown) {
 

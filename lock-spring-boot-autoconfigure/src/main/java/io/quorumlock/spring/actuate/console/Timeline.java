@@ -7,9 +7,12 @@ import java.util.StringJoiner;
 
 /**
  * Draws a timeline as SVG. Each bar is a period in which an instance held a lock or led a
- * role, and shows the instance's name if there is room.
+ * role, and shows the instance's name if there is room for all of it.
  */
 final class Timeline {
+
+	/** A bar that is shorter than this percentage has no room for any name. */
+	private static final double SHORTEST_LABELED = 1.5;
 
 	private final Instant begin;
 
@@ -27,16 +30,20 @@ final class Timeline {
 	void add(String instance, String look, Instant from, Instant to) {
 		Instant start = from.isBefore(this.begin) ? this.begin : from;
 		String text = instance + " for " + Times.text(Duration.between(from, to));
-		this.bars.append("""
-				<svg x="%s" width="%s" class="%s"><title>%s</title><rect width="100%%" height="100%%"/>\
-				<text x="5" y="14">%s</text></svg>""".formatted(share(this.begin, start), share(start, to), look,
-				Html.escape(text), Html.escape(instance)));
+		double width = percent(start, to);
+		// Only the browser can measure the name, and it can hide it only in HTML
+		String label = (width < SHORTEST_LABELED) ? "" : """
+				<foreignObject width="100%%" height="100%%"><div><span>%s</span></div></foreignObject>"""
+			.formatted(Html.escape(instance));
+		this.bars.append(String.format(Locale.ROOT, """
+				<svg x="%.2f%%" width="%.2f%%" class="%s"><title>%s</title><rect width="100%%" height="100%%"/>\
+				%s</svg>""", percent(this.begin, start), width, look, Html.escape(text), label));
 		this.words.add(text);
 	}
 
-	private String share(Instant from, Instant to) {
+	private double percent(Instant from, Instant to) {
 		double whole = Duration.between(this.begin, this.end).toMillis();
-		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.max(0, Duration.between(from, to).toMillis()) / whole);
+		return 100 * Math.max(0, Duration.between(from, to).toMillis()) / whole;
 	}
 
 	String html() {

@@ -6,12 +6,15 @@ import io.quorumlock.spring.actuate.LeadershipEndpointWebExtension;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.actuate.console.ConsoleLinks;
+import io.quorumlock.spring.actuate.console.ConsoleStore;
 import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
 import io.quorumlock.spring.actuate.console.LockHistory;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
@@ -54,14 +57,22 @@ public final class LockConsoleEndpointAutoConfiguration {
 	LockConsoleEndpoint lockConsoleEndpoint(QuorumLockManager lockManager, LeaderElection election, LockHistory history,
 			JobCoordinator coordinator, ObjectProvider<LockJobsEndpointWebExtension> jobs,
 			ObjectProvider<LocksEndpointWebExtension> locks, ObjectProvider<LeadershipEndpointWebExtension> leadership,
-			ObjectProvider<EndpointAccessResolver> access, Environment environment) {
+			ObjectProvider<EndpointAccessResolver> access, Environment environment,
+			ConfigurableListableBeanFactory beans) {
 		String console = path("lockconsole", environment);
 		// Links are relative to the console's own path, which may have several segments.
 		String up = "../".repeat((int) console.chars().filter((mark) -> mark == '/').count());
 		ConsoleLinks links = new ConsoleLinks(console.substring(console.lastIndexOf('/') + 1),
 				path(up, "locks", locks, access, environment), path(up, "leadership", leadership, access, environment),
 				path(up, "lockjobs", jobs, access, environment));
-		return new LockConsoleEndpoint(lockManager.engine(), election, history, coordinator, links);
+		return new LockConsoleEndpoint(lockManager.engine(), election, history, coordinator, links, store(beans));
+	}
+
+	/** Uses the nodes only if they exist, so that no unused store is connected. */
+	private static @Nullable ConsoleStore store(ConfigurableListableBeanFactory beans) {
+		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
+		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes)
+				? new ConsoleStore(nodes::products, nodes::readInstances) : null;
 	}
 
 	private static @Nullable String path(String up, String id, ObjectProvider<?> endpoint,

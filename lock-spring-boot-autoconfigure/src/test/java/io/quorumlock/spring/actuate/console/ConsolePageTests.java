@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,7 +18,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.election.Leader;
+import io.quorumlock.node.set.RegisteredInstance;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +48,13 @@ class ConsolePageTests {
 	private final List<Overview.Role> roles = new ArrayList<>();
 
 	private boolean complete = true;
+
+	private QuorumHealth health = new QuorumHealth(2,
+			List.of(new NodeHealth("one", true, true, Duration.ofMillis(1), "CLOSED", ""),
+					new NodeHealth("two", true, false, Duration.ofMillis(1), "CLOSED", ""),
+					new NodeHealth("three", false, false, null, "OPEN", "connection refused")));
+
+	private InstanceTable instances = new InstanceTable(List.of(), Set.of());
 
 	@Test
 	void lostLeaseEndsWhenTheNextOneBegins() {
@@ -84,14 +96,14 @@ class ConsolePageTests {
 			.containsExactly("<svg x=\"0.00%\" width=\"100.00%\" class=\"color-1\">");
 		this.roles.set(0, new Overview.Role("reports", null, List.of("a")));
 		this.terms.add(Note.term("reports", "b", TimeUnit.SECONDS.toMicros(NOW.getEpochSecond() - 30)));
-		assertThat(html()).contains("width=\"50.00%\" class=\"color-1 former\"", "0 of 1 led");
+		assertThat(html()).contains("width=\"50.00%\" class=\"color-1 former\"", "<b>No leader</b>");
 	}
 
 	@Test
 	void onlyTheLongestWaitForALockIsShown() {
 		this.waits.add(note(Note.Kind.WAITED, "a", 10, 9, ""));
 		this.waits.add(note(Note.Kind.WAITED, "b", 10, 8, ""));
-		assertThat(html()).contains("<td>9 s</td>").doesNotContain("<td>8 s</td>");
+		assertThat(html()).contains(">9 s</td>").doesNotContain(">8 s</td>");
 	}
 
 	@Test
@@ -111,9 +123,62 @@ class ConsolePageTests {
 	void lackOfAQuorumIsSaidAndNothingElseIsClaimed() {
 		assertThat(html()).contains("No lock is held now.");
 		this.complete = false;
-		assertThat(html()).contains("<b>1 of 3 vote</b> <span>no lock can be acquired</span>", "<b>0 or more held</b>")
+		assertThat(html()).contains("<b>1 of 3 nodes votes</b> <span>no lock can be acquired</span>", "<b>Unknown</b>")
 			.doesNotContain("No lock is held")
 			.containsSubsequence(">votes<", ">quarantined<", ">down<", "connection refused");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, true, PostgreSQL is up", "true, false, PostgreSQL is not ready",
+			"false, false, PostgreSQL is down" })
+	void singleStoreIsNamedAndHasNoVotes(boolean up, boolean voting, String headline) {
+		this.health = new QuorumHealth(1, List.of(new NodeHealth("db", up, voting, null, "CLOSED", "")));
+		assertThat(text()).contains(headline).doesNotContainIgnoringCase("vote", "node", "quorum", "leader");
+	}
+
+	@Test
+	void summaryNamesTheLeaders() {
+		this.roles.add(new Overview.Role("reports", new Leader("b", 1, NOW, false), List.of()));
+		assertThat(text()).contains("Leader b leads reports");
+		this.roles.add(new Overview.Role("mail", new Leader("c", 1, NOW, false), List.of()));
+		assertThat(text()).contains("Leaders b , c lead reports , mail");
+		this.roles.add(new Overview.Role("stock", null, List.of("a")));
+		assertThat(text()).contains("Leaders No leader for stock");
+	}
+
+	@Test
+	void runningInstancesComeFirstAndARestartedOneIsListedOnce() {
+		this.instances = new InstanceTable(List.of(new RegisteredInstance("a", "0.5", Duration.ofSeconds(90), true),
+				new RegisteredInstance("b", "0.4", Duration.ofSeconds(80), true),
+				new RegisteredInstance("b", "0.5", Duration.ZERO, false),
+				new RegisteredInstance("c", null, Duration.ofSeconds(3), false)), Set.of("b", "d"));
+		assertThat(text()).contains("Last seen b 0.5 running just now c unknown running 3 s ago "
+				+ "d unknown holds a lock or leads a 0.5 silent probably stopped 90 s ago Locks");
+		this.instances = new InstanceTable(null, Set.of());
+		assertThat(text()).contains("Instances Unknown, because the store has not answered.");
+	}
+
+	@Test
+	void instancesFromTheStoreStayText() {
+		this.instances = new InstanceTable(List.of(new RegisteredInstance("\"><i>", "<u>", Duration.ZERO, false),
+				new RegisteredInstance("<i>".repeat(20), null, Duration.ZERO, true)), Set.of("<s>"));
+		assertThat(html()).contains("&quot;&gt;&lt;i&gt;", "&lt;u&gt;", "&lt;s&gt;")
+			.doesNotContain("<i>", "<u>", "<s>");
+	}
+
+	@Test
+	void takingALockAwayIsMarkedAndExplained() {
+		this.locks.add(held(LockName.of("orders"), "b", NOW));
+		assertThat(html()).containsSubsequence("<button", "Take the lock orders away from b?", "does not stop",
+				"overwrite each other", "class=\"danger\"", ">Take away<");
+	}
+
+	@Test
+	void longNameMayBeBrokenOnlyBetweenItsWords() {
+		assertThat(Html.name("billing.sendInvoices/eu-west&co"))
+			.contains(">billing.<wbr>send<wbr>Invoices/<wbr>eu-<wbr>west&amp;co<");
+		assertThat(Html.words("java.lang.IllegalStateException: <no> re-run"))
+			.isEqualTo("java.<wbr>lang.<wbr>Illegal<wbr>State<wbr>Exception: &lt;no&gt; re-run");
 	}
 
 	private static HeldLock held(LockName lock, String holder, Instant askedAt) {
@@ -125,15 +190,16 @@ class ConsolePageTests {
 		return new Note(kind, instance, NOW.minusSeconds(secondsAgo), Duration.ofSeconds(seconds), "orders", detail);
 	}
 
+	private String text() {
+		return html().replaceAll("(<[^>]*>|\\s)+", " ");
+	}
+
 	private String html() {
-		QuorumHealth health = new QuorumHealth(2,
-				List.of(new NodeHealth("one", true, true, Duration.ofMillis(1), "CLOSED", ""),
-						new NodeHealth("two", true, false, Duration.ofMillis(1), "CLOSED", ""),
-						new NodeHealth("three", false, false, null, "OPEN", "connection refused")));
 		return new ConsolePage(
-				new Overview("a", "shop", NOW, health, new HeldLocks(this.locks, this.complete), this.roles, this.waits,
-						this.holds, this.losses, this.terms, null, null),
-				new JobTable(List.of(), NOW, null), "console", (lock) -> lock.name().equals("nightly"))
+				new Overview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
+						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
+						this.terms, "locks", null),
+				new JobTable(List.of(), NOW, null), this.instances, "console", (lock) -> lock.name().equals("nightly"))
 			.html();
 	}
 

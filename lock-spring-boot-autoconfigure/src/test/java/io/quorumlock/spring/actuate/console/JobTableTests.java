@@ -93,7 +93,7 @@ class JobTableTests {
 		HistoryEntry skipped = run(9, Outcome.SKIPPED, null);
 		HistoryEntry next = run(2, Outcome.SUCCEEDED, null);
 		assertThat(html(job("news", null, next, skipped))).contains("ran 05:58:00",
-				"skipped</span> what was due from 05:51:00", "<title>Due 05:51:00: skipped</title>");
+				"skipped</span> the runs due from 05:51:00", "<title>Due 05:51:00: skipped</title>");
 		assertThat(html(job("news", null, run(1, Outcome.SUCCEEDED, null), next, skipped)))
 			.doesNotContain("skipped</span>");
 	}
@@ -121,7 +121,7 @@ class JobTableTests {
 	@CsvSource({ "com.example.Catalog.refresh, Catalog.refresh", "Catalog.refresh, Catalog.refresh",
 			"billing.eu.invoices, billing.eu.invoices", "invoices, invoices" })
 	void onlyAPackageIsLeftOutOfTheName(String name, String shown) {
-		assertThat(html(job(name, null))).contains("<th scope=\"row\">" + shown + "<");
+		assertThat(html(job(name, null))).contains("<th scope=\"row\">" + Html.name(shown) + "<");
 	}
 
 	@Test

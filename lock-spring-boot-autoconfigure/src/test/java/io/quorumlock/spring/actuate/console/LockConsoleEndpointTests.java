@@ -1,6 +1,8 @@
 package io.quorumlock.spring.actuate.console;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +22,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LockConsoleEndpointAutoConfigu
 import io.quorumlock.spring.autoconfigure.actuate.LocksEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -108,8 +111,9 @@ class LockConsoleEndpointTests {
 				.acquireAsync(read.withAccess(LockAccess.EXCLUSIVE));
 			String row = "<tr data-lock=\"tenant/7\">.*?</tr>";
 			Await.until("the writer", () -> find(row, page(asked), ">holder</span> for") != null);
-			assertThat(find(row, page(asked), "<small>shared</small>")).contains("Take away from holder",
-					"Take away from asked", "data-arg-token=\"" + there.fencingToken() + '"');
+			assertThat(find(row, page(asked), "<small>shared</small>")).contains(
+					"Take away from " + Html.name("holder"), "Take away from " + Html.name("asked"),
+					"data-arg-token=\"" + there.fencingToken() + '"');
 			assertThat(Requests.get(asked, "/actuator/locks").join().body())
 				.contains("\"access\":\"SHARED\",\"holders\":1");
 			String owners = Requests.get(asked, "/actuator/locks/tenant?key=7").join().body();
@@ -123,6 +127,19 @@ class LockConsoleEndpointTests {
 			there.close();
 			writer.toCompletableFuture().join().close();
 		}, UNRESTRICTED);
+	}
+
+	@Test
+	void listsTheInstancesWithTheirVersionsUntilTheyStop() throws IOException {
+		String version = find("(?<=<version>)\\d+\\.\\d+", Files.readString(Project.ROOT.resolve("lock-core/pom.xml")),
+				"");
+		run("asked", (asked) -> {
+			run("holder", (holder) -> Await.until("the other instance", () -> instances(asked),
+					(seen) -> seen.contains(">holder</span></th><td data-title=\"Library version\">" + version + "<")));
+			Await.until("it has left", () -> instances(asked), (seen) -> !seen.contains("holder"));
+			assertThat(instances(asked)).contains("data-instance=\"asked\"");
+			assertThat(page(asked)).contains("Redis <small>", "a lock needs 2 votes");
+		});
 	}
 
 	@Test
@@ -160,6 +177,10 @@ class LockConsoleEndpointTests {
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	private static String instances(AssertableWebApplicationContext context) {
+		return find("<section id=\"lock-instances\">.*?</section>", page(context), "");
 	}
 
 	private static String page(AssertableWebApplicationContext context) {

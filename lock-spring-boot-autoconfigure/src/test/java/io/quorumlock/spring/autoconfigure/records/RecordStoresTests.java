@@ -158,9 +158,12 @@ class RecordStoresTests {
 		two.getBean(LockMetrics.class).bindTo(meters);
 		assertThat(meters.get("lock.node.usable").tag("node", store).gauge().value()).isOne();
 		Lease lease = locks(one).acquire(LeaseRequest.of("orders", "42"));
-		Await.until("the console shows the other instance's lock, the role and the job", () -> {
+		Await.until("the console shows the store, both instances, the other one's lock, the role and the job", () -> {
 			String page = Requests.get(two, "/actuator/lockconsole").join().body();
-			return Stream.of("data-lock=\"orders/42\"", "data-role=\"reports\"", "sync").allMatch(page::contains);
+			return Stream
+				.of("data-lock=\"orders/42\"", "data-role=\"reports\"", "sync", "data-instance=\"one\"",
+						"data-instance=\"two\"", store.equals("etcd") ? "etcd is up" : "MongoDB is up")
+				.allMatch(page::contains);
 		});
 		lease.close();
 	}

@@ -1,0 +1,76 @@
+package io.quorumlock.spring.actuate.console;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.node.set.RegisteredInstance;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders the running instances with their versions. An instance that has stopped to
+ * renew its entry comes last, until the entry expires.
+ *
+ * @param registered the entries in the store, or {@code null} if they could not be read
+ * @param active the instances that hold a lock or lead a role. They are listed even if
+ * they have no entry, as with version 0.2 on a database
+ */
+record InstanceTable(@Nullable List<RegisteredInstance> registered, Set<String> active) {
+
+	private static final int MAX_ROWS = 100;
+
+	Stream<String> ids() {
+		return entries().map(RegisteredInstance::id);
+	}
+
+	/** Leaves out the entry of a killed process whose successor has the same id. */
+	private Stream<RegisteredInstance> entries() {
+		List<RegisteredInstance> all = Objects.requireNonNullElse(this.registered, List.of());
+		Set<String> running = all.stream()
+			.filter((each) -> !each.silent())
+			.map(RegisteredInstance::id)
+			.collect(Collectors.toSet());
+		return all.stream()
+			.filter((each) -> !each.silent() || !running.contains(each.id()))
+			.sorted(Comparator.comparing(RegisteredInstance::id).thenComparing(RegisteredInstance::age));
+	}
+
+	String html(UnaryOperator<String> badge) {
+		List<Html.Row> rows = (this.registered != null) ? rows(badge) : List.of();
+		return Html
+			.section("instances", "Instances",
+					Html.table(List.of("Instance", "Library version", "State", "Last seen"),
+							rows.stream().limit(MAX_ROWS),
+							(this.registered != null) ? "No instance has registered in the store."
+									: "Unknown, because the store has not answered.")
+							+ Html.more(rows.size() - MAX_ROWS));
+	}
+
+	private List<Html.Row> rows(UnaryOperator<String> badge) {
+		Set<String> known = ids().collect(Collectors.toSet());
+		Stream<Html.Row> running = entries().filter((each) -> !each.silent())
+			.map((each) -> row(each, badge, Html.state("good", "running")));
+		Stream<Html.Row> unregistered = this.active.stream()
+			.filter((id) -> !known.contains(id))
+			.sorted()
+			.map((id) -> Html.row(attribute(id), badge.apply(id), "unknown", "holds a lock or leads", ""));
+		Stream<Html.Row> silent = entries().filter(RegisteredInstance::silent)
+			.map((each) -> row(each, badge, Html.state("warn", "silent") + " <small>probably stopped</small>"));
+		return Stream.concat(Stream.concat(running, unregistered), silent).toList();
+	}
+
+	private static Html.Row row(RegisteredInstance instance, UnaryOperator<String> badge, String state) {
+		return Html.row(attribute(instance.id()), badge.apply(instance.id()),
+				Html.escape(Objects.requireNonNullElse(instance.version(), "unknown")), state,
+				(instance.age().toSeconds() > 0) ? Times.text(instance.age()) + " ago" : "just now");
+	}
+
+	private static String attribute(String id) {
+		return "data-instance=\"" + Html.escape(id) + '"';
+	}
+
+}
