@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,8 +14,8 @@ import io.quorumlock.node.set.RegisteredInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the running instances with their versions. An instance that has stopped to
- * renew its entry comes last, until the entry expires.
+ * Renders the running instances with their versions. An instance that has stopped
+ * renewing its entry comes last, until the entry expires.
  *
  * @param registered the entries in the store, or {@code null} if they could not be read
  * @param active the instances that hold a lock or lead a role. They are listed even if
@@ -27,16 +29,17 @@ record InstanceTable(@Nullable List<RegisteredInstance> registered, Set<String> 
 		return entries().map(RegisteredInstance::id);
 	}
 
-	/** Leaves out the entry of a killed process whose successor has the same id. */
+	/**
+	 * Returns the latest entry for each id, because a killed process leaves its entry
+	 * beside that of its successor.
+	 */
 	private Stream<RegisteredInstance> entries() {
 		List<RegisteredInstance> all = Objects.requireNonNullElse(this.registered, List.of());
-		Set<String> running = all.stream()
-			.filter((each) -> !each.silent())
-			.map(RegisteredInstance::id)
-			.collect(Collectors.toSet());
 		return all.stream()
-			.filter((each) -> !each.silent() || !running.contains(each.id()))
-			.sorted(Comparator.comparing(RegisteredInstance::id).thenComparing(RegisteredInstance::age));
+			.collect(Collectors.toMap(RegisteredInstance::id, (each) -> each,
+					BinaryOperator.minBy(Comparator.comparing(RegisteredInstance::age)), TreeMap::new))
+			.values()
+			.stream();
 	}
 
 	String html(UnaryOperator<String> badge) {

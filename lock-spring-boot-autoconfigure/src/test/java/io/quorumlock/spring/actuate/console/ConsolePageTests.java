@@ -149,7 +149,7 @@ class ConsolePageTests {
 	@Test
 	void runningInstancesComeFirstAndARestartedOneIsListedOnce() {
 		this.instances = new InstanceTable(List.of(new RegisteredInstance("a", "0.5", Duration.ofSeconds(90), true),
-				new RegisteredInstance("b", "0.4", Duration.ofSeconds(80), true),
+				new RegisteredInstance("b", "0.4", Duration.ofSeconds(8), false),
 				new RegisteredInstance("b", "0.5", Duration.ZERO, false),
 				new RegisteredInstance("c", null, Duration.ofSeconds(3), false)), Set.of("b", "d"));
 		assertThat(text()).contains("Last seen b 0.5 running just now c unknown running 3 s ago "
