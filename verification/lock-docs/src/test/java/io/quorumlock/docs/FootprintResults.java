@@ -11,9 +11,10 @@ final class FootprintResults {
 	private static final String INTRODUCTION = """
 			## The cost at startup
 
-			A service with PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled jobs was started without locks,
-			with ShedLock, and with each of the two starters. The table shows what each library adds until the service is
-			ready. The processor time is the median of %s rounds, and the brackets hold the middle half of the rounds.
+			A service with PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled jobs was started without
+			locks, with ShedLock, and with each of the two starters. The table shows what each library adds until
+			the service is ready. The processor time is the median of %s rounds, and the brackets hold the middle
+			half of the rounds.
 			""";
 
 	private FootprintResults() {
