@@ -8,6 +8,7 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Untraced;
 
 /**
  * Listens for the messages of a store on the thread {@code lock-messages}, and listens
@@ -70,7 +71,7 @@ public final class MessageLoop {
 	private void attempt() {
 		if (!this.isListening && this.shouldListen.getAsBoolean()) {
 			this.isListening = true;
-			Daemons.thread(() -> retryLater(listen()), "lock-messages").start();
+			Daemons.thread(Untraced.task(() -> retryLater(listen())), "lock-messages").start();
 		}
 	}
 

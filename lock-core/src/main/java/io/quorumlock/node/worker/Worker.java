@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.quorumlock.time.Daemons;
+import io.quorumlock.time.Untraced;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ final class Worker {
 
 	/** Runs a task after the earlier ones, unless the worker was closed. */
 	void execute(Runnable task) {
-		this.executor.execute(task);
+		this.executor.execute(Untraced.task(task));
 		wake();
 	}
 

@@ -19,6 +19,7 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Untraced;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -179,7 +180,7 @@ final class FencedDatabases {
 		Long last = this.tidied.get(target);
 		if (last == null || now - last > TIDY_NANOS) {
 			this.tidied.put(target, now);
-			this.later.run(() -> tidy(dataSource));
+			this.later.run(Untraced.task(() -> tidy(dataSource)));
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.time.Daemons;
+import io.quorumlock.time.Untraced;
 
 /**
  * Opens a connection on a thread of its own, so that the caller can stop waiting. Most
@@ -37,7 +38,7 @@ public final class ConnectionAttempt {
 	 */
 	public static ConnectionAttempt start(String threadName, Callable<Connection> opener) {
 		ConnectionAttempt attempt = new ConnectionAttempt(new CompletableFuture<>());
-		Daemons.threadWithoutContext(() -> attempt.run(opener), threadName).start();
+		Daemons.threadWithoutContext(Untraced.task(() -> attempt.run(opener)), threadName).start();
 		return attempt;
 	}
 

@@ -21,6 +21,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.time.Daemons;
+import io.quorumlock.time.Untraced;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -172,7 +173,7 @@ final class OwnClient {
 	void close() {
 		this.closed = true;
 		this.firstContact.countDown();
-		Thread closing = Daemons.thread(this.client::close, "lock-mongodb-close");
+		Thread closing = Daemons.thread(Untraced.task(this.client::close), "lock-mongodb-close");
 		closing.start();
 		try {
 			closing.join(CLOSE_MILLIS);

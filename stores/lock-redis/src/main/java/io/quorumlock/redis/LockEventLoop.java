@@ -8,6 +8,7 @@ import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
 import io.lettuce.core.resource.EventLoopGroupProvider;
 import io.lettuce.core.resource.ThreadFactoryProvider;
 import io.lettuce.core.resource.Transports;
+import io.lettuce.core.tracing.Tracing;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutorGroup;
@@ -48,6 +49,8 @@ final class LockEventLoop implements AutoCloseable {
 			.eventExecutorGroup(this.group)
 			.timer(new LoopTimer(loop))
 			.commandLatencyRecorder(CommandLatencyRecorder.disabled())
+			// The OpenTelemetry agent has set a tracer, which would trace every renewal
+			.tracing(Tracing.disabled())
 			.build();
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Untraced;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ final class SwitchWatch {
 	void start() {
 		this.timers.runOrQueue(() -> this.timers.schedule(INTERVAL.toNanos(), () -> {
 			if (!this.closed) {
-				Daemons.threadWithoutContext(this::check, "lock-switch-watch").start();
+				Daemons.threadWithoutContext(Untraced.task(this::check), "lock-switch-watch").start();
 				start();
 			}
 		}));

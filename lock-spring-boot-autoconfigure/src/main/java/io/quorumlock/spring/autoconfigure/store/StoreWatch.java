@@ -23,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Untraced;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,7 +91,7 @@ public final class StoreWatch implements AutoCloseable {
 
 	private void inAll(Consumer<Watched> task, Duration timeout) {
 		CompletableFuture<?>[] tasks = this.stores.stream()
-			.map((store) -> CompletableFuture.runAsync(() -> task.accept(store), store.thread))
+			.map((store) -> CompletableFuture.runAsync(Untraced.task(() -> task.accept(store)), store.thread))
 			.toArray(CompletableFuture<?>[]::new);
 		Waits.atMost(timeout, CompletableFuture.allOf(tasks));
 	}
@@ -136,7 +137,7 @@ public final class StoreWatch implements AutoCloseable {
 
 	/** Starts the repeated search. Called once the nodes are connected. */
 	void start(NodeSetGuard guard, Timers timers) {
-		this.stores.forEach((store) -> store.thread.execute(() -> store.watch(guard, timers, 1)));
+		this.stores.forEach((store) -> store.thread.execute(Untraced.task(() -> store.watch(guard, timers, 1))));
 	}
 
 	@Override
@@ -187,7 +188,7 @@ public final class StoreWatch implements AutoCloseable {
 			// While a conflict keeps this instance from taking locks, search often, to
 			// notice soon that the other instances are gone.
 			int next = (guard.obstacle() != null) ? 1 : looks + 1;
-			this.thread.schedule(() -> watch(guard, timers, next), PAUSES.apply(Math.min(next, 10)),
+			this.thread.schedule(Untraced.task(() -> watch(guard, timers, next)), PAUSES.apply(Math.min(next, 10)),
 					TimeUnit.MILLISECONDS);
 		}
 
