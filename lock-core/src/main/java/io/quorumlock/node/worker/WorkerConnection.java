@@ -3,6 +3,7 @@ package io.quorumlock.node.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -45,8 +46,9 @@ public interface WorkerConnection {
 	/**
 	 * Reads for how long the entry of each instance that keeps its locks in this store
 	 * still counts, by the ids of the members in the namespace of the given member.
+	 * @return nothing if the store refuses the query, but the connection still works
 	 */
-	Map<String, Duration> members(Member self) throws Exception;
+	Optional<Map<String, Duration>> members(Member self) throws Exception;
 
 	/** Removes the registration of an instance. */
 	void withdraw(Member self) throws Exception;

@@ -2,6 +2,7 @@ package io.quorumlock.node.worker;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.node.NodeProblem;
@@ -50,7 +51,7 @@ final class WorkerRegistry implements NodeSetRegistry {
 
 	@Override
 	public CompletionStage<Map<String, Duration>> members() {
-		return this.node.ask((connection) -> connection.members(this.member));
+		return this.node.ask((connection) -> connection.members(this.member)).thenApply(Optional::orElseThrow);
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
@@ -83,6 +84,8 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final Instances instances;
 
+	private final InstanceListing listing;
+
 	private final Ticker ticker;
 
 	private final Duration silence;
@@ -113,6 +116,7 @@ final class JdbcConnection implements WorkerConnection {
 		this.store = new LeaseStore(this.tables, rules);
 		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
 		this.instances = new Instances(connection, this.dialect, settings.tablePrefix());
+		this.listing = new InstanceListing(this.instances, ticker, failures);
 		this.ticker = ticker;
 		this.silence = settings.silence();
 		this.failures = failures;
@@ -339,8 +343,8 @@ final class JdbcConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Map<String, Duration> members(Member self) throws SQLException {
-		return this.hasInstances ? answer(() -> this.instances.residents(self.namespace())) : Map.of();
+	public Optional<Map<String, Duration>> members(Member self) throws SQLException {
+		return this.hasInstances ? this.listing.read(self.namespace()) : Optional.of(Map.of());
 	}
 
 	@Override

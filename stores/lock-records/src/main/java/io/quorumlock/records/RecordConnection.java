@@ -3,6 +3,7 @@ package io.quorumlock.records;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.quorumlock.node.set.Member;
@@ -75,8 +76,8 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Map<String, Duration> members(Member self) {
-		return ask(() -> this.instances.residents(self));
+	public Optional<Map<String, Duration>> members(Member self) {
+		return Optional.of(ask(() -> this.instances.residents(self)));
 	}
 
 	@Override

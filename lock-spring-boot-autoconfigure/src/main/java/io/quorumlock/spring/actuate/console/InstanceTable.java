@@ -44,13 +44,11 @@ record InstanceTable(@Nullable List<RegisteredInstance> registered, Set<String> 
 
 	String html(UnaryOperator<String> badge) {
 		List<Html.Row> rows = (this.registered != null) ? rows(badge) : List.of();
-		return Html
-			.section("instances", "Instances",
-					Html.table(List.of("Instance", "Library version", "State", "Last seen"),
-							rows.stream().limit(MAX_ROWS),
-							(this.registered != null) ? "No instance has registered in the store."
-									: "Unknown, because the store has not answered.")
-							+ Html.more(rows.size() - MAX_ROWS));
+		return Html.section("instances", "Instances",
+				Html.table(List.of("Instance", "Library version", "State", "Last seen"), rows.stream().limit(MAX_ROWS),
+						(this.registered != null) ? "No instance has registered in the store."
+								: "Unknown, because the store has not answered or has refused the query.")
+						+ Html.more(rows.size() - MAX_ROWS));
 	}
 
 	private List<Html.Row> rows(UnaryOperator<String> badge) {

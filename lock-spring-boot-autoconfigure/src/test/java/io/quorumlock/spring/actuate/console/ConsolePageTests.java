@@ -155,7 +155,7 @@ class ConsolePageTests {
 		assertThat(text()).contains("Last seen b 0.5 running just now c unknown running 3 s ago "
 				+ "d unknown holds a lock or leads a 0.5 silent probably stopped 90 s ago Locks");
 		this.instances = new InstanceTable(null, Set.of());
-		assertThat(text()).contains("Instances Unknown, because the store has not answered.");
+		assertThat(text()).contains("Instances Unknown, because the store has not answered or has refused");
 	}
 
 	@Test

@@ -177,9 +177,16 @@ public final class Instances {
 		try (PreparedStatement statement = prepare(
 				"select instance, expires_at - " + this.now
 						+ " from lock_instance where namespace = ? and format not like ? and expires_at > " + this.now,
-				namespace, ELSEWHERE + "%"); ResultSet row = statement.executeQuery()) {
-			while (row.next()) {
-				residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
+				namespace, ELSEWHERE + "%")) {
+			// Not every database limits the wait for a locked table. H2 would keep this
+			// limit for the whole session, and its readers do not wait.
+			if (this.dialect != Dialect.H2) {
+				statement.setQueryTimeout(LockedRows.WAIT_SECONDS);
+			}
+			try (ResultSet row = statement.executeQuery()) {
+				while (row.next()) {
+					residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
+				}
 			}
 		}
 		return residents;
