@@ -3,22 +3,31 @@ package com.example.light;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.mongodb.client.MongoClient;
 import io.quorumlock.Lease;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.ClassUtils;
 
@@ -52,7 +61,7 @@ class LightStarterTests {
 
 	@Test
 	void otherStoresAndBrokersGetNoBeans() {
-		this.runner.run((context) -> {
+		this.runner.withClassLoader(new FilteredClassLoader("com.mongodb")).run((context) -> {
 			List<String> ours = Stream.of(context.getBeanDefinitionNames())
 				.map((name) -> name + " " + context.getType(name))
 				.filter((bean) -> bean.contains("io.quorumlock.") && !bean.contains("FormerTypesAutoConfiguration"))
@@ -70,6 +79,19 @@ class LightStarterTests {
 		assertThat(output).contains("APPLICATION FAILED TO START",
 				"The locks belong in Redis, because 'lock.nodes' says so. However, the client for Redis is missing. "
 						+ "Use 'lock-spring-boot-starter'");
+	}
+
+	@Test
+	void applicationWithoutAStoreFailsAlthoughNoBeanIsKnownToUseLocks() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("set 'lock.enabled=false'"));
+	}
+
+	@Test
+	void mongoDbIsChosenAlthoughNoBeanIsKnownToUseLocks() {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		beans.registerBeanDefinition("mongo", new RootBeanDefinition(MongoClient.class));
+		assertThat(StoreChoice.choose(beans, new MockEnvironment()).reason()).isEqualTo(StoreReason.MONGODB);
 	}
 
 	@Configuration(proxyBeanMethods = false)

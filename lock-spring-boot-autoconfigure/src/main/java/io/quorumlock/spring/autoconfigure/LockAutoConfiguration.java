@@ -29,11 +29,11 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
-@Import({ LockEventConfiguration.class, StoreConfiguration.class, LockManagerConfiguration.class,
-		ReplacedLockManager.class, LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class,
-		ListenerConfiguration.class, TransactionConfiguration.class, ObserveConfiguration.class,
-		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, FormerProperties.class,
-		UnknownProperties.class, LockExceptionHandler.class })
+@Import({ LightStarterCheck.class, LockEventConfiguration.class, StoreConfiguration.class,
+		LockManagerConfiguration.class, ReplacedLockManager.class, LeaderElectionConfiguration.class,
+		AnnotatedMethodConfiguration.class, ListenerConfiguration.class, TransactionConfiguration.class,
+		ObserveConfiguration.class, AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class,
+		FormerProperties.class, UnknownProperties.class, LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 
 	/**

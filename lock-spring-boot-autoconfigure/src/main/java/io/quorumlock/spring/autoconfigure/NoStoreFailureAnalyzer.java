@@ -45,7 +45,7 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 			return null;
 		}
 		return new FailureAnalysis(
-				"A bean asks for a " + type.getSimpleName() + ", but the application has no store for locks.",
+				"There is no " + type.getSimpleName() + ", because the application has no store for locks.",
 				MissingStore.advice(this.beans, this.environment) + ".", cause);
 	}
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -17,16 +18,21 @@ import org.springframework.util.ClassUtils;
  */
 public final class MissingStore {
 
+	/** The resource that only the light starter has. */
+	public static final String LIGHT_STARTER = "META-INF/quorum-lock-light-starter.txt";
+
 	private MissingStore() {
 	}
 
 	/**
 	 * Returns whether the application would start without a store. That requires that
-	 * none of its beans is known to use locks or roles, and that it lacks the client of
-	 * the fallback, with which it would get a lock manager in any case.
+	 * none of its beans is known to use locks or roles, and that it has neither the light
+	 * starter nor the client of the fallback. With one of these, it needs a lock manager
+	 * in any case.
 	 */
 	public static boolean isTolerated(ConfigurableListableBeanFactory beans) {
-		return !hasFallback(beans) && LockUsage.of(beans, LockMode.ENFORCE) == LockUsage.NONE;
+		return !hasFallback(beans) && !new ClassPathResource(LIGHT_STARTER, beans.getBeanClassLoader()).exists()
+				&& LockUsage.of(beans, LockMode.ENFORCE) == LockUsage.NONE;
 	}
 
 	private static boolean hasFallback(ConfigurableListableBeanFactory beans) {
