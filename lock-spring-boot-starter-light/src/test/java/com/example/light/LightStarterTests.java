@@ -101,11 +101,11 @@ class LightStarterTests {
 
 	}
 
-	static class Orders {
+	public static class Orders {
 
 		@Transactional
 		@DistributedLock("orders")
-		long pay() {
+		public long pay() {
 			return Lease.current().fencingToken().value();
 		}
 
