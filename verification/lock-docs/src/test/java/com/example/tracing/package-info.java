@@ -1,0 +1,4 @@
+/**
+ * The example of the section on tracing.
+ */
+package com.example.tracing;
