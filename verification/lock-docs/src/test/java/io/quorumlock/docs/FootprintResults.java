@@ -15,6 +15,9 @@ final class FootprintResults {
 			locks, with ShedLock, and with each of the two starters. The table shows what each library adds until
 			the service is ready. The processor time is the median of %s rounds, and the brackets hold the middle
 			half of the rounds.
+
+			The processor time varies widely from start to start, so it shows only the order of magnitude. On a
+			database, both starters run the same code of the library, so a lead of the full starter is noise.
 			""";
 
 	private FootprintResults() {
