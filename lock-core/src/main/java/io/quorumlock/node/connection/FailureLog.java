@@ -59,8 +59,8 @@ public final class FailureLog {
 	 * @param activity what has failed, such as "running lock operations"
 	 */
 	public void unexpected(String activity, Throwable failure) {
-		log(Level.ERROR, "Unexpected error while {} (store '{}', occurrence {}). Please report this as a " + "bug",
-				activity, failure);
+		log(Level.ERROR, "Unexpected error while {} (store '{}', occurrence {}). Please report this as a bug", activity,
+				failure);
 	}
 
 	/**

@@ -99,7 +99,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 		throw new KafkaException(
 				"The record is left to the next leader, because this instance does not lead role '"
 						+ this.control.get().container().role()
-						+ "'. The next leader receives it again, so the listener must " + "be idempotent",
+						+ "'. The next leader receives it again, so the listener must be idempotent",
 				KafkaException.Level.DEBUG, null);
 	}
 

@@ -81,7 +81,7 @@ final class EtcdCluster implements AutoCloseable {
 		if (former == null) {
 			probes.survey.failures()
 				.forEach((failure) -> logger.warn(
-						"One etcd member cannot be used: {}. Locks work through the other " + "members",
+						"One etcd member cannot be used: {}. Locks work through the other members",
 						failure.getMessage()));
 		}
 		else if (!former.uri().equals(chosen)) {

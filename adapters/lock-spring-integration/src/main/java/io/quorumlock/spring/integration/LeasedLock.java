@@ -206,7 +206,7 @@ final class LeasedLock implements DistributedLock {
 		}
 		catch (LeaseLostException ex) {
 			throw new ConcurrentModificationException(
-					"Lock was released in the store due to expiration. " + "Others may have changed what '" + this.name
+					"Lock was released in the store due to expiration. Others may have changed what '" + this.name
 							+ "' protects. The cause says whether the lease was lost or its time-to-live has ended",
 					ex);
 		}

@@ -193,7 +193,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		logger.atError()
 			.addKeyValue("job", job.name())
 			.setCause(failure)
-			.log("Item {} of {} failed. It runs again in " + "the next round, or when you run the job by hand", item,
+			.log("Item {} of {} failed. It runs again in the next round, or when you run the job by hand", item,
 					job.name());
 	}
 
