@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.time.Timers;
@@ -244,18 +245,19 @@ final class Candidates {
 
 	/**
 	 * Decides whether the leader should hand the role over. After its minimum tenure, it
-	 * yields to a candidate that has a higher priority or leads fewer roles. After its
-	 * maximum tenure, it yields to any candidate.
+	 * yields to a candidate that has a higher priority. It also yields to a candidate
+	 * that leads fewer roles, but only while it is not busy, because spreading the roles
+	 * is no reason to cancel work. After its maximum tenure, it yields to any candidate.
 	 * @return how to step down, or {@code null} to continue leading
 	 */
-	@Nullable StepDownPlan preemption(Duration led) {
+	@Nullable StepDownPlan preemption(Duration led, LeaderGate gate) {
 		RoleSettings settings = this.context.settings();
 		// A candidate that was not announced in this term, or not recently, may be gone
 		Candidate best = bestWithin(Math.min(2 * PRESENCE_NANOS, led.toNanos()));
 		if (best == null) {
 			return null;
 		}
-		if (led.compareTo(settings.minTenure()) >= 0 && (isBetter(best) || spreadsRoles(best))) {
+		if (led.compareTo(settings.minTenure()) >= 0 && (isBetter(best) || (spreadsRoles(best) && !gate.isBusy()))) {
 			return StepDownPlan.planned(RevokeCause.PREEMPTED, best.instanceId(), settings);
 		}
 		boolean overdue = settings.maxTenure() != null && led.compareTo(settings.maxTenure()) >= 0;

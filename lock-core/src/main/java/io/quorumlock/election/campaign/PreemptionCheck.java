@@ -41,7 +41,7 @@ final class PreemptionCheck {
 		if (current == null || current.isEnding()) {
 			return;
 		}
-		StepDownPlan plan = this.candidates.preemption(current.led());
+		StepDownPlan plan = this.candidates.preemption(current.led(), current.gate());
 		if (plan != null) {
 			current.stepDown(plan);
 			return;

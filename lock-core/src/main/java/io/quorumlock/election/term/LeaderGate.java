@@ -100,6 +100,25 @@ public class LeaderGate {
 		return this.inFlight.get();
 	}
 
+	/**
+	 * Declares that the work of a work lease goes on until the leader steps down, and
+	 * then ends by itself, as a message listener does. There is no point in waiting for
+	 * the end of such work before stepping down.
+	 */
+	public static void markContinuous(Lease workLease) {
+		if (workLease instanceof WorkLease own) {
+			own.markContinuous();
+		}
+	}
+
+	/**
+	 * Returns whether any work is in progress that is not {@linkplain #markContinuous
+	 * continuous}. Stepping down would cancel such work if it outlasts the drain timeout.
+	 */
+	public boolean isBusy() {
+		return !this.workLeases.stream().allMatch(WorkLease::isContinuous);
+	}
+
 	/** Closes the gate, and cancels all work in progress. */
 	void cancelWork() {
 		this.open = false;

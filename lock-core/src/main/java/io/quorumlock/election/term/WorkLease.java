@@ -33,9 +33,20 @@ final class WorkLease implements Lease {
 	/** Changes only once, under the monitor of {@link #callbacks}. */
 	private volatile State state = State.HELD;
 
+	/** Whether the work goes on until the leader steps down, and then ends by itself. */
+	private volatile boolean continuous;
+
 	WorkLease(LeaderGate gate, int number) {
 		this.gate = gate;
 		this.number = number;
+	}
+
+	void markContinuous() {
+		this.continuous = true;
+	}
+
+	boolean isContinuous() {
+		return this.continuous;
 	}
 
 	@Override

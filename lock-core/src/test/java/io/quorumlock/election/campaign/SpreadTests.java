@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.quorumlock.Lease;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,33 @@ class SpreadTests {
 		assertThat(grants()).isEqualTo(8 + 6);
 		this.cluster.pass(Duration.ofMinutes(10));
 		assertThat(grants()).isEqualTo(8 + 6);
+	}
+
+	@Test
+	void roleMovesOnlyWhenItsWorkIsDone() {
+		List<Lease> work = beginWorkAndAddAnInstance();
+		this.cluster.pass(Duration.ofMinutes(10));
+		assertThat(work).allMatch(Lease::isHeld);
+		assertThat(rolesLed()).containsExactly(2L, 0L);
+		work.get(1).close();
+		this.cluster.pass(Duration.ofSeconds(10));
+		assertThat(work.get(0).isHeld()).isTrue();
+		assertThat(rolesLed()).containsExactly(1L, 1L);
+	}
+
+	@Test
+	void continuousWorkDoesNotKeepARoleInPlace() {
+		beginWorkAndAddAnInstance().forEach(LeaderGate::markContinuous);
+		this.cluster.pass(Duration.ofMinutes(3));
+		assertThat(rolesLed()).containsExactly(1L, 1L);
+	}
+
+	private List<Lease> beginWorkAndAddAnInstance() {
+		List<String> roles = ROLES.subList(0, 2);
+		TestCandidate first = start(RoleSettings.defaults(), roles);
+		this.cluster.pass(Duration.ofSeconds(5));
+		start(RoleSettings.defaults(), roles);
+		return roles.stream().map((role) -> first.election.leadership(role).enter().orElseThrow()).toList();
 	}
 
 	@Test

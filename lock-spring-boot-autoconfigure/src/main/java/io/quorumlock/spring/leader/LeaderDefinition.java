@@ -31,6 +31,11 @@ record LeaderDefinition(String role, LockName lock, Refusal refusal, boolean run
 		return style.onLeaseLost() == OnLeaseLost.CANCEL && style.returnStyle() == ReturnStyle.DIRECT;
 	}
 
+	/** Returns whether the method has work to do for as long as this instance leads. */
+	boolean isContinuous() {
+		return this.runOnGrant || this.refusal.listener() != ListenerKind.NONE;
+	}
+
 	/**
 	 * Describes what happens when the method is called on a follower.
 	 *

@@ -16,6 +16,7 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LeaseSource;
@@ -48,7 +49,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 
 	@Override
 	public @Nullable Lease acquire() {
-		Lease workLease = leadership().enter().orElse(null);
+		Lease workLease = enter(leadership());
 		if (workLease != null) {
 			return workLease;
 		}
@@ -63,6 +64,14 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	public CompletionStage<@Nullable Lease> acquireAsync() {
 		CompletableFuture<Void> first = leadership().isLeader() ? null : firstAttempt();
 		return (first != null) ? first.thenCompose((ended) -> enterOrFail()) : enterOrFail();
+	}
+
+	private @Nullable Lease enter(Leadership leadership) {
+		Lease workLease = leadership.enter().orElse(null);
+		if (workLease != null && this.definition.isContinuous()) {
+			LeaderGate.markContinuous(workLease);
+		}
+		return workLease;
 	}
 
 	/**
@@ -98,7 +107,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 
 	private @Nullable Lease enterOrRefuse() {
 		Leadership leadership = leadership();
-		Lease workLease = leadership.enter().orElse(null);
+		Lease workLease = enter(leadership);
 		if (workLease != null) {
 			return workLease;
 		}

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.SharedLease;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class ContainerWorkLease {
 		if (!this.kept) {
 			Lease workLease = this.leadership.get().enter().orElse(null);
 			if (workLease != null) {
+				LeaderGate.markContinuous(workLease);
 				this.shared = new SharedLease(this, workLease);
 				this.kept = true;
 				workLease.onLost(this.onLost);

@@ -1,0 +1,95 @@
+package io.quorumlock.spring.schedule.simulation;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the work of an instance that leads two roles when a second instance starts.
+ */
+@Tag("gate")
+class RoleSpreadTests extends AbstractScenarioTests {
+
+	private static final List<String> ROLES = List.of("first", "second");
+
+	@Test
+	void longJobsRunToTheirEndBeforeARoleMoves() {
+		this.deployment.takes((run) -> minutes(5));
+		Instance first = this.deployment.start(LongJobs.class, "pool-size=2");
+		this.deployment.runTo("08:10:10");
+		Instance second = this.deployment.start(LongJobs.class, "pool-size=2");
+		this.deployment.runTo("08:16");
+		assertThat(this.deployment.executions()).hasSize(2).allMatch(Execution::hasSucceeded);
+		assertThat(ROLES).allSatisfy((job) -> assertThat(second.outcomes(job)).containsExactly(Outcome.SUCCEEDED));
+		assertThat(rolesLedBy(first, second)).containsExactly(1L, 1L);
+	}
+
+	@Test
+	void rolesOfLoopsAreSpread() {
+		this.deployment.takes((turn) -> seconds(1));
+		Instance first = this.deployment.start(Loops.class);
+		this.deployment.runFor(seconds(10));
+		assertThat(rolesLedBy(first)).containsExactly(2L);
+		Instance second = this.deployment.start(Loops.class);
+		this.deployment.runFor(minutes(2));
+		assertThat(rolesLedBy(first, second)).containsExactly(1L, 1L);
+		assertThat(this.deployment.executions()).noneMatch((turn) -> turn.end() == Execution.End.INTERRUPTED);
+	}
+
+	private static List<Long> rolesLedBy(Instance... instances) {
+		return Stream.of(instances)
+			.map((instance) -> instance.bean(LeaderElection.class))
+			.map((election) -> ROLES.stream().filter((role) -> election.leadership(role).isLeader()).count())
+			.toList();
+	}
+
+	static class LongJobs extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@LeaderOnly("first")
+		void first() {
+			this.work.perform("first");
+		}
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@LeaderOnly("second")
+		void second() {
+			this.work.perform("second");
+		}
+
+	}
+
+	static class Loops extends JobBean {
+
+		@Autowired
+		LeaderElection election;
+
+		@LeaderOnly(role = "first", runOnGrant = true)
+		void first() {
+			loop("first");
+		}
+
+		@LeaderOnly(role = "second", runOnGrant = true)
+		void second() {
+			loop("second");
+		}
+
+		private void loop(String role) {
+			while (this.election.leadership(role).isLeader()) {
+				this.work.perform(role);
+			}
+		}
+
+	}
+
+}
