@@ -69,6 +69,15 @@ public record JobView(SavedRun.@Nullable Last last, RunHistory history, Optional
 		return (latest != null || this.last == null) ? latest : HistoryEntry.begun(this.last.run(), null);
 	}
 
+	/**
+	 * Returns the history of a job with items, including a latest round whose instance
+	 * has died before it could add the round to the history.
+	 */
+	public RunHistory historyWithLatestRound() {
+		HistoryEntry round = latestRound();
+		return (round != null) ? this.history.including(round) : this.history;
+	}
+
 	/** Returns when a run last succeeded, by the clock of the instance that ran it. */
 	public @Nullable Instant succeededAt() {
 		return Stream

@@ -78,7 +78,7 @@ public enum RunKind {
 
 		@Override
 		public List<HistoryEntry> shown(JobView view, Instant now) {
-			return view.history().awaitingOvertakenRounds(now).runs();
+			return view.historyWithLatestRound().awaitingOvertakenRounds(now).runs();
 		}
 
 		@Override

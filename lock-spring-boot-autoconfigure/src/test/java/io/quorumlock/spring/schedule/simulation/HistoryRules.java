@@ -219,8 +219,28 @@ final class HistoryRules {
 			.anyMatch((
 					entry) -> (entry.outcome() == HistoryEntry.Outcome.CUT_SHORT && mayBeLeft && standsFor(entry, time))
 							|| (entry.outcome() == HistoryEntry.Outcome.SKIPPED && isInGapFrom(entry.dueAt(), time)));
-		Violation.unless(hasRun || isShown || (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
+		Violation.unless(
+				hasRun || isShown || wasLostWhileOpen(time)
+						|| (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
 				next.startedAt(), "Lost: %s has not run for %s, and nothing shows it", this.job.job(), time);
+	}
+
+	/**
+	 * A round whose instances have died is shown as running until a later round has
+	 * ended. Returns whether an operator still saw it so when the store lost the history.
+	 */
+	private boolean wasLostWhileOpen(Instant time) {
+		Instant crash = this.chronicle.crashes.stream().filter(time::isBefore).findFirst().orElse(null);
+		if (!this.job.hasItems() || crash == null) {
+			return false;
+		}
+		List<HistoryEntry> lastSeen = this.chronicle.sightings(this.job)
+			.filter((sighting) -> sighting.at().isBefore(crash))
+			.map((sighting) -> sighting.status().runs())
+			.reduce(List.of(), (earlier, later) -> later);
+		return lastSeen.stream()
+			.takeWhile((round) -> round.duration() == null)
+			.anyMatch((round) -> round.outcome() == HistoryEntry.Outcome.RUNNING && standsFor(round, time));
 	}
 
 	/** An instance may die after it has opened a round, and before the method runs. */

@@ -62,9 +62,14 @@ class JobSimulationTests {
 		assertThat(run(known).map(Failure::error)).as(story).isEmpty();
 	}
 
-	@Test
-	void roundEndsWhileALaterCallHangsIfAnotherInstanceHasDoneItsSteps() {
-		assertThat(run(Story.of(1798517873078L)).map(Failure::error)).isEmpty();
+	@ParameterizedTest(name = "{1}")
+	@CsvSource(textBlock = """
+			1798517873078, a later call hangs after another instance has done the steps of a round
+			1798542910220, a role is to be spread while its job runs
+			1798564455094, the store loses the round of dead instances before a later round has ended
+			""")
+	void historyWithAllFaultsThatOnceFailedBreaksNothing(long seed, String story) {
+		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
 	}
 
 	@Test

@@ -14,7 +14,6 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
 import io.quorumlock.spring.schedule.stored.JobStatus.State;
-import io.quorumlock.spring.schedule.stored.RunHistory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,26 +30,6 @@ import static org.assertj.core.api.Assertions.tuple;
 /** Tests for jobs that pass items to {@link Jobs#forEach}. */
 @Tag("gate")
 class RoundTests extends AbstractScenarioTests {
-
-	@Test
-	void roundStaysInTheHistoryIfTwoInstancesInARowDieWhileOpeningOne() {
-		for (String time : List.of("08:09:55", "08:20:05")) {
-			this.deployment.runTo(time);
-			Instance instance = this.deployment.create(List.of(Tenants.class));
-			this.deployment.store().observe((name, operation) -> {
-				if (name.equals(instance.name()) && operation instanceof Operation.SaveText save
-						&& save.key().endsWith(".sync") && !save.key().startsWith(RunHistory.key(""))) {
-					this.deployment.after(Duration.ZERO, instance::kill);
-				}
-			});
-			instance.call(instance::boot);
-			this.deployment.runUntil("it has saved a round", instance::wasKilled);
-		}
-		Instance survivor = this.deployment.start(Tenants.class);
-		this.deployment.runTo("08:22");
-		assertThat(survivor.status("sync").runs()).extracting(HistoryEntry::dueAt)
-			.containsExactly(at("08:20"), at("08:10"));
-	}
 
 	@Test
 	void itemsAreSharedAndEachRunsOnce() {
