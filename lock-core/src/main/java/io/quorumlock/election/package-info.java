@@ -23,14 +23,17 @@
  * <h2>How roles are spread</h2>
  * <p>
  * If an instance leads at least two roles more than another instance of the same
- * priority, it hands over one role at a time. It does so when the leader and the
+ * priority, it hands over one role at a time. Of its own roles, it counts only those for
+ * which the other instance campaigns too. It hands a role over when the leader and the
  * candidates have not changed for {@code lock.leader.min-tenure}. A leader hands over
  * only to a candidate that it has heard from during its term, and that is able to lead at
  * that moment.
  * <p>
  * A role stays where it is while one of its work leases is open, for example during the
  * run of a job. Listeners, containers and methods with {@code runOnGrant} do not keep a
- * role in place, because they run until the hand-over tells them to stop.
+ * role in place, because they run until the hand-over tells them to stop. A RabbitMQ
+ * listener delays a hand-over while it finishes its prefetched messages. A job of the
+ * same role that begins in that time has only the rest of the drain timeout.
  * <p>
  * When a role becomes free, each candidate waits briefly before it asks for the role. It
  * waits for {@code lock.leader.stand-back} once for each role that it already leads, and

@@ -141,6 +141,10 @@ final class CampaignLeadership implements Leadership {
 				: this.campaign.leaders.leader().map(Leader::instanceId).orElse(null);
 	}
 
+	boolean hasCandidate(String instanceId) {
+		return this.campaign.candidates.include(instanceId);
+	}
+
 	/**
 	 * Returns whether the role has a known leader that is not giving it up. A role for
 	 * which this instance does not campaign counts as settled.

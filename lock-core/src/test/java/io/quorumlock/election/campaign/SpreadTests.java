@@ -13,6 +13,8 @@ import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,6 +44,20 @@ class SpreadTests {
 		assertThat(grants()).isEqualTo(8 + 6);
 		this.cluster.pass(Duration.ofMinutes(10));
 		assertThat(grants()).isEqualTo(8 + 6);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 4", "0, 6", "2, 8" })
+	void rolesStayOnceTheyAreSpreadAlthoughTheInstancesHaveDifferentRoles(int from, int to) {
+		start(RoleSettings.defaults(), ROLES.subList(0, 7));
+		IntStream.range(0, 12).forEach((role) -> this.candidates.get(0).election.campaign("own-" + role));
+		this.cluster.pass(Duration.ofSeconds(5));
+		start(RoleSettings.defaults(), ROLES.subList(from, to));
+		this.cluster.pass(Duration.ofMinutes(3));
+		long grants = grants();
+		this.cluster.pass(Duration.ofMinutes(10));
+		assertThat(grants()).isEqualTo(grants);
+		assertThat(grants(this.candidates.get(1))).isEqualTo((to - from) / 2);
 	}
 
 	@Test

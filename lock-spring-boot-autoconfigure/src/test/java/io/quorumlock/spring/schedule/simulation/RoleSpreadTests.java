@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.simulation;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.Lease;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
@@ -46,6 +47,16 @@ class RoleSpreadTests extends AbstractScenarioTests {
 		assertThat(this.deployment.executions()).noneMatch((turn) -> turn.end() == Execution.End.INTERRUPTED);
 	}
 
+	@Test
+	void taskThatRunsOnGrantIsNotInterruptedUnderAWorkLeaseOfItsOwn() {
+		this.deployment.takes((task) -> minutes(5));
+		this.deployment.start(Tasks.class);
+		this.deployment.runFor(seconds(10));
+		this.deployment.start(Tasks.class);
+		this.deployment.runFor(minutes(5));
+		assertThat(this.deployment.executions()).filteredOn(Execution::hasSucceeded).hasSize(2);
+	}
+
 	private static List<Long> rolesLedBy(Instance... instances) {
 		return Stream.of(instances)
 			.map((instance) -> instance.bean(LeaderElection.class))
@@ -76,16 +87,28 @@ class RoleSpreadTests extends AbstractScenarioTests {
 
 		@LeaderOnly(role = "first", runOnGrant = true)
 		void first() {
-			loop("first");
+			lead("first");
 		}
 
 		@LeaderOnly(role = "second", runOnGrant = true)
 		void second() {
-			loop("second");
+			lead("second");
 		}
 
-		private void loop(String role) {
+		void lead(String role) {
 			while (this.election.leadership(role).isLeader()) {
+				this.work.perform(role);
+			}
+		}
+
+	}
+
+	static class Tasks extends Loops {
+
+		@Override
+		void lead(String role) {
+			Lease workLease = this.election.leadership(role).enter().orElseThrow();
+			try (workLease) {
 				this.work.perform(role);
 			}
 		}
