@@ -1,22 +1,44 @@
 package io.quorumlock.spring.transaction;
 
+import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import javax.net.SocketFactory;
 
-/** Sockets for PostgreSQL's driver, which writes once for each round trip. */
+/**
+ * Sockets for PostgreSQL's driver, which count its round trips. Several writes without a
+ * read between them are one round trip.
+ */
 public final class CountedSockets extends SocketFactory {
 
-	static final AtomicLong WRITES = new AtomicLong();
+	static final AtomicLong ROUND_TRIPS = new AtomicLong();
 
 	@Override
 	public Socket createSocket() {
+		AtomicBoolean hasWritten = new AtomicBoolean();
 		return new Socket() {
+
+			@Override
+			public InputStream getInputStream() throws IOException {
+				return new FilterInputStream(super.getInputStream()) {
+
+					@Override
+					public int read(byte[] bytes, int offset, int length) throws IOException {
+						if (hasWritten.getAndSet(false)) {
+							ROUND_TRIPS.incrementAndGet();
+						}
+						return this.in.read(bytes, offset, length);
+					}
+
+				};
+			}
 
 			@Override
 			public OutputStream getOutputStream() throws IOException {
@@ -24,7 +46,7 @@ public final class CountedSockets extends SocketFactory {
 
 					@Override
 					public void write(byte[] bytes, int offset, int length) throws IOException {
-						WRITES.incrementAndGet();
+						hasWritten.set(true);
 						this.out.write(bytes, offset, length);
 					}
 

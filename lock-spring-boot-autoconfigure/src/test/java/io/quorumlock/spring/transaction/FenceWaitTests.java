@@ -195,7 +195,7 @@ class FenceWaitTests {
 				true);
 		JdbcTemplate jdbc = new JdbcTemplate(single);
 		TransactionTemplate transactions = transactions(single);
-		LongSupplier requests = postgres ? CountedSockets.WRITES::get
+		LongSupplier requests = postgres ? CountedSockets.ROUND_TRIPS::get
 				: () -> jdbc.queryForObject("show session status like 'Questions'", (row, index) -> row.getLong(2));
 		TenantDatabase.locked(LOCK, 1, transactions, () -> jdbc.update(DEPOSIT));
 		long start = requests.getAsLong();

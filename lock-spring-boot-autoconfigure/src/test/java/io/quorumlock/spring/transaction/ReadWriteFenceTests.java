@@ -293,7 +293,7 @@ class ReadWriteFenceTests {
 		try (Connection connection = connections(isPostgres ? "&socketFactory=" + CountedSockets.class.getName() : "")
 			.getConnection()) {
 			use(new SingleConnectionDataSource(connection, true), Patience.LIMIT);
-			LongSupplier requests = isPostgres ? CountedSockets.WRITES::get : () -> this.jdbc
+			LongSupplier requests = isPostgres ? CountedSockets.ROUND_TRIPS::get : () -> this.jdbc
 				.queryForObject("show session status like 'Questions'", (row, index) -> row.getLong(2));
 			pay(plain(1));
 			long unlocked = count(requests, () -> this.transactions.executeWithoutResult((status) -> pay()));
