@@ -16,8 +16,8 @@ final class FootprintResults {
 			the service is ready. The processor time is the median of %s rounds, and the brackets hold the middle
 			half of the rounds.
 
-			The processor time varies widely from start to start, so it shows only the order of magnitude. On a
-			database, both starters run the same code of the library, so a lead of the full starter is noise.
+			The processor time varies widely from start to start, so a difference of a few percent means nothing.
+			On a database, both starters run the same code of the library.
 			""";
 
 	private FootprintResults() {
