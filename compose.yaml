@@ -20,7 +20,7 @@ x-node: &node
 
 x-instance: &instance
   # Built by: mvn -q -pl sample-app -am package spring-boot:build-image-no-fork -Pimage -DskipTests
-  image: quorum-lock/sample:0.5.0-SNAPSHOT
+  image: quorum-lock/sample:1.0.0-SNAPSHOT
   profiles: [instances]
   labels:
     org.springframework.boot.ignore: "true"

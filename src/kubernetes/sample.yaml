@@ -49,7 +49,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: sample
-          image: quorum-lock/sample:0.5.0-SNAPSHOT
+          image: quorum-lock/sample:1.0.0-SNAPSHOT
           ports:
             - name: http
               containerPort: 8080

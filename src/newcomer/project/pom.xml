@@ -23,7 +23,7 @@
 			<dependency>
 				<groupId>io.quorumlock</groupId>
 				<artifactId>lock-bom</artifactId>
-				<version>0.5.0-SNAPSHOT</version>
+				<version>1.0.0-SNAPSHOT</version>
 				<type>pom</type>
 				<scope>import</scope>
 			</dependency>

@@ -20,7 +20,7 @@
 	<properties>
 		<java.version>17</java.version>
 		<!-- The workload passes the versions of the build, and a directory for each profile -->
-		<lock.version>0.5.0-SNAPSHOT</lock.version>
+		<lock.version>1.0.0-SNAPSHOT</lock.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<output>${project.basedir}/target</output>
 		<!-- The package that has the jobs -->

@@ -29,7 +29,7 @@ public record Member(String namespace, String id, Duration lifetime) {
 	 * The suffix of an id: the major and the minor version, which the console shows. Ids
 	 * from version 0.2 have only 32 digits, which is how they are recognized.
 	 */
-	private static final String VERSION = "05";
+	private static final String VERSION = "10";
 
 	/**
 	 * Replaces the digits of the process in the id of a lock manager that code has
