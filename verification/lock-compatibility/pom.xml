@@ -235,6 +235,19 @@
 							</oldVersion>
 						</configuration>
 					</execution>
+					<execution>
+						<id>compare-with-0.5</id>
+						<goals>
+							<goal>cmp</goal>
+						</goals>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${project.basedir}/src/offered/signatures-0.5.jar</path>
+								</file>
+							</oldVersion>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 		</plugins>
