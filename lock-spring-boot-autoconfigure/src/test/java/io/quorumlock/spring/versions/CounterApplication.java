@@ -114,6 +114,9 @@ class CounterApplication {
 					else if (words[0].equals("documents")) {
 						answer = context.getBean(Documents.class).answer(List.of(words).subList(1, words.length));
 					}
+					else if (words[0].equals("archive")) {
+						answer = context.getBean(Archive.class).answer(List.of(words).subList(1, words.length));
+					}
 					else if (words[0].equals("shipping")) {
 						answer = context.getBean(Shipping.class).answer(words[1]);
 					}
@@ -169,6 +172,9 @@ class CounterApplication {
 		}
 		if (List.of(properties).contains(Shipping.ARGUMENT)) {
 			application.sources(Shipping.class);
+		}
+		if (List.of(properties).contains(Archive.ARGUMENT)) {
+			application.sources(Archive.class);
 		}
 		if (List.of(properties).contains(Vault.ARGUMENT)) {
 			application.sources(Vault.class);

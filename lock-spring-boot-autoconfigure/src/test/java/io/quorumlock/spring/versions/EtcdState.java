@@ -10,9 +10,10 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
 /**
- * The {@link StoredState} of etcd, with a key and its value in each line. The mark names
- * its cluster and the revision that created it, so that a copy does not vote. A record
- * has a placeholder there, which stands for the key into which the mark is loaded.
+ * The {@link StoredState} of etcd, with a key and its value in each line, followed by the
+ * seconds of its lease if it has one. The mark names its cluster and the revision that
+ * created it, so that a copy does not vote. A record has a placeholder there, which
+ * stands for the key into which the mark is loaded.
  */
 final class EtcdState {
 
@@ -25,29 +26,48 @@ final class EtcdState {
 	EtcdState(Store store) {
 		this.gateway = RestClient.builder()
 			.requestFactory(new SimpleClientHttpRequestFactory())
-			.baseUrl(store.url() + "/v3/kv/")
+			.baseUrl(store.url() + "/v3/")
 			.build();
 	}
 
 	String record() {
 		Document allKeys = key("\0").append("range_end", encode("\0"));
 		StringBuilder lines = new StringBuilder();
-		for (Document pair : post("range", allKeys).getList("kvs", Document.class)) {
-			lines.append(StoredState.line(decode(pair.getString("key")), decode(pair.get("value", ""))));
+		for (Document pair : post("kv/range", allKeys).getList("kvs", Document.class)) {
+			String key = decode(pair.getString("key"));
+			String value = decode(pair.get("value", ""));
+			String lease = pair.getString("lease");
+			lines.append(
+					(lease != null) ? StoredState.line(key, value, secondsOf(lease)) : StoredState.line(key, value));
 		}
 		return lines.toString().replace(origin(), ORIGIN);
 	}
 
 	void load(String state) {
-		post("put", key(MARK));
-		state.replace(ORIGIN, origin())
-			.lines()
-			.map(StoredState::words)
-			.forEach((words) -> post("put", key(words[0]).append("value", encode(words[1]))));
+		post("kv/put", key(MARK));
+		state.replace(ORIGIN, origin()).lines().map(StoredState::words).forEach(this::put);
+	}
+
+	private void put(String[] words) {
+		Document pair = key(words[0]).append("value", encode(words[1]));
+		if (words.length > 2) {
+			pair.append("lease", post("lease/grant", new Document("TTL", words[2])).getString("ID"));
+		}
+		post("kv/put", pair);
+	}
+
+	private String secondsOf(String lease) {
+		return post("lease/timetolive", new Document("ID", lease)).getString("grantedTTL");
+	}
+
+	/** Ends all leases, as etcd does when their time is up. */
+	void endLeases() {
+		post("lease/leases", new Document()).getList("leases", Document.class)
+			.forEach((lease) -> post("lease/revoke", lease));
 	}
 
 	private String origin() {
-		Document answer = post("range", key(MARK));
+		Document answer = post("kv/range", key(MARK));
 		return answer.get("header", Document.class).getString("cluster_id") + "%2F"
 				+ answer.getList("kvs", Document.class).get(0).getString("create_revision");
 	}

@@ -77,11 +77,15 @@ class MixedVersionsTests {
 	}
 
 	static List<Arguments> pairs() {
-		return pairsOf("0.2", "0.3", "0.4");
+		return pairsOf("0.2", "0.3", "0.4", "0.5");
 	}
 
 	static List<Arguments> pairsWithItems() {
-		return pairsOf("0.3", "0.4");
+		return pairsOf("0.3", "0.4", "0.5");
+	}
+
+	static List<Arguments> pairsWithReaders() {
+		return pairsOf("0.5");
 	}
 
 	private static List<Arguments> pairsOf(String... versions) {
@@ -93,7 +97,7 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4" })
+	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5" })
 	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
@@ -186,7 +190,8 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD", "0.5, REDIS", "0.5, POSTGRESQL",
+			"0.5, MONGODB", "0.5, ETCD" })
 	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
 		use(release, product, "steps");
 		useReleasedEarlier();
@@ -201,9 +206,63 @@ class MixedVersionsTests {
 		this.released.run("stop");
 	}
 
+	@ParameterizedTest
+	@MethodSource("pairsWithReaders")
+	void releasedAndPresentShareAReadWriteLock(String release, Product product) throws Exception {
+		use(release, product, "archive");
+		this.properties.add(Archive.ARGUMENT);
+		start(this.released);
+		start(present);
+		assertReadersShareAndWriterExcludes(this.released, present, "letters");
+		assertReadersShareAndWriterExcludes(present, this.released, "parcels");
+		this.released.run("stop");
+		present.run("stop");
+	}
+
+	private static void assertReadersShareAndWriterExcludes(VersionJvm first, VersionJvm second, String lock) {
+		first.run("archive take SHARED " + lock);
+		second.run("archive take SHARED " + lock);
+		second.run("archive release");
+		assertThat(second.ask("archive try EXCLUSIVE " + lock)).as("a writer beside a reader").isEqualTo("refused");
+		first.run("archive release");
+		second.run("archive take EXCLUSIVE " + lock);
+		assertThat(first.ask("archive try SHARED " + lock)).as("a reader beside a writer").isEqualTo("refused");
+		second.run("archive release");
+	}
+
+	/**
+	 * The restart guard is an hour, so only a roll call that both versions answer can end
+	 * the quarantine in time.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL" })
+	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
+		VersionJvm former = jvmOf(release);
+		try (Store store = Store.startSealable(product)) {
+			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
+			for (VersionJvm version : List.of(former, present)) {
+				start(version);
+				version.run("vault await-known");
+			}
+			long token = Long.parseLong(former.ask("vault acquire"));
+			Await.sparinglyUntil("both have the roll", () -> StoredState.roll(store),
+					new StoredState.Roll(2, 2)::equals);
+			store.loseData();
+			Await.sparinglyUntil("the roll call has ended the quarantine", () -> present.ask("try"),
+					CounterApplication.DONE::equals);
+			former.run("vault ensure-held");
+			assertThat(present.ask("vault try")).as("a second holder").isEqualTo("refused");
+			former.run("vault release");
+			assertThat(Long.parseLong(present.ask("vault acquire"))).isGreaterThan(token);
+			present.run("vault release");
+			present.run("stop");
+			former.run("stop");
+		}
+	}
+
 	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL" })
 	void updateOfASealedStoreCausesNoQuarantine(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startSealable(product)) {
@@ -259,7 +318,7 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS" })
+	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS", "0.5, REDIS" })
 	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
 		use(release, product, "arrays");
 		this.properties.add(Documents.ARGUMENT);

@@ -70,7 +70,7 @@ class SavedStateSurvivesTests {
 	}
 
 	@Test
-	void stateOfTheLastReleaseSurvivesAfterAnUpgradeAndARollback(@TempDir Path folder) throws Exception {
+	void stateOfVersion04SurvivesAfterAnUpgradeAndARollback(@TempDir Path folder) throws Exception {
 		try (PostgresServer server = PostgresServer.start();
 				VersionJvm release = VersionJvm.released("0.4", folder.resolve("number"),
 						CounterApplication.Job.RUN::equals)) {

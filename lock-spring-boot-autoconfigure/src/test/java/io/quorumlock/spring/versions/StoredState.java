@@ -28,6 +28,9 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.spring.versions.Store.Product;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
 /**
  * All that a version has stored, as text: commands for Redis, the records of MongoDB or
  * etcd, or a script for a database with the tables of that version. A store has absolute
@@ -46,7 +49,7 @@ final class StoredState {
 
 	/**
 	 * Micro- or milliseconds since the epoch, between 2017 and 2033. They may follow a
-	 * URL-encoded tab, or the zero with which version 0.4 marks a member in Redis.
+	 * URL-encoded tab, or the zero with which a member is marked in Redis.
 	 */
 	private static final Pattern TIME = Pattern
 		.compile("(?:(?<![0-9a-f])|(?<=%09|\t0))1[5-9]\\d{11}(\\d{3})?(?![0-9a-f])");
@@ -73,7 +76,7 @@ final class StoredState {
 			case REDIS -> recordKeys(store);
 			case MONGODB -> MongoState.record(store);
 			case ETCD -> new EtcdState(store).record();
-			default -> script(scripts(store, release), jar) + recordRows(store);
+			default -> script(scripts(store, release), jar) + recordRows(store, release);
 		};
 		return BEGINNING + micros() + "\n" + state;
 	}
@@ -144,18 +147,35 @@ final class StoredState {
 			return List.of();
 		}
 		String dialect = store.product().dialect();
-		return (release.equals("0.2") ? Stream.of("schema", "fence") : Stream.of("schema", "fence", "schema-0.3"))
-			.map((name) -> "io/quorumlock/jdbc/" + name + "-" + dialect + ".sql")
-			.toList();
+		List<String> names = new ArrayList<>(List.of("schema", "fence"));
+		if (!release.equals("0.2")) {
+			names.add("schema-0.3");
+		}
+		if (hasLoggedTexts(store, release)) {
+			names.add("schema-0.5");
+		}
+		return names.stream().map((name) -> "io/quorumlock/jdbc/" + name + "-" + dialect + ".sql").toList();
 	}
 
-	private static String recordRows(Store store) throws SQLException {
+	private static boolean hasLoggedTexts(Store store, String release) {
+		return store.product() == Product.POSTGRESQL && !List.of("0.2", "0.3", "0.4").contains(release);
+	}
+
+	private static String recordRows(Store store, String release) throws SQLException {
+		List<String> tables = new ArrayList<>(TABLES);
+		if (hasLoggedTexts(store, release)) {
+			tables.add("lock_text");
+		}
 		StringBuilder script = new StringBuilder();
 		try (Connection connection = DriverManager.getConnection(store.url());
 				Statement statement = connection.createStatement()) {
-			for (String table : TABLES) {
-				// The script has added the row for the tables themselves
-				String others = table.equals("lock_instance") ? " where instance <> 'tables'" : "";
+			for (String table : tables) {
+				// The scripts have added the rows for the tables themselves
+				String others = switch (table) {
+					case "lock_instance" -> " where instance <> 'tables'";
+					case "lock_text" -> " where name <> ''";
+					default -> "";
+				};
 				try (ResultSet rows = statement.executeQuery(
 						"select " + RecordedMark.columns(store.product(), table) + " from " + table + others)) {
 					while (rows.next()) {
@@ -216,6 +236,19 @@ final class StoredState {
 		}
 	}
 
+	/** Returns the size of the roll, and how many of its members have taken it. */
+	static Roll roll(Store store) {
+		if (store.product() == Product.REDIS) {
+			try (RedisClient client = RedisClient.create(store.url())) {
+				String[] call = client.connect().sync().hget("lock:{0}:v1", "call").split(" ", -1);
+				return new Roll(Integer.parseInt(call[3]), Integer.parseInt(call[5]));
+			}
+		}
+		return new JdbcTemplate(new DriverManagerDataSource(store.url()))
+			.queryForObject("select split_part(holder, ' ', 4), split_part(reply_channel, ' ', 1) from lock_session "
+					+ "where id = '@roll'", (row, index) -> new Roll(row.getInt(1), row.getInt(2)));
+	}
+
 	private static void loadRows(Store store, String state) throws SQLException {
 		String script = RecordedMark.place(store)
 			.map((place) -> state.replace(RecordedMark.PLACE, place))
@@ -252,6 +285,9 @@ final class StoredState {
 		// Holds at any speed: the stored times are dates, and the leases last an hour or
 		// more
 		return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+	}
+
+	record Roll(int members, int takers) {
 	}
 
 }

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class StoredStateRecorder {
 
-	private static final String RELEASE = "0.4";
+	private static final String RELEASE = "0.5";
 
 	@ParameterizedTest
 	@EnumSource
@@ -33,12 +33,14 @@ class StoredStateRecorder {
 					"--lock.instance-id=earlier", Shipping.ARGUMENT, "--tracking.cron=@yearly")));
 			release.run("shipping pause-tracking");
 			release.run("start " + String.join(" ", store.arguments("--lock.namespace=shop",
-					"--lock.instance-id=released", Catalog.ARGUMENT, Shipping.ARGUMENT)));
+					"--lock.instance-id=released", Catalog.ARGUMENT, Shipping.ARGUMENT, Archive.ARGUMENT)));
 			release.run("catalog refresh 2 apple pear");
 			release.run("shipping fail");
 			release.run("catalog export");
 			release.run("catalog pause");
 			assertThat(release.ask("catalog permit")).isEqualTo("granted");
+			release.run("archive take SHARED letters");
+			release.run("archive take EXCLUSIVE index");
 			release.run("keep");
 			release.kill();
 			Path file = Path.of("src/test/resources", StoredState.resource(RELEASE, product));

@@ -30,9 +30,12 @@ import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -79,9 +82,7 @@ class StoredStateTests {
 			}
 			// This comes first, so that only the release has saved jobs under their ids
 			assertJobsSurviveARefactoring(store, release);
-			List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
-					"--lock.jdbc.initialize-schema=never", Catalog.ARGUMENT, Shipping.ARGUMENT, Vault.ARGUMENT);
-			try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
+			try (ConfigurableApplicationContext context = start(store)) {
 				assertMarkLetsTheStoreVote(context);
 				assertLocksAndSavedRuns(context);
 				assertJobsAndPermits(context);
@@ -99,6 +100,72 @@ class StoredStateTests {
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
 		schedulesRoundsAndTheRollAreKnownToo(release, product);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2" })
+	void readWriteLocksAndThePresentRollAreKnownToo(String release, Product product) throws Exception {
+		try (Store store = Store.start(product, 1)) {
+			load(store, release);
+			// This comes first, so that only the release has saved jobs under their ids
+			assertJobsSurviveARefactoring(store, release);
+			try (ConfigurableApplicationContext context = start(store)) {
+				assertMarkLetsTheStoreVote(context);
+				assertLocksAndSavedRuns(context);
+				assertJobsAndPermits(context);
+				assertScheduleCountsFromTheStartOfTheRelease(context);
+				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
+				assertReaderAndWriterKeepTheirSeats(context.getBean(Archive.class));
+				if (product.hasRollCall()) {
+					assertReleaseIsOnTheSameRoll(store, context);
+				}
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.5, MARIADB", "0.5, MYSQL", "0.5, MONGODB", "0.5, ETCD" })
+	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
+	void readWriteLocksOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
+		readWriteLocksAndThePresentRollAreKnownToo(release, product);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = "0.5")
+	@Tag("gate")
+	void loggedCopyOfTheTextsIsEnough(String release) throws Exception {
+		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
+			load(store, release);
+			new JdbcTemplate(new DriverManagerDataSource(store.url()))
+				.update("update lock_name set texts = null where name <> ''");
+			try (ConfigurableApplicationContext context = start(store)) {
+				assertMarkLetsTheStoreVote(context);
+				assertLocksAndSavedRuns(context);
+				assertThat(context.getBean(Catalog.class).answer(List.of("paused-by"))).isEqualTo("released");
+			}
+		}
+	}
+
+	/** Without its lease of etcd, the lock would outlast the test. */
+	@ParameterizedTest
+	@ValueSource(strings = "0.5")
+	@Installed("etcd")
+	void locksEndWithTheLeaseOfEtcd(String release) throws Exception {
+		try (Store store = Store.start(Product.ETCD, 1)) {
+			load(store, release);
+			try (ConfigurableApplicationContext context = start(store)) {
+				assertMarkLetsTheStoreVote(context);
+				assertThat(ask(context, CounterApplication.HELD)).isInstanceOf(Answer.Taken.class);
+				new EtcdState(store).endLeases();
+				context.getBean(LockManager.class).acquire(LeaseRequest.of(CounterApplication.HELD)).close();
+			}
+		}
+	}
+
+	private static ConfigurableApplicationContext start(Store store) {
+		return CounterApplication.start(store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
+				"--lock.jdbc.initialize-schema=never", Catalog.ARGUMENT, Shipping.ARGUMENT, Archive.ARGUMENT)
+			.toArray(String[]::new));
 	}
 
 	private static void load(Store store, String release) throws Exception {
@@ -163,6 +230,21 @@ class StoredStateTests {
 		assertThat(shipping.answer("progress")).isEqualTo(Shipping.FAILED_ROUND);
 		shipping.answer("repeat");
 		assertThat(shipping.answer("work")).isEqualTo("[send piano]");
+	}
+
+	private static void assertReaderAndWriterKeepTheirSeats(Archive archive) throws InterruptedException {
+		assertThat(archive.answer(List.of("try", "SHARED", "index"))).isEqualTo("refused");
+		assertThat(archive.answer(List.of("try", "EXCLUSIVE", "letters"))).isEqualTo("refused");
+		archive.answer(List.of("take", "SHARED", "letters"));
+	}
+
+	/** The entry of the release counts, and its seal leaves the roll call on. */
+	private static void assertReleaseIsOnTheSameRoll(Store store, ConfigurableApplicationContext context) {
+		Await.sparinglyUntil("the roll has both instances", () -> StoredState.roll(store),
+				new StoredState.Roll(2, 1)::equals);
+		store.loseData();
+		Await.until("the roll call waits for the release", () -> health(context).detail(),
+				(detail) -> detail.contains("the roll call is waiting for 1 of 2 instances"));
 	}
 
 	/** Afterwards the entry is removed, because jobs would wait 30 seconds for it. */
