@@ -4,7 +4,6 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +38,7 @@ class PromisedServiceTests {
 			"POSTGRESQL, FAILOVER" })
 	void locksAreBackSoonAfterALoss(StoreKind store, Action loss) throws InterruptedException {
 		Plan plan = Plan.of(store, FixedPlans.THREE_INSTANCES + loss + ", HEAL, WAIT 15000");
-		Judge.requireNoWorse("loss-" + store + "-" + loss, plan, Run.PRESENT, "0.4", Allowance.NONE);
+		Judge.requireNoWorse("loss-" + store + "-" + loss, plan, Run.PRESENT, "0.5", Allowance.NONE);
 	}
 
 	@Test
@@ -49,12 +48,12 @@ class PromisedServiceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "REDIS", "POSTGRESQL" })
-	void rollingUpdateCausesNoQuarantine(StoreKind store) throws InterruptedException {
+	@CsvSource({ "REDIS, 0.4", "REDIS, 0.5", "POSTGRESQL, 0.4", "POSTGRESQL, 0.5" })
+	void rollingUpdateCausesNoQuarantine(StoreKind store, String release) throws InterruptedException {
 		// The even seats have the former version
 		Plan plan = Plan.of(store, "START 0, START 2, MEASURE, WAIT 3000, START 1, WAIT 2000, STOP 0, "
 				+ "START 3, WAIT 2000, STOP 2, WAIT 20000");
-		requireNoQuarantine(plan, Judge.requireSafe("update-" + store, plan, "0.4+" + Run.PRESENT));
+		requireNoQuarantine(plan, Judge.requireSafe("update-" + store, plan, release + "+" + Run.PRESENT));
 	}
 
 	/** No release serves these histories well, so the guard is the yardstick. */

@@ -55,6 +55,14 @@ class RecoveryMeasurement {
 				"START 0, MEASURE, START 1, START 2, MEASURE, WAIT 4000, CRASH" + WHOLE_GUARD);
 	}
 
+	/** Version 0.5 answers the same roll call, and has the same seal. */
+	@ParameterizedTest
+	@CsvSource({ "REDIS, 0.5", "POSTGRESQL, 0.5" })
+	void instanceWithTheSameRollCallRunsBeside(StoreKind store, String release) throws InterruptedException {
+		measure(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
+				FixedPlans.THREE_INSTANCES + "CRASH" + QUICK);
+	}
+
 	/** The older instance joins just after a roll call, while tokens are ahead. */
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.2", "REDIS, 0.3", "REDIS, 0.4", "POSTGRESQL, 0.2", "POSTGRESQL, 0.3", "POSTGRESQL, 0.4" })

@@ -30,7 +30,8 @@ final class Search {
 				: Stream.of(named.split(",", -1))
 					.map((name) -> StoreKind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
 					.toList();
-		List<String> mixes = List.of(System.getProperty("versions", "present,present+0.4,present+0.3").split(",", -1));
+		List<String> mixes = List
+			.of(System.getProperty("versions", "present,present+0.5,present+0.4,present+0.3").split(",", -1));
 		int count = Integer.getInteger("service-histories", Cases.count(1, usualCount));
 		List<Callable<String>> histories = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
@@ -66,10 +67,15 @@ final class Search {
 		}
 	}
 
+	/** Version 0.5 takes part in the present roll call, so it is no excuse for a wait. */
+	private static boolean hasSeveralRollCalls(String versions) {
+		return versions.contains("+") && Stream.of("0.3", "0.4").anyMatch(versions::contains);
+	}
+
 	/** Returns why a history failed and how to repeat it, or an empty text. */
 	private static String attempt(StoreKind store, String versions, long seed) throws InterruptedException {
 		long seconds = Long.getLong("seconds", 25);
-		String baseline = System.getProperty("baseline", "0.4");
+		String baseline = System.getProperty("baseline", "0.5");
 		Plan plan = Plan.seeded(store, seed, Duration.ofSeconds(seconds));
 		String title = store + "-" + seed;
 		try {
@@ -77,7 +83,8 @@ final class Search {
 				Judge.requireSafe(title, plan, versions);
 			}
 			else {
-				Judge.requireNoWorse(title, plan, versions, baseline, Allowance.of(plan, versions.contains("+")));
+				Judge.requireNoWorse(title, plan, versions, baseline,
+						Allowance.of(plan, hasSeveralRollCalls(versions)));
 			}
 			return "";
 		}
