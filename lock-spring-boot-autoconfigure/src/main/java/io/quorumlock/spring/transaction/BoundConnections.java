@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Commits.Work;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,9 +64,17 @@ final class BoundConnections {
 	 * transactions, each of another transaction manager.
 	 */
 	static boolean isOf(TransactionExecution transaction, DataSource dataSource) {
-		return transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
-				&& status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
-				&& jdbc.getConnectionHolder() == TransactionSynchronizationManager.getResource(dataSource);
+		ConnectionHolder holder = holderOf(transaction);
+		return holder != null && holder == TransactionSynchronizationManager.getResource(dataSource);
+	}
+
+	/**
+	 * Returns the holder of a transaction's connection, or {@code null} if it has none.
+	 */
+	static @Nullable ConnectionHolder holderOf(TransactionExecution transaction) {
+		return (transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
+				&& status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder())
+						? jdbc.getConnectionHolder() : null;
 	}
 
 }

@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.TransactionTimedOutException;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The {@link FenceWait} of a JDBC transaction. The limit is the query timeout of the
@@ -65,19 +64,11 @@ final class JdbcFenceWait {
 				lease.lock(), sessions.isEmpty() ? ", or by a slow database" : ": " + String.join("; ", sessions));
 	}
 
-	/**
-	 * Returns the exception for a wait that has timed out, and lets the commit fail with
-	 * it. The caller may catch the exception, although the database may have discarded
-	 * the earlier work of the transaction.
-	 */
+	/** Returns the exception for a wait that has timed out. */
 	RuntimeException giveUp(Fence fence, Lease lease, SQLException timeout) {
 		String message = explain(fence, lease);
-		RuntimeException failure = hasTransactionTimedOut() ? new TransactionTimedOutException(message, timeout)
+		return hasTransactionTimedOut() ? new TransactionTimedOutException(message, timeout)
 				: new CannotAcquireLockException(message, timeout);
-		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new Refusal(failure));
-		}
-		return failure;
 	}
 
 	/** Uses the transaction's own connection, because the pool may have no other. */

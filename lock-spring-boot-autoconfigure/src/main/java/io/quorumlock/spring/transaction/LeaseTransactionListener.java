@@ -11,7 +11,8 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
- * lost, or if a transaction of a later holder has begun.
+ * lost, if a transaction of a later holder has begun, or if a failure at the fence may
+ * have ended the transaction.
  */
 public final class LeaseTransactionListener implements TransactionExecutionListener {
 
@@ -64,6 +65,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
 		LeaseScope.ensureAllHeld();
+		CommitVetoes.check(transaction);
 		if (COMMITTING.get() == null) {
 			COMMITTING.set(transaction);
 		}
@@ -88,6 +90,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	}
 
 	private static void ended(TransactionExecution transaction) {
+		CommitVetoes.forget(transaction);
 		if (COMMITTING.get() == transaction) {
 			COMMITTING.remove();
 		}

@@ -27,6 +27,7 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.BadSqlGrammarException;
@@ -53,7 +54,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * tokens do not order their holders. {@link LeaseTokens} has the rules for readers and
  * writers. A transaction enters only once with each lease, which
  * {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits for
- * former holders.
+ * former holders. {@link FenceFailure} decides whether it may commit after a failure.
  * <p>
  * {@link FencedDatabases} knows which databases are fenced and where their tables are,
  * and {@link BoundConnections} finds the connections of this thread.
@@ -67,6 +68,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionFence {
 
 	private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
+
+	/** MariaDB's error "Record has changed since last read". */
+	private static final int CHANGED_SINCE_SNAPSHOT = 1020;
 
 	private final Fence fence;
 
@@ -247,7 +251,18 @@ public final class TransactionFence {
 			if (this.databases.mayGoUnfenced(dataSource, transaction.connection(), ex)) {
 				return true;
 			}
-			throw FenceBlockers.isTimeout(ex) ? wait.giveUp(this.fence, current, ex) : translate(current, ex);
+			RuntimeException reason = FenceBlockers.isTimeout(ex) ? wait.giveUp(this.fence, current, ex)
+					: translate(current, ex);
+			transaction.failed(ex, reason);
+			throw reason;
+		}
+		catch (LeaseLostException ex) {
+			// No statement has failed
+			throw ex;
+		}
+		catch (RuntimeException | Error ex) {
+			transaction.failed(ex, ex);
+			throw ex;
 		}
 	}
 
@@ -295,6 +310,13 @@ public final class TransactionFence {
 					+ "schema for the table, and 'lock.fence-transactions: false' gives up the protection against "
 					+ "writes of a former holder", failure);
 		}
+		if (failure.getErrorCode() == CHANGED_SINCE_SNAPSHOT && "HY000".equals(failure.getSQLState())) {
+			return new ConcurrencyFailureException("MariaDB has rolled back a transaction under lock '" + lease.lock()
+					+ "', because another holder has used the lock since the transaction took its snapshot "
+					+ "('innodb_snapshot_isolation'). Repeat the whole transaction. To avoid this failure, take the "
+					+ "lock before the transaction begins, or give the transaction the isolation level READ COMMITTED",
+					failure);
+		}
 		String task = "Fencing a transaction under lock '" + lease.lock() + "'";
 		DataAccessException translated = TRANSLATOR.translate(task, null, failure);
 		// The message of a BadSqlGrammarException would hide what the database has said
@@ -316,6 +338,16 @@ public final class TransactionFence {
 	/** A transaction on one database, which is new if it has done nothing yet. */
 	private record Transaction(DataSource dataSource, DataSource bean, ConnectionHolder holder, Connection connection,
 			boolean isNew) {
+
+		/**
+		 * Lets the commit fail if a failure may have ended the transaction. Otherwise, a
+		 * caller that catches the exception would commit only the rest of its work.
+		 * @param reason the exception that the caller gets
+		 */
+		void failed(Throwable cause, Throwable reason) {
+			CommitVetoes.add(this.holder, reason, new FenceFailure(this.connection, cause)::forbidsCommit);
+		}
+
 	}
 
 }

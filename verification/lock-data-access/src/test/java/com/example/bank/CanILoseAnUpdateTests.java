@@ -30,9 +30,11 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +56,11 @@ class CanILoseAnUpdateTests {
 	private static final String COUNTED = "All updates count";
 
 	private static final String WARNED = "Warning";
+
+	private static final String REFUSED = "Warning, and calls fail";
+
+	private static final String SNAPSHOT_ISOLATION = "spring.datasource.hikari.connection-init-sql="
+			+ "set innodb_snapshot_isolation = ";
 
 	private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
 
@@ -79,22 +86,30 @@ class CanILoseAnUpdateTests {
 	@Test
 	void onPostgreSql() throws Exception {
 		start(PostgresDatabase.create().url());
-		assertPublished(0);
+		assertPublished(1, 2);
 	}
 
 	@Test
 	@Installed("mariadbd")
 	void onMariaDb() throws Exception {
-		start(SharedDatabases.mariaDb());
-		assertPublished(2);
+		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "off");
+		assertPublished(3, 4);
+	}
+
+	@Test
+	@Installed("mariadbd")
+	void onMariaDbWithSnapshotIsolation() throws Exception {
+		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "on");
+		assertPublished(3, 5);
 	}
 
 	@Test
 	@Tag("slow")
 	@Installed("mariadbd")
 	void mariaDbWithReadCommittedIsLikePostgreSql() throws Exception {
-		start(SharedDatabases.mariaDb(), "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
-		assertPublished(0);
+		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "on",
+				"spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
+		assertPublished(1, 2);
 	}
 
 	@Test
@@ -133,7 +148,7 @@ class CanILoseAnUpdateTests {
 	}
 
 	/** Compares with two columns of the table: without and with an outer transaction. */
-	private void assertPublished(int firstColumn) throws Exception {
+	private void assertPublished(int without, int within) throws Exception {
 		List<String> page = Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"));
 		for (String library : LIBRARIES) {
 			String[] row = page.stream()
@@ -143,9 +158,11 @@ class CanILoseAnUpdateTests {
 				.split(" \\| ", -1);
 			for (int choices = 0; choices < 8; choices++) {
 				Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
+				String published = row[way.outerTransaction() ? within : without];
+				// A transaction that has read nothing has no snapshot to contradict
 				assertThat(outcome(way)).as("%s", way)
-					.isIn(COUNTED, WARNED)
-					.isEqualTo(row[1 + firstColumn + (way.outerTransaction() ? 1 : 0)]);
+					.isIn(COUNTED, WARNED, REFUSED)
+					.isEqualTo((published.equals(REFUSED) && !way.earlierRead()) ? WARNED : published);
 			}
 		}
 	}
@@ -169,21 +186,26 @@ class CanILoseAnUpdateTests {
 					deposit.get();
 				}
 				catch (ExecutionException ex) {
-					// Later versions of MariaDB refuse a write that contradicts the
-					// snapshot
 					failures.add(ex.getCause());
 				}
 			}
 		}
+		int lost = 2 * ROUNDS - failures.size()
+				- this.database.queryForObject("select balance from account", Integer.class);
 		if (this.log.getAll()
 			.substring(logged)
 			.lines()
 			.anyMatch((line) -> line.contains("WARN") && line.contains("Deposits.add("))) {
-			return WARNED;
+			return failures.isEmpty() ? WARNED : refused(failures, lost);
 		}
 		assertThat(failures).as("%s", way).isEmpty();
-		int lost = 2 * ROUNDS - this.database.queryForObject("select balance from account", Integer.class);
 		return (lost == 0) ? COUNTED : lost + " updates are lost";
+	}
+
+	private static String refused(List<Throwable> failures, int lost) {
+		assertThat(failures).hasOnlyElementsOfTypes(ConcurrencyFailureException.class, HttpServerErrorException.class);
+		assertThat(lost).as("the updates that were lost without a failure").isZero();
+		return REFUSED;
 	}
 
 	private void deposit(ConfigurableApplicationContext instance, Way way) {

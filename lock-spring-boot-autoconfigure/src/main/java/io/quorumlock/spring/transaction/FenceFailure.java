@@ -1,0 +1,48 @@
+package io.quorumlock.spring.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.FenceBlockers;
+import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.UnreachableFenceException;
+
+/**
+ * Decides whether a transaction may still commit after a statement of the fence has
+ * failed in it.
+ * <p>
+ * MySQL, MariaDB and H2 roll back the whole transaction after some failures, such as a
+ * deadlock, and silently begin a new one. Which failures do that depends on the server
+ * and its settings, so only those about an unusable table count as harmless. PostgreSQL
+ * instead aborts the transaction until it is rolled back to a savepoint, and its driver
+ * reports the commit of an aborted transaction as a success. There, a statement before
+ * the commit shows whether the transaction is still aborted.
+ *
+ * @param connection the connection of the transaction
+ * @param cause what the driver or a wrapper of the connection has thrown
+ */
+record FenceFailure(Connection connection, Throwable cause) {
+
+	/** A transaction that has given up waiting never commits, on any database. */
+	boolean forbidsCommit() {
+		if (this.cause instanceof SQLException failure && FenceBlockers.isTimeout(failure)) {
+			return true;
+		}
+		try {
+			if (Dialect.of(this.connection) != Dialect.POSTGRESQL) {
+				return !(this.cause instanceof UnreachableFenceException
+						|| this.cause instanceof ForeignTableException);
+			}
+			try (Statement statement = this.connection.createStatement()) {
+				statement.execute("select 1");
+			}
+			return false;
+		}
+		catch (SQLException ex) {
+			return true;
+		}
+	}
+
+}
