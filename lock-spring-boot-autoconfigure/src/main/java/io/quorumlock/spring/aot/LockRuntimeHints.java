@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
 import io.quorumlock.spring.schedule.tap.SchedulerDecorator;
@@ -37,6 +38,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
 		SchedulerDecorator.registerHints(hints, classLoader);
+		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()
 			.registerJdkProxy(TypeReference.of("io.quorumlock.spring.transaction.LazyConnections$WatchedConnection"))

@@ -16,6 +16,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.RedisCacheWriters;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.LeaderWorkSourceResolver;
@@ -24,6 +25,7 @@ import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
 import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.CachedValueInterceptor;
+import io.quorumlock.spring.lock.LateCacheWrites;
 import io.quorumlock.spring.lock.LockDefinitionReader;
 import io.quorumlock.spring.lock.LockInspection;
 import io.quorumlock.spring.lock.LockInspection.Manager;
@@ -46,17 +48,23 @@ import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import org.aopalliance.intercept.MethodInterceptor;
 
+import org.springframework.aop.Advisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.config.CacheManagementConfigUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
@@ -87,6 +95,17 @@ class AnnotatedMethodConfiguration {
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
 						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));
+	}
+
+	// This advice runs just after the lock's advice, so that it sees the method's own
+	// lock
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	@ConditionalOnClass(name = RedisCacheWriters.CONFIGURER)
+	@ConditionalOnBean(name = CacheManagementConfigUtils.CACHE_ADVISOR_BEAN_NAME, search = SearchStrategy.CURRENT)
+	@ConditionalOnSetting(value = "lock.mode", having = "enforce", missing = true)
+	static Advisor lockLateCacheWritesAdvisor(Environment environment, BeanFactory beanFactory) {
+		return LateCacheWrites.advisor(beanFactory, Math.min(order(environment), Ordered.LOWEST_PRECEDENCE - 1) + 1);
 	}
 
 	// This advice runs just before the lock's advice, so that followers do not compete

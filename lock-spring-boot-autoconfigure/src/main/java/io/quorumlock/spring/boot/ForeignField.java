@@ -82,6 +82,9 @@ public enum ForeignField {
 	MONGO_DATABASE("databaseName", "org.springframework.data.mongodb.core.MongoDatabaseFactorySupport",
 			"org.springframework.data.mongodb.core.SimpleReactiveMongoDatabaseFactory"),
 
+	/** Whether a Redis cache need not wait for its writes. Version 3 lacks this field. */
+	REDIS_CACHE_ASYNCHRONOUS("asynchronousWrites", "org.springframework.data.redis.cache.DefaultRedisCacheWriter"),
+
 	/** The target of datasource-proxy. */
 	DATASOURCE_PROXY_TARGET("dataSource", "net.ttddyy.dsproxy.support.ProxyDataSource"),
 

@@ -201,6 +201,9 @@ class ArchitectureTests {
 	void onlyOtherDataAndTheServersAddressNeedSpringDataRedis() {
 		check(noClasses().that()
 			.haveNameNotMatching(".*\\.(RedisAuditEventRepository|FencedRedis|OtherRedis|FactoryConnectionDetails)")
+			// Looks at the application's own cache
+			.and()
+			.doNotHaveSimpleName("RedisCacheWriters")
 			// Name its classes in their conditions
 			.and()
 			.haveNameNotMatching(".*(RedisAudit|FencedRedis|DataRedis|OtherRedisAuto)Configuration")

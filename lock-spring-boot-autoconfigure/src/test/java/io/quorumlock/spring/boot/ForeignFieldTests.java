@@ -3,6 +3,7 @@ package io.quorumlock.spring.boot;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +15,10 @@ class ForeignFieldTests {
 	@EnumSource
 	void fieldExistsWithTheTypeThatItsReaderExpects(ForeignField field) {
 		assertThat(field.owners()).isNotEmpty();
+		if (field == ForeignField.REDIS_CACHE_ASYNCHRONOUS && SpringBootVersion.getVersion().startsWith("3.")) {
+			assertThat(ClassUtils.isPresent(RedisCacheWriters.CONFIGURER, null)).isFalse();
+			return;
+		}
 		for (String owner : field.owners()) {
 			Class<?> type = field.typeIn(ClassUtils.resolveClassName(owner, null));
 			assertThat(type).as(owner).isNotNull();
@@ -39,7 +44,7 @@ class ForeignFieldTests {
 			case MONGO_REACTIVE_CLIENT -> "MongoClient";
 			case MONGO_DATABASE -> "String";
 			case HIKARI_STATE -> "int";
-			case C3P0_CLOSED -> "boolean";
+			case C3P0_CLOSED, REDIS_CACHE_ASYNCHRONOUS -> "boolean";
 			case DATASOURCE_PROXY_TARGET -> "DataSource";
 			case P6SPY_TARGET -> "CommonDataSource";
 			case OPEN_TELEMETRY_TARGET -> "DataSource";
