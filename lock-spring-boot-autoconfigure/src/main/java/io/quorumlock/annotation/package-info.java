@@ -70,18 +70,31 @@
  * <ul>
  * <li>The entities stay attached, unless their rows have been deleted. The method no
  * longer finds a deleted entity. If a soft deletion sets a column that the entity does
- * not map, the method may still find the entity, and the library warns.
- * <li>Entities with a {@code @Version} and their collections are left alone, and so are
- * {@code @Immutable} entities.
- * <li>The refresh costs one statement for each entity and each loaded collection.
- * <li>The refresh costs nothing if the caller already holds the lock. The first refresh
- * of each entity class also takes a savepoint and a query, to check that its table
- * exists.
+ * not map, the method may still find the entity, and the library warns if the method
+ * changes it.
+ * <li>An entity that has changed gets its {@code @PostLoad} callbacks again. A change
+ * that has not been flushed is kept.
+ * <li>A difference that the column explains, such as a rounded time, is no change.
+ * <li>A {@code Blob} or a {@code Clob} that was read from the database is exchanged
+ * without a comparison.
+ * <li>The refresh costs one statement for each type of entity and one for each mapped
+ * collection that is loaded, and it reads all their rows. A collection that has changed
+ * costs a further statement. The first refresh of each type also takes a savepoint, in
+ * case its table does not exist.
+ * <li>The refresh costs nothing if the caller already holds the lock.
  * <li>If the method has no {@code @Transactional} but begins a transaction later, the
  * library refreshes the entities again at that point.
- * <li>A loop that takes a lock for each of its entities refreshes all of them each time.
- * Loop over ids and clear the {@code EntityManager} after each call, or lock all keys at
- * once.
+ * <li>A loop that takes a lock for each of its entities reads the rows of all of them
+ * each time. For many entities, loop over ids and clear the {@code EntityManager} after
+ * each call, or lock all keys at once.
+ * <li>A read-only transaction counts as reading from a replica if PostgreSQL, MySQL or
+ * MariaDB says so, which takes one more statement. It also does if Hibernate releases its
+ * connection after each transaction, and gets the next one from an
+ * {@code AbstractRoutingDataSource} or from a {@code LazyConnectionDataSourceProxy} with
+ * a {@code readOnlyDataSource}.
+ * <li>The library adds listeners to Hibernate, which record what each session loads and
+ * writes. It does so at startup if a method or a bean can cause a refresh, and otherwise
+ * at the first refresh.
  * </ul>
  * <p>
  * If the library cannot refresh the data, updates can be lost, and the library warns once
@@ -91,10 +104,13 @@
  * isolation levels {@code REPEATABLE READ} and {@code SERIALIZABLE}. With
  * {@code spring.jpa.open-in-view}, a connection without auto-commit can have a snapshot
  * too.
- * <li>The persistence context has a change that has not been flushed, or more than 100
- * entities without a {@code @Version}.
- * <li>An entity was loaded as read-only and differs from its row, or an entity maps a
- * collection with property access.
+ * <li>The persistence context has more than 1,000 entities without a {@code @Version}.
+ * <li>Another holder has changed an attribute or a collection that also has a change that
+ * has not been flushed.
+ * <li>Another holder has changed a collection that is mapped as an array or with property
+ * access.
+ * <li>A read-only entity differs from its row. Hibernate keeps no record of such an
+ * entity's row, so the library also warns if the caller has changed the entity itself.
  * <li>The JPA provider is not Hibernate 6.6 or 7.
  * </ul>
  *

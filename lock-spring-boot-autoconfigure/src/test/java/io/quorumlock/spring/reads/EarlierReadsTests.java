@@ -172,12 +172,20 @@ class EarlierReadsTests extends OpenView {
 	}
 
 	@Test
-	void deletedEntityOfAVersionedOwnerIsReportedAndNotInsertedAgain() {
+	void deletedEntityOfAVersionedOwnerIsNotInsertedAgain() {
 		change("update product set supplier_id = 1");
 		Hibernate.initialize(this.entities.find(Supplier.class, 1).products);
 		change("delete from product where id = 2");
 		this.service.locked(this::nothing);
-		assertWarned("locked", "still refers to it");
+		assertThat(column("select id from product")).containsExactly("1");
+	}
+
+	@Test
+	void deletedEntityOfAFetchedCollectionIsReportedAndNotInsertedAgain() {
+		change("update product set supplier_id = 1");
+		this.entities.createQuery("from supplier s join fetch s.products", Supplier.class).getResultList();
+		change("delete from product where id = 2");
+		this.service.locked(() -> assertWarned("locked", "Supplier.products differs", "still refers to it"));
 		assertThat(column("select id from product")).containsExactly("1");
 	}
 
@@ -205,7 +213,7 @@ class EarlierReadsTests extends OpenView {
 			"replaced, count(*) from product_tags, 0", "lazy, count(*) from review, 3",
 			"inverse, count(*) from manual, 1", "persisted, count(*) from review, 3",
 			"removed, count(*) from review, 1" })
-	void pendingChangeIsSavedAndReported(String kind, String query, String expected) {
+	void pendingChangeIsSavedWithoutAWarning(String kind, String query, String expected) {
 		asCaller(true, () -> {
 			Product product = product();
 			switch (kind) {
@@ -222,7 +230,28 @@ class EarlierReadsTests extends OpenView {
 			this.service.locked(this::nothing);
 		});
 		assertThat(column("select " + query)).containsExactly(expected);
-		assertWarned("locked", "pending change");
+	}
+
+	@Test
+	void pendingChangeIsSavedTogetherWithThatOfAnotherHolder() {
+		product().size.width++;
+		change("update product set sold = 5");
+		this.service.locked(() -> product().sold++);
+		assertThat(column("select sold || ' ' || width from product where id = 1")).containsExactly("6 11");
+	}
+
+	@Test
+	void pendingChangeThatConflictsWithThatOfAnotherHolderIsKeptAndReported() {
+		loadedProduct().sold = 2;
+		change("update product set sold = 5");
+		this.service.locked(this::nothing);
+		assertWarned("locked", "its row has changed in the same attribute");
+		product().tags.add("sale");
+		change("insert into product_tags (product_id, tags) values (1, 'rare')");
+		this.service.locked(this::nothing);
+		assertWarned("locked", "Product.tags has been changed by another holder, but has a change that has not");
+		assertThat(sold()).isEqualTo(2);
+		assertThat(column("select tags from product_tags")).containsOnly("new", "sale", "rare");
 	}
 
 	@Test
@@ -244,35 +273,28 @@ class EarlierReadsTests extends OpenView {
 
 	@Test
 	void contextBeyondTheLimitIsReportedOnceForEachMethod() {
-		change("insert into review (id, stars) select x, 0 from system_range(3, 100)");
+		change("insert into review (id, stars) select x, 0 from system_range(3, 1000)");
 		this.entities.createQuery("from review", Review.class).getResultList();
 		this.service.locked(this::nothing);
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(100);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(2);
 		product();
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
 		this.service.locked(this::nothing);
-		assertWarned("locked", "more than 100 entities");
+		assertWarned("locked", "more than 1000 entities");
 		this.service.withoutTransaction(this::nothing);
-		assertWarned("withoutTransaction", "more than 100 entities");
+		assertWarned("withoutTransaction", "more than 1000 entities");
 	}
 
 	@Test
-	void collectionWithASetterIsReportedAndKeepsItsRows() {
+	void collectionWithPropertyAccessIsReportedIfItHasChanged() {
 		change("insert into basket (id) values (1)", "insert into basket_items (basket_id, items) values (1, 'tea')");
-		this.entities.find(Shop.Basket.class, 1);
+		Hibernate.initialize(this.entities.find(Shop.Basket.class, 1).getItems());
 		this.service.locked(this::nothing);
-		assertThat(column("select items from basket_items")).containsExactly("tea");
+		assertThat(this.warnings.messages()).isEmpty();
+		change("insert into basket_items (basket_id, items) values (1, 'milk')");
+		this.service.locked(this::nothing);
+		assertThat(column("select items from basket_items")).containsOnly("tea", "milk");
 		assertWarned("locked", "property access");
-	}
-
-	@Test
-	void lobIsRefreshedOnlyInATransaction() {
-		change("insert into photo (id) values (1)");
-		this.entities.find(Shop.Photo.class, 1);
-		this.service.locked(this::nothing);
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
-		assertThat(statementsOf(() -> this.service.withoutTransaction(this::nothing))).isEmpty();
-		assertWarned("withoutTransaction", "has a LOB");
 	}
 
 	@Test
@@ -291,11 +313,14 @@ class EarlierReadsTests extends OpenView {
 	}
 
 	@Test
-	void arrayIsReported() {
+	void arrayIsReportedIfItHasChanged() {
 		change("insert into shelf (id) values (1)");
 		this.entities.find(Shelf.class, 1);
 		this.service.locked(this::nothing);
-		assertWarned("locked", "as an array");
+		assertThat(this.warnings.messages()).isEmpty();
+		change("insert into shelf_labels (shelf_id, labels_order, labels) values (1, 0, 'tea')");
+		this.service.locked(this::nothing);
+		assertWarned("locked", "is an array");
 	}
 
 	@Test
@@ -328,9 +353,8 @@ class EarlierReadsTests extends OpenView {
 	}
 
 	@Test
-	void refreshCostsOneStatementForEachEntityAndLoadedCollection() {
-		Hibernate.initialize(product().tags);
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).as("with the trial of the type").hasSize(3);
+	void refreshCostsOneStatementForEachTypeOfEntityAndOfLoadedCollection() {
+		this.entities.createQuery("from product", Product.class).getResultList().forEach((each) -> each.tags.size());
 		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(this::nothing)))).hasSize(2);
 	}
 
@@ -437,7 +461,6 @@ class EarlierReadsTests extends OpenView {
 			change("alter table away rename to " + table);
 		}
 		assertThat(product.sold).as("the method has not run").isZero();
-		assertWarned("locked", "has failed while its lock refreshed");
 		this.service.locked(this::nothing);
 		assertThat(sold()).isZero();
 		assertThat(column("select tags from product_tags")).hasSize(1);

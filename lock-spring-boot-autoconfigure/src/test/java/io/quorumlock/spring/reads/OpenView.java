@@ -45,8 +45,8 @@ abstract class OpenView {
 	@BeforeEach
 	void openView() {
 		Stream
-			.of("review", "manual", "product_tags", "product_boxes", "product", "supplier", "shelf", "song",
-					"chart_posters", "chart")
+			.of("review", "manual", "product_tags", "product_boxes", "product", "note", "supplier", "shelf_labels",
+					"shelf", "song", "chart_posters", "chart")
 			.forEach((table) -> change("delete from " + table));
 		change("insert into supplier (id, version, debt) values (1, 0, 0)",
 				"insert into product (id, sold, width, supplier_id) values (1, 0, 10, 1), (2, 0, 10, null)",
@@ -88,11 +88,11 @@ abstract class OpenView {
 		}
 	}
 
-	void assertWarned(String method, String text) {
-		assertThat(this.warnings.messages()).hasSize(++this.expectedWarnings)
-			.last()
-			.asString()
-			.contains("Service." + method + "(", text);
+	void assertWarned(String method, String... texts) {
+		assertThat(this.warnings.messages()).hasSize(this.expectedWarnings + texts.length);
+		for (String text : texts) {
+			assertThat(this.warnings.messages().get(this.expectedWarnings++)).contains("Service." + method + "(", text);
+		}
 	}
 
 	Product product() {

@@ -26,7 +26,6 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
-import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OneToOne;
@@ -75,6 +74,11 @@ class Shop {
 		return context;
 	}
 
+	@Bean(destroyMethod = "")
+	EntityManagerFactory entityManagerFactory() {
+		return Database.FACTORY;
+	}
+
 	@Bean
 	JpaTransactionManager transactionManager() {
 		return new JpaTransactionManager(Database.FACTORY);
@@ -96,11 +100,13 @@ class Shop {
 			hibernate.setGenerateDdl(true);
 			factory.setDataSource(SOURCE);
 			factory.setJpaVendorAdapter(hibernate);
-			factory.setManagedTypes(PersistenceManagedTypes.of(Stream
-				.of(Product.class, Review.class, Supplier.class, Manual.class, Shelf.class, Basket.class, Photo.class,
-						Chart.class, Song.class, Total.class, FixedTotal.class)
-				.map(Class::getName)
-				.toArray(String[]::new)));
+			factory.setManagedTypes(PersistenceManagedTypes.of(
+					Stream
+						.concat(Stream.of(Product.class, Review.class, Supplier.class, Note.class, Manual.class,
+								Shelf.class, Basket.class, Chart.class, Song.class, Total.class, FixedTotal.class),
+								RareMappings.ENTITIES.stream())
+						.map(Class::getName)
+						.toArray(String[]::new)));
 			factory.getJpaPropertyMap()
 				.put("hibernate.session_factory.statement_inspector", (StatementInspector) (sql) -> {
 					statements.add(sql);
@@ -232,6 +238,26 @@ class Shop {
 		@OneToMany(mappedBy = "supplier", cascade = CascadeType.ALL)
 		List<Product> products = new ArrayList<>();
 
+		@OneToMany(mappedBy = "supplier")
+		@OrderBy("place")
+		List<Note> notes = new ArrayList<>();
+
+	}
+
+	@Entity(name = "note")
+	static class Note {
+
+		@Id
+		int id;
+
+		@Version
+		int version;
+
+		Integer place;
+
+		@ManyToOne
+		Supplier supplier;
+
 	}
 
 	@Entity(name = "chart")
@@ -286,17 +312,6 @@ class Shop {
 
 		@Id
 		int id;
-
-	}
-
-	@Entity(name = "photo")
-	static class Photo {
-
-		@Id
-		int id;
-
-		@Lob
-		byte[] data;
 
 	}
 

@@ -4,13 +4,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.Shop.Product;
 import io.quorumlock.spring.reads.Shop.Review;
 import io.quorumlock.spring.reads.Shop.Supplier;
-import jakarta.persistence.LockModeType;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +31,7 @@ class UnusualEntitiesTests extends OpenView {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void entityWithoutATableIsReportedAndTheOthersAreRefreshed(boolean inTransaction) {
+	void entityWithoutATableIsSkippedAndTheOthersAreRefreshed(boolean inTransaction) {
 		asCaller(inTransaction, () -> {
 			this.entities.createNativeQuery("select 1 as id", Shop.Total.class).getResultList();
 			product();
@@ -44,7 +42,6 @@ class UnusualEntitiesTests extends OpenView {
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).satisfiesExactly(
 				(trial) -> assertThat(trial).contains("from total"),
 				(reload) -> assertThat(reload).contains("from product"));
-		assertWarned("locked", "Total cannot be read by its ID");
 	}
 
 	@Test
@@ -57,8 +54,18 @@ class UnusualEntitiesTests extends OpenView {
 		finally {
 			change("alter table away rename to review");
 		}
-		assertWarned("locked", "Review cannot be read");
 		this.service.locked(() -> assertThat(review.stars).isEqualTo(5));
+	}
+
+	@Test
+	void changeOfAnEntityThatCouldNotBeComparedIsReported() {
+		Review review = this.entities.find(Review.class, 1);
+		change("alter table review rename to away");
+		this.service.locked(() -> {
+			change("alter table away rename to review");
+			review.stars++;
+		});
+		assertWarned("locked", "Review, which cannot be read by its ID");
 	}
 
 	@Test
@@ -116,6 +123,24 @@ class UnusualEntitiesTests extends OpenView {
 		asCaller(true, () -> product.sold = -1);
 		this.service.locked(() -> this.entities.merge(product).sold = 3);
 		assertThat(sold()).isEqualTo(3);
+	}
+
+	@Test
+	void fetchedCollectionOfARowThatTheCallerHasHiddenIsNotReported() {
+		Product product = this.entities.createQuery("from product p join fetch p.reviews", Product.class)
+			.getSingleResult();
+		asCaller(true, () -> product.sold = -1);
+		this.service.locked(() -> assertThat(product.reviews).hasSize(2));
+	}
+
+	@Test
+	void changeOfARowThatWasHiddenWhenItWasReadIsReported() {
+		change("update product set sold = -1");
+		Product product = (Product) this.entities.createNativeQuery("select * from product where id = 1", Product.class)
+			.getSingleResult();
+		this.service.locked(this::nothing);
+		assertThat(this.warnings.messages()).isEmpty();
+		this.service.locked(() -> product.size.width++);
 		assertWarned("locked", "a restriction hides the row");
 	}
 
@@ -140,12 +165,13 @@ class UnusualEntitiesTests extends OpenView {
 	}
 
 	@Test
-	void removalOfElementsThatTheCallerHadNotFetchedIsReported() {
+	void elementsThatTheCallerHasNotFetchedAreReportedAndStay() {
 		Product product = this.entities
 			.createQuery("from product p join fetch p.reviews r where r.stars = 1", Product.class)
 			.getSingleResult();
 		this.service.locked(() -> product.reviews.clear());
-		assertWarned("locked", "Product.reviews that its caller had not loaded");
+		assertWarned("locked", "Product.reviews differs from its rows");
+		assertThat(column("select id from review")).containsExactly("2");
 	}
 
 	@Test
@@ -159,37 +185,33 @@ class UnusualEntitiesTests extends OpenView {
 		assertThat(column("select tags from product_tags")).containsOnly("rare", "sale");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "nothing", "change", "flush", "lock" })
-	void changeOfAnInverseCollectionIsReportedUnlessTheVersionIsChecked(String protection) {
+	@Test
+	void inverseCollectionIsRefreshedAlthoughItsOwnerHasAVersion() {
 		Supplier supplier = this.entities.find(Supplier.class, 1);
 		Hibernate.initialize(supplier.products);
-		this.service.locked(() -> {
-			supplier.products.remove(0).supplier = null;
-			if (protection.equals("lock")) {
-				this.entities.lock(supplier, LockModeType.OPTIMISTIC_FORCE_INCREMENT);
-			}
-			else if (!protection.equals("nothing")) {
-				supplier.debt++;
-			}
-			if (protection.equals("flush")) {
-				this.entities.flush();
-			}
-		});
-		if (column("select version from supplier").contains("0")) {
-			assertThat(protection).isEqualTo("nothing");
-			assertWarned("locked", "Supplier.products, a mappedBy collection");
-		}
+		change("update product set supplier_id = 1");
+		this.service.locked(() -> assertThat(supplier.products).hasSize(2));
+		assertThat(column("select version from supplier")).containsExactly("0");
 	}
 
 	@Test
-	void loopOverEntitiesIsReportedAndStillRefreshed() {
-		change("insert into review (id, stars) select x, 0 from system_range(3, 100)");
-		this.entities.createQuery("from review", Review.class).getResultList();
-		IntStream.range(0, 10).forEach((call) -> this.service.locked(this::nothing));
+	void largeCollectionOfAVersionedOwnerIsNotComparedButReportedIfItIsChanged() {
+		change("insert into note (id, version, supplier_id) select x, 0, 1 from system_range(1, 1001)");
+		Supplier supplier = this.entities.find(Supplier.class, 1);
+		Hibernate.initialize(supplier.notes);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
 		assertThat(this.warnings.messages()).isEmpty();
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(100);
-		assertWarned("locked", "is slow");
+		this.service.locked(() -> supplier.notes.remove(0));
+		assertWarned("locked", "it changes " + Supplier.class.getName() + ".notes");
+	}
+
+	@Test
+	void orderFollowsElementsThatHaveAVersion() {
+		change("insert into note (id, version, supplier_id, place) values (1, 0, 1, 1), (2, 0, 1, 2)");
+		Supplier supplier = this.entities.find(Supplier.class, 1);
+		Hibernate.initialize(supplier.notes);
+		change("update note set place = 3, version = 1 where id = 1");
+		this.service.locked(() -> assertThat(supplier.notes).extracting((note) -> note.id).containsExactly(2, 1));
 	}
 
 	@Test

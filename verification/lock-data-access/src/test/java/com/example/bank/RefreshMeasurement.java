@@ -2,6 +2,7 @@ package com.example.bank;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -22,7 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Prints what the refresh adds to a locked deposit on PostgreSQL, depending on how many
- * entities the caller has loaded. Calls with and without the refresh take turns.
+ * entities the caller has loaded, and what its listeners add to a deposit without a lock.
+ * Calls with and without the refresh take turns.
  */
 @RealTime
 class RefreshMeasurement {
@@ -40,11 +42,14 @@ class RefreshMeasurement {
 		try (var with = start(true); var without = start(false)) {
 			JdbcTemplate database = with.getBean(JdbcTemplate.class);
 			database.batchUpdate("create table account (id int primary key, balance int)",
-					"insert into account select generate_series(1, 100), 0");
-			compare(with, without, 10, WARM_UP);
-			for (int entities : List.of(0, 1, 10, 100)) {
-				System.out.println(compare(with, without, entities, CALLS));
+					"insert into account select generate_series(1, 1000), 0");
+			compare(with, without, (bank) -> depositNanos(bank, 10), WARM_UP);
+			for (int entities : List.of(0, 1, 10, 100, 1000)) {
+				System.out.println(entities + " entities: "
+						+ compare(with, without, (bank) -> depositNanos(bank, entities), CALLS));
 			}
+			compare(with, without, this::unlockedDepositNanos, WARM_UP);
+			System.out.println("No lock: " + compare(with, without, this::unlockedDepositNanos, WARM_UP));
 			assertThat(database.queryForObject("select sum(balance) from account", Integer.class))
 				.isEqualTo(this.deposits);
 		}
@@ -58,17 +63,29 @@ class RefreshMeasurement {
 			.run();
 	}
 
-	private String compare(ApplicationContext with, ApplicationContext without, int entities, int calls) {
+	private String compare(ApplicationContext with, ApplicationContext without,
+			ToLongFunction<ApplicationContext> nanos, int calls) {
 		long[] refreshed = new long[calls];
 		long[] plain = new long[calls];
 		for (int call = 0; call < calls; call++) {
-			refreshed[call] = depositNanos(with, entities);
-			plain[call] = depositNanos(without, entities);
+			refreshed[call] = nanos.applyAsLong(with);
+			plain[call] = nanos.applyAsLong(without);
 		}
 		Arrays.sort(refreshed);
 		Arrays.sort(plain);
-		return "%d entities: the median is %.2f ms with the refresh, and %.2f ms without".formatted(entities,
-				refreshed[calls / 2] / 1e6, plain[calls / 2] / 1e6);
+		return "the median is %.3f ms with the refresh, and %.3f ms without".formatted(refreshed[calls / 2] / 1e6,
+				plain[calls / 2] / 1e6);
+	}
+
+	private long unlockedDepositNanos(ApplicationContext bank) {
+		this.deposits++;
+		long start = System.nanoTime();
+		try (EntityManager session = bank.getBean(EntityManagerFactory.class).createEntityManager()) {
+			session.getTransaction().begin();
+			session.find(Account.class, 1).balance++;
+			session.getTransaction().commit();
+		}
+		return System.nanoTime() - start;
 	}
 
 	private long depositNanos(ApplicationContext bank, int entities) {

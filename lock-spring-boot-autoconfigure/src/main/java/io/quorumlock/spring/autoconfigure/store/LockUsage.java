@@ -56,6 +56,12 @@ public enum LockUsage {
 		return anyBean(beans, (name, type) -> hasMethod(type, LeaderOnly.class));
 	}
 
+	/** Returns whether a bean of the application has been given a lock manager. */
+	public static boolean locksInCode(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanNamesForType(LockManager.class, false, false))
+			.anyMatch((name) -> isInjected(beans, name));
+	}
+
 	/**
 	 * Returns whether a test has replaced the store, with the test starter or with a mock
 	 * of the lock manager.

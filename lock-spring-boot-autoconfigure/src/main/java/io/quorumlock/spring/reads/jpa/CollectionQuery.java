@@ -1,0 +1,118 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.quorumlock.spring.reads.jpa.Elements.Element;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.type.EntityType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares all collections that have the same mapping with their rows, in one query.
+ *
+ * @param filters the filters under which the collections were loaded
+ */
+@SuppressWarnings("removal")
+record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filters) {
+
+	/** The most rows to read beyond those that the session knows. */
+	private static final int FURTHER_ROWS = 1000;
+
+	/** Compares the collections, and returns the steps that update them. */
+	List<Runnable> compare(List<LoadedCollection> collections) {
+		int known = collections.stream().mapToInt((each) -> each.saved().size()).sum();
+		// The limit of entities does not count those with a version
+		boolean tooMany = this.role.getOwnerEntityPersister().isVersioned() && known > HibernateContext.LIMIT;
+		Map<EntityKey, List<Object[]>> found = tooMany ? null : read(collections, known + FURTHER_ROWS);
+		if (found == null) {
+			collections.forEach(this::warnOfChange);
+			return List.of();
+		}
+		boolean cutOff = found.values().stream().mapToInt(List::size).sum() >= known + FURTHER_ROWS;
+		List<Runnable> updates = new ArrayList<>();
+		List<LoadedCollection> unfiltered = new ArrayList<>();
+		for (LoadedCollection each : collections) {
+			List<Element> rows = each.elements()
+				.of(found.getOrDefault(each.owner(), List.of()).stream().map(this::element).toList());
+			boolean differs = cutOff || each.differs(rows);
+			if (differs && !each.baseline().whole() && !this.filters.equals(Filters.NONE)) {
+				// The query may have fetched it before the filters were enabled
+				unfiltered.add(each);
+				continue;
+			}
+			if (!differs) {
+				each.setBaseline(each.elements().collection(), rows, this.filters);
+			}
+			updates.add(() -> new CollectionUpdate(this.refresh, each).run(differs));
+		}
+		if (!unfiltered.isEmpty()) {
+			updates.addAll(new CollectionQuery(this.refresh, this.role, Filters.NONE).compare(unfiltered));
+		}
+		return updates;
+	}
+
+	private @Nullable Map<EntityKey, List<Object[]>> read(List<LoadedCollection> collections, int limit) {
+		String index = "0";
+		if (collections.get(0).elements().collection() instanceof Map) {
+			index = "key(x)";
+		}
+		else if (this.role.hasIndex()) {
+			index = "index(x) - " + this.role.getAttributeMapping().getIndexMetadata().getListIndexBase();
+		}
+		String owner = this.role.getOwnerEntityPersister().getEntityName();
+		String condition = "id(e) in :ids";
+		String value = "x, 0";
+		if (this.role.getElementType() instanceof EntityType type) {
+			value = readsVersions(type) ? "id(x), version(x)" : "id(x), 0";
+			if (this.refresh.values(false).persister(type.getAssociatedEntityName()).getSoftDeleteMapping() != null) {
+				// A join finds the links to softly deleted entities too
+				condition += " and exists (select 1 from " + type.getAssociatedEntityName() + " t where t = x)";
+			}
+		}
+		String text = "select id(e), %s, %s from %s e join e%s x where %s".formatted(index, value, owner,
+				this.role.getRole().substring(owner.length()), condition);
+		return this.refresh.rows()
+			.read(this.refresh.session(),
+					new Rows.Query(text, List.of(this.role.getElementType()), this.filters, limit),
+					collections.stream().map(LoadedCollection::owner).toList());
+	}
+
+	/**
+	 * The order depends on attributes of the elements. Entities with a version are not
+	 * compared, so only their version shows that they have changed.
+	 */
+	private boolean readsVersions(EntityType type) {
+		return (this.role.hasOrdering() || this.role.hasManyToManyOrdering())
+				&& this.refresh.values(false).persister(type.getAssociatedEntityName()).isVersioned();
+	}
+
+	private Element element(Object[] row) {
+		Object index = this.role.hasIndex() ? row[1] : null;
+		if (!(this.role.getElementType() instanceof EntityType type)) {
+			return new Element(index, row[2]);
+		}
+		EntityKey key = this.refresh.values(false).key(type.getAssociatedEntityName(), row[2]);
+		EntityEntry entry = (key != null && readsVersions(type)) ? this.refresh.entry(key) : null;
+		if (entry != null && !Objects.equals(entry.getVersion(), row[3])) {
+			this.refresh.changes().putIfAbsent(entry.getEntityKey(), Part.FOREIGN_KEY);
+		}
+		return new Element(index, key);
+	}
+
+	private void warnOfChange(LoadedCollection collection) {
+		Elements elements = collection.elements();
+		List<Element> before = elements.current();
+		this.refresh.findings()
+			.outdatedIf(() -> !elements.isSame(before, elements.current()),
+					"it changes " + this.role.getRole() + ", which could not be compared with its rows, for example "
+							+ "because more than " + HibernateContext.LIMIT + " of them are loaded",
+					PersistenceContexts.READ_UNDER_LOCK);
+	}
+
+}

@@ -1,0 +1,281 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.reads.jpa.SessionHistory.Link;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import jakarta.persistence.EntityManagerFactory;
+import org.hibernate.Hibernate;
+import org.hibernate.LockMode;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.CollectionEntry;
+import org.hibernate.engine.spi.CollectionKey;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.event.service.spi.EventListenerRegistry;
+import org.hibernate.event.spi.AbstractCollectionEvent;
+import org.hibernate.event.spi.EventType;
+import org.hibernate.event.spi.FlushEntityEvent;
+import org.hibernate.event.spi.InitializeCollectionEvent;
+import org.hibernate.event.spi.MergeContext;
+import org.hibernate.event.spi.MergeEvent;
+import org.hibernate.event.spi.MergeEventListener;
+import org.hibernate.event.spi.PostLoadEvent;
+import org.hibernate.event.spi.RefreshContext;
+import org.hibernate.event.spi.RefreshEvent;
+import org.hibernate.event.spi.RefreshEventListener;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.OneToOneType;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the {@link SessionHistory} from Hibernate's events, without changing what they
+ * do. A collection is whole if Hibernate has loaded it on access, or together with an
+ * entity that it has read by its ID. Any other collection may be the part that a query
+ * has fetched.
+ */
+@SuppressWarnings("removal")
+final class HistoryListeners {
+
+	private static final Set<Object> REGISTERED = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	private HistoryListeners() {
+	}
+
+	/** Adds the listeners to a factory of Hibernate, unless it has them already. */
+	static void register(EntityManagerFactory factory) {
+		EventListenerRegistry events = factory.unwrap(SessionFactoryImplementor.class)
+			.getEventEngine()
+			.getListenerRegistry();
+		if (!REGISTERED.add(events)) {
+			return;
+		}
+		events.getEventListenerGroup(EventType.LOAD)
+			.prependListener((event, type) -> SessionHistory.of(event.getSession()).beginLoad(event));
+		events.getEventListenerGroup(EventType.LOAD)
+			.appendListener((event, type) -> SessionHistory.of(event.getSession()).endLoad(event));
+		events.getEventListenerGroup(EventType.INIT_COLLECTION).prependListener(HistoryListeners::initializing);
+		events.getEventListenerGroup(EventType.INIT_COLLECTION)
+			.appendListener((event) -> SessionHistory.of(event.getSession()).endLoad(event));
+		// Hibernate accepts only one listener of each class
+		events.getEventListenerGroup(EventType.REFRESH).prependListener(new OnRefresh(SessionHistory::beginLoad));
+		events.getEventListenerGroup(EventType.REFRESH).appendListener(new OnRefresh(SessionHistory::endLoad) {
+		});
+		events.getEventListenerGroup(EventType.POST_LOAD).prependListener(HistoryListeners::loaded);
+		events.getEventListenerGroup(EventType.MERGE).appendListener(new OnMerge());
+		events.getEventListenerGroup(EventType.FLUSH_ENTITY).appendListener(HistoryListeners::flushed);
+		events.getEventListenerGroup(EventType.PRE_COLLECTION_RECREATE)
+			.appendListener((event) -> written(event, false, true));
+		events.getEventListenerGroup(EventType.PRE_COLLECTION_UPDATE)
+			.appendListener((event) -> written(event, true, true));
+		events.getEventListenerGroup(EventType.PRE_COLLECTION_REMOVE)
+			.appendListener((event) -> written(event, true, false));
+		events.getEventListenerGroup(EventType.CLEAR)
+			.appendListener((event) -> SessionHistory.of(event.getSession()).clear());
+	}
+
+	private static void initializing(InitializeCollectionEvent event) {
+		SessionImplementor session = event.getSession();
+		SessionHistory history = SessionHistory.of(session);
+		history.beginLoad(event);
+		CollectionPersister role = history.role(event.getCollection());
+		if (role == null || event.getCollection().wasInitialized()) {
+			return;
+		}
+		history.loading(event.getCollection());
+		// The other collections of a batch get no event of their own
+		if (session.getPersistenceContextInternal().getCollectionEntriesSize() <= SessionHistory.LOAD_LIMIT
+				&& (session.getLoadQueryInfluencers().effectivelyBatchLoadable(role)
+						|| session.getLoadQueryInfluencers().effectiveSubselectFetchEnabled(role))) {
+			session.getPersistenceContextInternal().forEachCollectionEntry((other, entry) -> {
+				if (entry.getLoadedPersister() == role && !other.wasInitialized()) {
+					history.loading(other);
+				}
+			}, false);
+		}
+	}
+
+	private static void loaded(PostLoadEvent event) {
+		EntityPersister type = event.getPersister();
+		SessionImplementor session = event.getSession();
+		if (type.hasCollections() && SessionHistory.of(session).isLoading()) {
+			// The getters of the entity may rely on a callback that has not run yet
+			EntityEntry entry = session.getPersistenceContextInternal().getEntry(event.getEntity());
+			Object[] state = (entry != null) ? entry.getLoadedState() : null;
+			loadedCollections(type, (state != null) ? state : type.getValues(event.getEntity()))
+				.forEach(SessionHistory.of(session)::loading);
+		}
+	}
+
+	private static Stream<PersistentCollection<?>> loadedCollections(EntityPersister type, Object[] state) {
+		return Attribute.associations(type.getPropertyTypes(), state)
+			.filter((each) -> each instanceof PersistentCollection<?> collection && collection.wasInitialized())
+			.map((each) -> (PersistentCollection<?>) each);
+	}
+
+	private static void flushed(FlushEntityEvent event) {
+		EntityEntry entry = event.getEntityEntry();
+		int[] dirty = event.getDirtyProperties();
+		boolean deleted = entry.getStatus().isDeletedOrGone();
+		if (dirty == null && !deleted && entry.getLockMode() != LockMode.WRITE) {
+			return;
+		}
+		SessionHistory history = SessionHistory.of(event.getSession());
+		EntityKey key = entry.getEntityKey();
+		// Hibernate inserts an entity with an identity column before the flush
+		boolean inserted = !entry.isExistsInDatabase()
+				|| (entry.getLockMode() == LockMode.WRITE && history.timeOf(key, Part.ROW) == 0);
+		if (dirty == null && !deleted && !inserted) {
+			return;
+		}
+		EntityPersister type = entry.getPersister();
+		Type[] types = type.getPropertyTypes();
+		history.wrote(key, Part.ROW);
+		if (deleted) {
+			history.wrote(key, Part.DELETION);
+		}
+		boolean foreignKey = inserted || deleted;
+		Object[] values = event.getPropertyValues();
+		Object[] loaded = entry.getLoadedState();
+		for (int i = 0; values != null && loaded != null && i < types.length; i++) {
+			if (type.getPropertyUpdateability()[i]) {
+				foreignKey |= types[i].isEntityType() && values[i] != loaded[i];
+			}
+			else if (inserted ? (types[i] instanceof OneToOneType && values[i] != null)
+					: isChanged(types[i], loaded[i], values[i])) {
+				history.wrote(key, type.getPropertyNames()[i]);
+			}
+		}
+		if (foreignKey) {
+			history.wrote(key, Part.FOREIGN_KEY);
+		}
+	}
+
+	private static boolean isChanged(Type type, @Nullable Object loaded, @Nullable Object current) {
+		// Either value can be a placeholder, which the type would not accept
+		return loaded != current && (loaded == null || current == null || loaded.getClass() != current.getClass()
+				|| !type.isSame(loaded, current));
+	}
+
+	/**
+	 * Records the elements that a collection links to its owner, or unlinks.
+	 * @param before whether the collection has had rows
+	 * @param after whether it has rows from now on
+	 */
+	private static void written(AbstractCollectionEvent event, boolean before, boolean after) {
+		SessionImplementor session = event.getSession();
+		PersistentCollection<?> collection = event.getCollection();
+		Object id = event.getAffectedOwnerIdOrNull();
+		// A stateless session reports itself as null
+		CollectionEntry entry = (session != null && collection != null)
+				? session.getPersistenceContextInternal().getCollectionEntry(collection) : null;
+		if (entry == null || id == null) {
+			return;
+		}
+		CollectionPersister role = before ? entry.getLoadedPersister() : entry.getCurrentPersister();
+		if (role == null) {
+			return;
+		}
+		SessionHistory history = SessionHistory.of(session);
+		if (!before) {
+			history.replaced(session.getPersistenceContextInternal()
+				.getCollection(new CollectionKey(role, entry.getCurrentKey())), collection, role);
+		}
+		else if (Elements.savesEdits(role)) {
+			history.edited(collection);
+		}
+		if (!Elements.savesEdits(role) || !role.getElementType().isEntityType()) {
+			return;
+		}
+		EntityKey owner = session.generateEntityKey(id, role.getOwnerEntityPersister());
+		if (!after) {
+			history.wrote(owner, new Link(role, null, false));
+		}
+		if (!collection.wasInitialized()) {
+			return;
+		}
+		Elements elements = new Elements(new StoredValues(session, false), role, collection);
+		Object snapshot = collection.getStoredSnapshot();
+		Set<EntityKey> had = (before && snapshot != null) ? elements.keys(elements.of(snapshot)) : Set.of();
+		Set<EntityKey> has = after ? elements.keys(elements.current()) : Set.of();
+		for (EntityKey element : Elements.inOnlyOne(had, has)) {
+			if (role.isOneToMany()) {
+				history.wrote(element, Part.ROW);
+				history.wrote(element, Part.FOREIGN_KEY);
+				history.wrote(element, Elements.keyColumn(role).getSelectionExpression());
+			}
+			history.wrote(owner, new Link(role, element, has.contains(element)));
+		}
+	}
+
+	/** Reports the beginning or the end of a refresh that the application asks for. */
+	private static class OnRefresh implements RefreshEventListener {
+
+		private final BiConsumer<SessionHistory, Object> step;
+
+		OnRefresh(BiConsumer<SessionHistory, Object> step) {
+			this.step = step;
+		}
+
+		@Override
+		public void onRefresh(RefreshEvent event) {
+			this.step.accept(SessionHistory.of(event.getSession()), event);
+		}
+
+		@Override
+		public void onRefresh(RefreshEvent event, RefreshContext refreshed) {
+			onRefresh(event);
+		}
+
+	}
+
+	/**
+	 * A merge takes over the snapshots of a detached entity's collections, which may be
+	 * parts. That does not matter for a {@code mappedBy} collection, which is compared
+	 * with its baseline.
+	 */
+	private static final class OnMerge implements MergeEventListener {
+
+		@Override
+		public void onMerge(MergeEvent event) {
+			if (event.getResult() == null || !Hibernate.isInitialized(event.getOriginal())
+					|| !Hibernate.isInitialized(event.getResult())) {
+				return;
+			}
+			SessionImplementor session = event.getSession();
+			Object original = Hibernate.unproxy(event.getOriginal());
+			Object merged = Hibernate.unproxy(event.getResult());
+			EntityEntry entry = session.getPersistenceContextInternal().getEntry(merged);
+			if (original == merged || entry == null || !entry.getPersister().hasCollections()) {
+				return;
+			}
+			EntityPersister type = entry.getPersister();
+			Set<String> copied = new HashSet<>();
+			loadedCollections(type, type.getValues(original)).forEach((each) -> copied.add(each.getRole()));
+			SessionHistory history = SessionHistory.of(session);
+			loadedCollections(type, type.getValues(merged)).forEach((each) -> {
+				CollectionPersister role = history.role(each);
+				if (role != null && Elements.savesEdits(role) && copied.contains(role.getRole())) {
+					history.forget(each);
+				}
+			});
+		}
+
+		@Override
+		public void onMerge(MergeEvent event, MergeContext copiedAlready) {
+			onMerge(event);
+		}
+
+	}
+
+}

@@ -1,0 +1,29 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.boot.ForeignField;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Registers what the refresh needs in a native image. Hibernate keeps the
+ * {@link HistoryListeners} in arrays, which it creates by reflection.
+ */
+public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+		Stream
+			.of("Load", "InitializeCollection", "Refresh", "PostLoad", "Merge", "FlushEntity", "PreCollectionRecreate",
+					"PreCollectionUpdate", "PreCollectionRemove", "Clear")
+			.map((event) -> "org.hibernate.event.spi." + event + "EventListener[]")
+			.filter((name) -> ClassUtils.isPresent(name, classLoader))
+			.forEach((name) -> hints.reflection().registerType(ClassUtils.resolveClassName(name, classLoader)));
+		ForeignField.READ_ONLY_TARGET.registerHint(hints, classLoader);
+	}
+
+}

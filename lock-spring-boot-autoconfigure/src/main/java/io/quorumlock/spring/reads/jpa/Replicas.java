@@ -1,0 +1,81 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.spring.boot.ForeignField;
+import org.hibernate.ConnectionReleaseMode;
+import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Tells whether a session may now read from a replica. A replica can be older than the
+ * session, so a refresh from it would set entities back, and the next write would undo
+ * what has been committed.
+ */
+final class Replicas {
+
+	private static final Logger logger = LoggerFactory.getLogger(Replicas.class);
+
+	private Replicas() {
+	}
+
+	static boolean mayServe(SessionImplementor session) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+			// A driver or a proxy in front of the database can route too
+			return isRouted(session) || session.doReturningWork(Replicas::isReplica);
+		}
+		return !session.isTransactionInProgress() && isRouted(session) && session.doReturningWork(Replicas::isReplica);
+	}
+
+	/** Returns whether Spring may give the session another server than before. */
+	private static boolean isRouted(SessionImplementor session) {
+		ConnectionProvider provider = session.getFactory().getServiceRegistry().getService(ConnectionProvider.class);
+		if (provider == null || !provider.isUnwrappableAs(DataSource.class)
+				|| session.getJdbcCoordinator()
+					.getLogicalConnection()
+					.getConnectionHandlingMode()
+					.getReleaseMode() == ConnectionReleaseMode.ON_CLOSE) {
+			return false;
+		}
+		try {
+			DataSource source = provider.unwrap(DataSource.class);
+			return source.isWrapperFor(AbstractRoutingDataSource.class) || (source
+				.isWrapperFor(LazyConnectionDataSourceProxy.class)
+					&& ForeignField.READ_ONLY_TARGET.read(source.unwrap(LazyConnectionDataSourceProxy.class)) != null);
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not unwrap the DataSource, so it may route to a replica", ex);
+			return true;
+		}
+	}
+
+	private static boolean isReplica(Connection connection) throws SQLException {
+		String question = switch (connection.getMetaData().getDatabaseProductName()) {
+			case "PostgreSQL" -> "select pg_is_in_recovery()";
+			case "MySQL", "MariaDB" -> "select 1 from dual where @@read_only or @@innodb_read_only";
+			default -> null;
+		};
+		if (question == null) {
+			return false;
+		}
+		try (Statement statement = connection.createStatement(); ResultSet answer = statement.executeQuery(question)) {
+			return answer.next() && answer.getBoolean(1);
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not ask whether the server is a replica", ex);
+			return true;
+		}
+	}
+
+}
