@@ -24,6 +24,16 @@
 
 	<dependencies>
 		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>jcache</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.h2database</groupId>
+			<artifactId>h2</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
 			<version>${project.version}</version>
@@ -33,6 +43,16 @@
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-testkit</artifactId>
 			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.hibernate.orm</groupId>
+			<artifactId>hibernate-envers</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.hibernate.orm</groupId>
+			<artifactId>hibernate-jcache</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -1,0 +1,58 @@
+package com.example.shop;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import jakarta.persistence.OptimisticLockException;
+
+import org.springframework.dao.ConcurrencyFailureException;
+
+/**
+ * What a user can observe of one run of a program.
+ *
+ * @param rows the sorted rows of all tables, each of which begins with its table's name
+ * @param seen the values that the program has read
+ * @param failure the exception that has ended the program, or {@code null}
+ * @param warnings the warnings of the library
+ * @param statements how many statements Hibernate has sent
+ */
+public record Outcome(List<String> rows, List<String> seen, RuntimeException failure, List<String> warnings,
+		int statements) {
+
+	/**
+	 * Returns how the data, the values and the exception differ from the expected ones.
+	 */
+	public List<String> differencesFrom(Outcome expected) {
+		List<String> differences = new ArrayList<>();
+		if (!failureName().equals(expected.failureName())) {
+			differences.add("exception: " + Objects.toString(this.failure, "none") + " instead of "
+					+ Objects.toString(expected.failure, "none"));
+		}
+		if (!this.rows.equals(expected.rows)) {
+			differences
+				.add("rows: " + without(this.rows, expected.rows) + " instead of " + without(expected.rows, this.rows));
+		}
+		if (!this.seen.equals(expected.seen)) {
+			differences.add("values: " + without(this.seen, expected.seen) + " instead of "
+					+ without(expected.seen, this.seen));
+		}
+		return differences;
+	}
+
+	/** Returns whether the program was told that its data is outdated. */
+	public boolean isRefused() {
+		return this.failure instanceof ConcurrencyFailureException || this.failure instanceof OptimisticLockException;
+	}
+
+	private String failureName() {
+		return (this.failure != null) ? this.failure.getClass().getName() : "none";
+	}
+
+	private static List<String> without(List<String> all, List<String> others) {
+		List<String> rest = new ArrayList<>(all);
+		others.forEach(rest::remove);
+		return rest;
+	}
+
+}

@@ -1,0 +1,188 @@
+package com.example.shop;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.example.shop.model.Stock;
+import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.PostgresDatabase;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import org.hibernate.SessionFactory;
+import org.hibernate.resource.jdbc.spi.StatementInspector;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypesScanner;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The application in which the programs run. All tests of a JVM share it, one after the
+ * other. It uses H2, or PostgreSQL with {@code -Dpostgres}.
+ */
+public final class Shop {
+
+	private static final AtomicInteger statements = new AtomicInteger();
+
+	private static Shop shared;
+
+	private final ConfigurableApplicationContext application;
+
+	private final EntityManagerFactory factory;
+
+	private final EntityManager entities;
+
+	private final JdbcTemplate jdbc;
+
+	private final Service service;
+
+	private final Tables tables;
+
+	private final List<String> seen = new ArrayList<>();
+
+	private volatile boolean locking;
+
+	private Shop(String url) {
+		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties(Patience.properties())
+			.properties("spring.application.name=shop", "spring.datasource.url=" + url, "lock.restart-guard=0",
+					"spring.jpa.hibernate.ddl-auto=create-only",
+					"spring.jpa.properties.hibernate.session_factory.statement_inspector=" + Counter.class.getName(),
+					"spring.jpa.properties.hibernate.cache.region.factory_class=jcache",
+					"spring.jpa.properties.hibernate.javax.cache.missing_cache_strategy=create")
+			.run();
+		this.factory = this.application.getBean(EntityManagerFactory.class);
+		this.entities = SharedEntityManagerCreator.createSharedEntityManager(this.factory);
+		this.jdbc = this.application.getBean(JdbcTemplate.class);
+		this.service = this.application.getBean(Service.class);
+		this.tables = new Tables(this.jdbc);
+		this.jdbc.batchUpdate("alter table branch drop column meters", "alter table place drop column meters");
+	}
+
+	public static synchronized Shop shared() {
+		if (shared == null) {
+			shared = new Shop(Boolean.getBoolean("postgres") ? PostgresDatabase.create().url()
+					: "jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE;QUERY_CACHE_SIZE=500");
+		}
+		return shared;
+	}
+
+	/** Returns the entity manager that Spring would inject into a bean. */
+	public EntityManager entities() {
+		return this.entities;
+	}
+
+	public EntityManagerFactory factory() {
+		return this.factory;
+	}
+
+	public JdbcTemplate jdbc() {
+		return this.jdbc;
+	}
+
+	/**
+	 * Runs a program on the first rows of the given topics.
+	 * @param locking whether the locked methods take their locks
+	 */
+	public Outcome run(List<Topic> topics, boolean locking, Runnable program) {
+		this.tables.reset(topics);
+		this.factory.unwrap(SessionFactory.class).getCache().evictAllRegions();
+		this.locking = locking;
+		this.seen.clear();
+		statements.set(0);
+		try (Warnings warnings = new Warnings(this.application)) {
+			RuntimeException failure = null;
+			try {
+				program.run();
+			}
+			catch (RuntimeException ex) {
+				failure = ex;
+			}
+			return new Outcome(this.tables.rows(topics), List.copyOf(this.seen), failure, warnings.messages(),
+					statements.get());
+		}
+	}
+
+	/** Runs work in one persistence context, as open-in-view does for a web request. */
+	public void inRequest(Runnable work) {
+		try (EntityManager view = this.factory.createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(this.factory, new EntityManagerHolder(view));
+			work.run();
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(this.factory);
+		}
+	}
+
+	/** Runs work in a method that has no lock. */
+	public void call(Call call, Runnable work) {
+		switch (call) {
+			case TRANSACTION -> this.service.transaction(work);
+			case READ_ONLY_TRANSACTION -> this.service.readOnlyTransaction(work);
+			case NEW_TRANSACTION -> this.service.newTransaction(work);
+			case NO_TRANSACTION -> work.run();
+		}
+	}
+
+	/**
+	 * Runs work in a method that locks the keys, unless this is the run without locks.
+	 */
+	public void callLocked(Call call, List<Long> keys, Runnable work) {
+		if (!this.locking) {
+			call(call, work);
+			return;
+		}
+		switch (call) {
+			case TRANSACTION -> this.service.lockedTransaction(keys, work);
+			case READ_ONLY_TRANSACTION -> this.service.lockedReadOnlyTransaction(keys, work);
+			case NEW_TRANSACTION -> this.service.lockedNewTransaction(keys, work);
+			case NO_TRANSACTION -> this.service.lockedWithoutTransaction(keys, work);
+		}
+	}
+
+	/** Runs work on another thread, and so on another connection, and waits for it. */
+	public void elsewhere(Runnable work) {
+		CompletableFuture.runAsync(work).join();
+	}
+
+	/** Adds a value that the program has read to its outcome. */
+	public void see(Object value) {
+		this.seen.add(String.valueOf(value));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@Import(Service.class)
+	static class Application {
+
+		@Bean
+		PersistenceManagedTypes managedTypes(ResourceLoader resources) {
+			return new PersistenceManagedTypesScanner(resources).scan(Stock.class.getPackageName());
+		}
+
+	}
+
+	/** Counts the statements of Hibernate. */
+	public static class Counter implements StatementInspector {
+
+		@Override
+		public String inspect(String sql) {
+			statements.incrementAndGet();
+			return sql;
+		}
+
+	}
+
+}

@@ -1,0 +1,117 @@
+package com.example.shop.programs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import com.example.shop.Shop;
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.EntityManager;
+import org.hibernate.CacheMode;
+import org.hibernate.Hibernate;
+import org.hibernate.Session;
+import org.hibernate.SessionFactory;
+
+/**
+ * Watches a run for the three cases in which a lock may be noticed although nobody else
+ * writes:
+ * <ul>
+ * <li>A collection that a query has fetched differs from its rows, and is warned of.
+ * <li>So does a collection of an entity that the session has saved.
+ * <li>The program has written past its persistence context, which may become visible.
+ * Generated programs do that only by detaching an entity that they have changed.
+ * </ul>
+ */
+final class Prices {
+
+	private final boolean watching;
+
+	/** The entities and attributes whose collections may be warned of. */
+	private final List<Map.Entry<Object, Attribute>> collections = new ArrayList<>();
+
+	private final List<Object> changed = new ArrayList<>();
+
+	private boolean collectionDiffers;
+
+	private boolean wrotePastContext;
+
+	private Prices(boolean watching) {
+		this.watching = watching;
+	}
+
+	/** Returns prices that send no statements, and so cannot disturb the comparison. */
+	static Prices ignored() {
+		return new Prices(false);
+	}
+
+	static Prices watched() {
+		return new Prices(true);
+	}
+
+	boolean allowWarning() {
+		return this.collectionDiffers;
+	}
+
+	boolean allowDifference() {
+		return this.wrotePastContext;
+	}
+
+	void fetched(Object entity, Attribute attribute) {
+		if (attribute.isCollection() || attribute.has(ElementCollection.class)) {
+			this.collections.add(Map.entry(entity, attribute));
+		}
+	}
+
+	void saved(Object entity) {
+		changed(entity);
+		if (Hibernate.isInitialized(entity)) {
+			Attribute.of(Hibernate.getClass(entity)).forEach((attribute) -> fetched(entity, attribute));
+		}
+	}
+
+	void changed(Object entity) {
+		this.changed.add(entity);
+	}
+
+	/**
+	 * Detaches an entity, and notes whether a changed one has left the context with it.
+	 */
+	void detach(EntityManager entities, Object entity) {
+		if (!this.watching) {
+			entities.detach(entity);
+			return;
+		}
+		List<Object> attached = this.changed.stream().filter(entities::contains).toList();
+		entities.detach(entity);
+		this.wrotePastContext |= !attached.stream().allMatch(entities::contains);
+	}
+
+	/** Compares the collections with their rows, as the current transaction sees them. */
+	void beforeCall(Shop shop) {
+		if (!this.watching) {
+			return;
+		}
+		shop.entities().unwrap(Session.class).doWork((connection) -> {
+			try (Session fresh = shop.factory()
+				.unwrap(SessionFactory.class)
+				.withOptions()
+				.connection(connection)
+				.openSession()) {
+				fresh.setCacheMode(CacheMode.IGNORE);
+				this.collectionDiffers |= this.collections.stream()
+					.anyMatch((each) -> differs(each.getKey(), each.getValue(), fresh));
+			}
+		});
+	}
+
+	private static boolean differs(Object entity, Attribute attribute, Session fresh) {
+		Object id = Values.idOf(entity);
+		if (id == null || !Hibernate.isInitialized(entity) || !Hibernate.isInitialized(attribute.get(entity))) {
+			return false;
+		}
+		Object stored = fresh.find(Hibernate.getClass(entity), id);
+		return stored == null || !Values.describe(attribute, attribute.get(entity), false)
+			.equals(Values.describe(attribute, attribute.get(stored), false));
+	}
+
+}

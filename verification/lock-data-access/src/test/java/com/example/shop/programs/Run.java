@@ -1,0 +1,154 @@
+package com.example.shop.programs;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+import com.example.shop.Call;
+import com.example.shop.Outcome;
+import com.example.shop.Shop;
+import jakarta.persistence.EntityManager;
+import org.hibernate.Hibernate;
+
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The variables of one run of a program. */
+final class Run {
+
+	final Shop shop = Shop.shared();
+
+	final EntityManager entities = this.shop.entities();
+
+	final Prices prices;
+
+	private final Program program;
+
+	private final boolean locking;
+
+	private final Map<Variable, Object> variables = new LinkedHashMap<>();
+
+	/** The first collection or mutable value that the program has got from each slot. */
+	private final Map<Slot, Object> kept = new HashMap<>();
+
+	private boolean beforeOtherHolder;
+
+	Run(Program program, boolean locking, Prices prices) {
+		this.program = program;
+		this.locking = locking;
+		this.prices = prices;
+	}
+
+	Outcome toEnd() {
+		this.beforeOtherHolder = this.program.race();
+		return this.shop.run(List.of(this.program.topic()), this.locking, () -> {
+			execute(this.program.steps());
+			if (!this.program.race()) {
+				this.variables.forEach(this::seeWhatIsLoaded);
+			}
+		});
+	}
+
+	void execute(List<Step> steps) {
+		steps.forEach((step) -> step.action().accept(this, step.body()));
+	}
+
+	/**
+	 * Runs work as a repository does, in the current transaction or in one of its own.
+	 */
+	void inTransaction(Runnable work) {
+		this.shop.call(Call.TRANSACTION, work);
+	}
+
+	/** Lets another holder commit, after which the run without locks starts afresh. */
+	void executeElsewhere(List<Step> steps) {
+		this.beforeOtherHolder = false;
+		Run other = new Run(this.program, false, Prices.ignored());
+		this.shop.elsewhere(() -> {
+			try {
+				other.inTransaction(() -> other.execute(steps));
+			}
+			catch (RuntimeException ex) {
+				this.shop.see("The other holder has rolled back");
+			}
+		});
+		// The persistence context still returns the same objects, unless they are deleted
+		this.variables.clear();
+		this.kept.keySet().removeIf((slot) -> !this.locking || !slot.attribute().isCollection());
+		if (!this.locking) {
+			this.entities.clear();
+		}
+	}
+
+	void assign(Variable variable, Object entity) {
+		if (entity != null) {
+			this.variables.put(variable, entity);
+		}
+	}
+
+	void forgetVariables() {
+		this.variables.clear();
+		this.kept.clear();
+	}
+
+	/** Passes the entity if there is one. A new entity is persisted first. */
+	void with(Variable variable, Consumer<Object> work) {
+		with(variable, true, work);
+	}
+
+	void with(Variable variable, boolean persist, Consumer<Object> work) {
+		if (!this.variables.containsKey(variable)) {
+			assign(variable, this.entities.find(variable.type(), variable.id()));
+		}
+		if (!this.variables.containsKey(variable) && variable.isNew() && mayCreate()) {
+			Object entity = variable.create();
+			assign(variable, entity);
+			this.prices.saved(entity);
+			if (persist) {
+				inTransaction(() -> this.entities.persist(entity));
+			}
+		}
+		if (this.variables.containsKey(variable)) {
+			work.accept(this.variables.get(variable));
+		}
+	}
+
+	/** An uncommitted row would make the other holder wait for ever. */
+	private boolean mayCreate() {
+		return !this.beforeOtherHolder || !TransactionSynchronizationManager.isActualTransactionActive();
+	}
+
+	/**
+	 * Passes the entity and its present value, or the value that the program has kept.
+	 */
+	void withValue(Slot slot, boolean useKept, BiConsumer<Object, Object> work) {
+		with(slot.owner(), (entity) -> {
+			Object value = slot.attribute().get(entity);
+			if (value != null) {
+				this.kept.putIfAbsent(slot, value);
+			}
+			work.accept(entity, useKept ? this.kept.get(slot) : value);
+		});
+	}
+
+	void see(Slot slot, Object value) {
+		this.shop.see(slot + " = " + Values.describe(slot.attribute(), value, !this.program.race()));
+	}
+
+	/** Reads what a view could still render after the persistence context is closed. */
+	private void seeWhatIsLoaded(Variable variable, Object entity) {
+		if (!Hibernate.isInitialized(entity)) {
+			return;
+		}
+		for (Attribute attribute : Attribute.of(variable.type())) {
+			Object value = attribute.get(entity);
+			if (Hibernate.isInitialized(value)) {
+				this.shop
+					.see("finally " + new Slot(variable, attribute) + " = " + Values.describe(attribute, value, true));
+			}
+		}
+	}
+
+}

@@ -1,0 +1,92 @@
+package com.example.shop.programs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import com.example.shop.Outcome;
+
+/**
+ * The result of comparing a program with and without its locks.
+ *
+ * @param faults what the locks have changed, each beginning with its kind
+ * @param completed whether the program has run to its end without the locks
+ */
+record Verdict(Program program, List<String> faults, boolean completed) {
+
+	/** How often a program runs before a difference counts as a fault. */
+	private static final int RUNS = 10;
+
+	static Verdict of(Program program) {
+		return of(program, RUNS);
+	}
+
+	/**
+	 * Runs a program until an outcome with the locks is like one without them. A set of
+	 * entities without an equals method has another order in each run, and the outcome of
+	 * a few programs depends on that order.
+	 */
+	private static Verdict of(Program program, int runs) {
+		List<Outcome> without = new ArrayList<>();
+		List<Outcome> with = new ArrayList<>();
+		for (int run = 0; run < runs; run++) {
+			without.add(new Run(program, false, Prices.ignored()).toEnd());
+			with.add(new Run(program, true, Prices.ignored()).toEnd());
+			for (Outcome actual : with) {
+				if (without.stream().anyMatch((expected) -> actual.differencesFrom(expected).isEmpty())) {
+					return judge(program, actual, List.of(), actual.failure() == null);
+				}
+			}
+		}
+		return judge(program, with.get(0), with.get(0).differencesFrom(without.get(0)),
+				without.get(0).failure() == null);
+	}
+
+	private static Verdict judge(Program program, Outcome actual, List<String> differences, boolean completed) {
+		List<String> warnings = actual.warnings().stream().map((warning) -> "warning: " + warning).toList();
+		List<String> faults = new ArrayList<>();
+		if (!differences.isEmpty() || !warnings.isEmpty()) {
+			Prices prices = Prices.watched();
+			new Run(program, true, prices).toEnd();
+			boolean mayWarn = prices.allowWarning() || (program.race() && hasUnrefreshableData(warnings));
+			boolean mayDiffer = program.race() ? (actual.isRefused() || (mayWarn && !warnings.isEmpty()))
+					: prices.allowDifference();
+			faults.addAll(mayDiffer ? List.of() : differences);
+			faults.addAll((mayWarn || prices.allowDifference()) ? List.of() : warnings);
+		}
+		return new Verdict(program, faults, completed);
+	}
+
+	/** Arrays, and LOBs outside a transaction, may be warned of instead of refreshed. */
+	private static boolean hasUnrefreshableData(List<String> warnings) {
+		return warnings.stream().allMatch((warning) -> warning.contains("array") || warning.contains("LOB"));
+	}
+
+	boolean isFaulty() {
+		return !this.faults.isEmpty();
+	}
+
+	/** Returns the kinds of the faults, such as {@code [rows, warning]}. */
+	List<String> kinds() {
+		return this.faults.stream().map((fault) -> fault.substring(0, fault.indexOf(':'))).distinct().toList();
+	}
+
+	/** Leaves out steps for as long as the first kind of fault remains. */
+	Verdict shrunk() {
+		for (Program shorter : this.program.shorter()) {
+			if (of(shorter, 1).kinds().contains(kinds().get(0))) {
+				Verdict verdict = of(shorter);
+				if (verdict.isFaulty()) {
+					return verdict.shrunk();
+				}
+			}
+		}
+		return this;
+	}
+
+	@Override
+	public String toString() {
+		return this.program + this.faults.stream().map((fault) -> "  " + fault + "\n").collect(Collectors.joining());
+	}
+
+}

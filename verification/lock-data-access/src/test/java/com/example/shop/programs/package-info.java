@@ -1,0 +1,5 @@
+/**
+ * Generates short JPA programs, and compares what they do with and without their locks.
+ * Read {@code GeneratedProgramTests} first.
+ */
+package com.example.shop.programs;
