@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -34,8 +35,8 @@ public record Outcome(List<String> rows, List<String> seen, RuntimeException fai
 				.add("rows: " + without(this.rows, expected.rows) + " instead of " + without(expected.rows, this.rows));
 		}
 		if (!this.seen.equals(expected.seen)) {
-			differences.add("values: " + without(this.seen, expected.seen) + " instead of "
-					+ without(expected.seen, this.seen));
+			int same = Arrays.mismatch(this.seen.toArray(), expected.seen.toArray());
+			differences.add("values: " + nextAfter(same, this.seen) + " instead of " + nextAfter(same, expected.seen));
 		}
 		return differences;
 	}
@@ -47,6 +48,10 @@ public record Outcome(List<String> rows, List<String> seen, RuntimeException fai
 
 	private String failureName() {
 		return (this.failure != null) ? this.failure.getClass().getName() : "none";
+	}
+
+	private static String nextAfter(int count, List<String> values) {
+		return (count < values.size()) ? values.get(count) : "nothing";
 	}
 
 	private static List<String> without(List<String> all, List<String> others) {

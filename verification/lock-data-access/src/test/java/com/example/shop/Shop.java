@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
+import javax.sql.DataSource;
+
+import com.example.shop.enhanced.Enhancement;
 import com.example.shop.model.Stock;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -17,9 +21,9 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -29,10 +33,14 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypesScanne
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The application in which the programs run. All tests of a JVM share it, one after the
- * other. It uses H2, or PostgreSQL with {@code -Dpostgres}.
+ * The application in which the programs run. It uses H2, or PostgreSQL with
+ * {@code -Dpostgres}.
  */
-public final class Shop {
+public final class Shop implements AutoCloseable {
+
+	private static final String HIBERNATE = "spring.jpa.properties.hibernate.";
+
+	private static final AtomicInteger databases = new AtomicInteger();
 
 	private static final AtomicInteger statements = new AtomicInteger();
 
@@ -54,29 +62,64 @@ public final class Shop {
 
 	private volatile boolean locking;
 
-	private Shop(String url) {
+	private Shop(Consumer<GenericApplicationContext> beans, String... properties) {
 		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.initializers((context) -> beans.accept((GenericApplicationContext) context))
 			.properties(Patience.properties())
-			.properties("spring.application.name=shop", "spring.datasource.url=" + url, "lock.restart-guard=0",
+			.properties("spring.application.name=shop", "spring.main.banner-mode=off", "lock.restart-guard=0",
 					"spring.jpa.hibernate.ddl-auto=create-only",
-					"spring.jpa.properties.hibernate.session_factory.statement_inspector=" + Counter.class.getName(),
-					"spring.jpa.properties.hibernate.cache.region.factory_class=jcache",
-					"spring.jpa.properties.hibernate.javax.cache.missing_cache_strategy=create")
+					HIBERNATE + "session_factory.statement_inspector=" + Counter.class.getName())
+			.properties(properties)
 			.run();
 		this.factory = this.application.getBean(EntityManagerFactory.class);
 		this.entities = SharedEntityManagerCreator.createSharedEntityManager(this.factory);
 		this.jdbc = this.application.getBean(JdbcTemplate.class);
 		this.service = this.application.getBean(Service.class);
 		this.tables = new Tables(this.jdbc);
-		this.jdbc.batchUpdate("alter table branch drop column meters", "alter table place drop column meters");
 	}
 
+	/**
+	 * Returns the shop with the whole model, which all tests of a JVM use one after the
+	 * other.
+	 */
 	public static synchronized Shop shared() {
 		if (shared == null) {
-			shared = new Shop(Boolean.getBoolean("postgres") ? PostgresDatabase.create().url()
-					: "jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE;QUERY_CACHE_SIZE=500");
+			shared = new Shop(
+					(context) -> context.registerBean(PersistenceManagedTypes.class, () -> wholeModel(context)),
+					"spring.datasource.url=" + createDatabase(), HIBERNATE + "cache.region.factory_class=jcache",
+					HIBERNATE + "javax.cache.missing_cache_strategy=create");
+			shared.jdbc.batchUpdate("alter table branch drop column meters", "alter table place drop column meters");
 		}
 		return shared;
+	}
+
+	private static PersistenceManagedTypes wholeModel(ResourceLoader resources) {
+		List<String> names = new ArrayList<>(List.of(Enhancement.FOLDER.getName(), Enhancement.DOCUMENT.getName()));
+		names.addAll(new PersistenceManagedTypesScanner(resources).scan(Stock.class.getPackageName())
+			.getManagedClassNames());
+		return PersistenceManagedTypes.of(names, List.of());
+	}
+
+	/**
+	 * Starts a shop that has only stocks, and that gets a new connection for each
+	 * transaction.
+	 */
+	static Shop ofStocks(DataSource dataSource) {
+		return new Shop((context) -> {
+			context.registerBean(DataSource.class, () -> dataSource);
+			context.registerBean(PersistenceManagedTypes.class,
+					() -> PersistenceManagedTypes.of(Stock.class.getName()));
+		}, HIBERNATE + "connection.handling_mode=DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION",
+				HIBERNATE + "cache.use_second_level_cache=false");
+	}
+
+	/** Returns the URL of an empty database. */
+	static String createDatabase() {
+		if (System.getProperty("postgres") != null) {
+			return PostgresDatabase.create().url();
+		}
+		return "jdbc:h2:mem:shop" + databases.incrementAndGet()
+				+ ";DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE;QUERY_CACHE_SIZE=500";
 	}
 
 	/** Returns the entity manager that Spring would inject into a bean. */
@@ -162,15 +205,15 @@ public final class Shop {
 		this.seen.add(String.valueOf(value));
 	}
 
+	@Override
+	public void close() {
+		this.application.close();
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@Import(Service.class)
 	static class Application {
-
-		@Bean
-		PersistenceManagedTypes managedTypes(ResourceLoader resources) {
-			return new PersistenceManagedTypesScanner(resources).scan(Stock.class.getPackageName());
-		}
 
 	}
 

@@ -20,7 +20,7 @@ public final class Tables {
 	}
 
 	void reset(List<Topic> topics) {
-		this.jdbc.batchUpdate(topics.stream().flatMap((topic) -> topic.reset().stream()).toArray(String[]::new));
+		topics.forEach((topic) -> this.jdbc.batchUpdate(topic.reset().toArray(String[]::new)));
 	}
 
 	List<String> rows(List<Topic> topics) {

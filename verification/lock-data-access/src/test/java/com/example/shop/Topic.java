@@ -135,6 +135,8 @@ public enum Topic {
 			policy_tags
 			policy_aud
 			policy_tags_aud
+			folder (id, files) values (1, 0)
+			document (id, views, body, folder_id) values (1, 0, 'old', 1), (2, 0, 'old', 1)
 			""");
 
 	@SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable

@@ -1,0 +1,186 @@
+package com.example.shop;
+
+import java.util.Collection;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+import com.example.shop.model.Animal;
+import com.example.shop.model.Badge;
+import com.example.shop.model.Book;
+import com.example.shop.model.Cart;
+import com.example.shop.model.Course;
+import com.example.shop.model.Keeper;
+import com.example.shop.model.Lesson;
+import com.example.shop.model.Line;
+import com.example.shop.model.Member;
+import com.example.shop.model.Note;
+import com.example.shop.model.Pupil;
+import com.example.shop.model.Shelf;
+import com.example.shop.model.Task;
+import org.hibernate.Hibernate;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A loaded collection differs from its rows once the request has changed only the other
+ * side of the association. A lock must not mistake that for the work of another holder.
+ */
+class OtherSideTests extends ShopCase {
+
+	@Test
+	void savedChildIsNotCountedTwice() {
+		assertUnnoticed(() -> {
+			Cart cart = cartWithLoadedLines();
+			Line line = new Line(4, cart);
+			transaction(() -> this.entities.persist(line));
+			locked(() -> {
+				cart.lines.add(line);
+				cart.total = cart.lines.size();
+			});
+		});
+	}
+
+	@Test
+	void childIsMerged() {
+		assertUnchanged(() -> cart().lines, () -> this.entities.merge(new Line(4, cart())));
+	}
+
+	@Test
+	void childOfASortedListIsSaved() {
+		assertUnchanged(() -> cart().tasks, () -> this.entities.persist(new Task(3, 1, cart())));
+	}
+
+	@Test
+	void childIsFlushedInTheSameTransaction() {
+		assertUnnoticed(() -> transaction(() -> {
+			Cart cart = cartWithLoadedLines();
+			this.entities.persist(new Line(4, cart));
+			this.entities.flush();
+			locked(() -> see(cart.lines.size()));
+		}));
+	}
+
+	@Test
+	void childIsPersistedBeforeTheLoadAndInsertedAfterIt() {
+		assertUnnoticed(() -> {
+			transaction(() -> {
+				this.entities.persist(new Line(4, cart()));
+				Hibernate.initialize(cart().lines);
+			});
+			locked(() -> see(cart().lines.size()));
+		});
+	}
+
+	@Test
+	void childIsMoved() {
+		assertUnchanged(() -> course().openLessons, () -> find(Lesson.class, 1).course = find(Course.class, 2));
+	}
+
+	@Test
+	void childWithAVersionIsMoved() {
+		assertUnchanged(() -> find(Shelf.class, 1).books, () -> find(Book.class, 1).shelf = find(Shelf.class, 2));
+	}
+
+	@Test
+	void childIsRemoved() {
+		assertUnchanged(() -> course().openLessons, () -> this.entities.remove(find(Lesson.class, 1)));
+	}
+
+	@Test
+	void childIsRemovedThroughItsProxy() {
+		assertUnnoticed(() -> {
+			Lesson proxy = this.entities.getReference(Lesson.class, 1L);
+			Hibernate.initialize(course().openLessons);
+			transaction(() -> this.entities.remove(proxy));
+			locked(() -> see(course().openLessons.size()));
+		});
+	}
+
+	@Test
+	void childNoLongerMeetsTheRestriction() {
+		assertUnchanged(() -> course().openLessons, () -> find(Lesson.class, 1).done = true);
+	}
+
+	@Test
+	void childNowMeetsTheRestriction() {
+		assertUnchanged(() -> course().openLessons, () -> find(Lesson.class, 2).done = false);
+	}
+
+	@Test
+	void childGetsAnotherMapKey() {
+		assertUnnoticed(() -> {
+			transaction(() -> course().lessonsByTitle.get("x").title = "z");
+			locked(() -> see(new TreeSet<>(course().lessonsByTitle.keySet())));
+		});
+	}
+
+	@Test
+	void childGetsAnotherPlaceInTheOrder() {
+		assertUnnoticed(() -> {
+			transaction(() -> cart().tasks.get(0).due = 9);
+			locked(() -> see(cart().tasks.get(0).id));
+		});
+	}
+
+	@Test
+	void childWithAPlainColumnForItsParentIsSaved() {
+		assertUnchanged(() -> course().notes, () -> {
+			Note note = new Note();
+			note.id = 2;
+			note.courseId = 1;
+			this.entities.persist(note);
+		});
+	}
+
+	@Test
+	void childWithAPlainColumnForItsParentIsMoved() {
+		assertUnchanged(() -> course().notes, () -> find(Note.class, 1).courseId = 2);
+	}
+
+	@Test
+	void childIsAddedToAnotherUnidirectionalList() {
+		assertUnchanged(() -> find(Keeper.class, 1).animals,
+				() -> find(Keeper.class, 2).animals.add(find(Animal.class, 1)));
+	}
+
+	@Test
+	void owningSideOfAManyToManyGrows() {
+		assertUnchanged(() -> find(Pupil.class, 2).courses, () -> course().pupils.add(find(Pupil.class, 2)));
+	}
+
+	@Test
+	void owningSideOfAManyToManyIsCleared() {
+		assertUnchanged(() -> find(Pupil.class, 1).courses, () -> course().pupils.clear());
+	}
+
+	@Test
+	void owningSideOfAOneToOneIsSet() {
+		assertUnnoticed(() -> {
+			Member member = find(Member.class, 2);
+			transaction(() -> find(Badge.class, 2).member = member);
+			locked(() -> see(member.badge == null));
+		});
+	}
+
+	@Test
+	void owningSideOfAOneToOneIsCleared() {
+		assertUnnoticed(() -> {
+			Member member = find(Member.class, 1);
+			transaction(() -> member.badge.member = null);
+			locked(() -> see(member.badge == null));
+		});
+	}
+
+	/**
+	 * Loads a collection, commits the change, and counts the elements in two locked
+	 * calls.
+	 */
+	private void assertUnchanged(Supplier<Collection<?>> collection, Runnable change) {
+		assertUnnoticed(() -> {
+			Hibernate.initialize(collection.get());
+			transaction(change);
+			locked(() -> see(collection.get().size()));
+			locked(() -> see(collection.get().size()));
+		});
+	}
+
+}

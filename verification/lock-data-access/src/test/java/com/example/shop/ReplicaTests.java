@@ -1,0 +1,113 @@
+package com.example.shop;
+
+import java.util.List;
+import java.util.Map;
+
+import javax.sql.DataSource;
+
+import com.example.shop.model.Stock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A replica can be older than the persistence context, so a lock never refreshes from
+ * one. The replica of these tests is a second database, which never receives a change.
+ */
+@Tag("gate")
+class ReplicaTests {
+
+	private static final List<Long> KEY = List.of(1L);
+
+	private final DataSource primary = new DriverManagerDataSource(Shop.createDatabase());
+
+	private final DataSource replica = new DriverManagerDataSource(Shop.createDatabase());
+
+	@Test
+	void routingDataSourceBehindALazyProxy() {
+		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+			}
+
+		};
+		router.setTargetDataSources(Map.of(false, this.primary, true, this.replica));
+		router.afterPropertiesSet();
+		assertOnlyThePrimaryRefreshes(new LazyConnectionDataSourceProxy(router));
+	}
+
+	@Test
+	void lazyProxyWithADataSourceForReading() {
+		LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy(this.primary);
+		proxy.setReadOnlyDataSource(this.replica);
+		assertOnlyThePrimaryRefreshes(proxy);
+	}
+
+	@Test
+	void lazyProxyThatCannotReachAReplicaIsAlwaysRefreshed() {
+		try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(this.primary))) {
+			for (Call call : Call.values()) {
+				assertChangeIsSeen(shop, call);
+			}
+		}
+	}
+
+	private void assertOnlyThePrimaryRefreshes(DataSource dataSource) {
+		new JdbcTemplate(this.replica).batchUpdate("create table stock (id bigint, sold int, name varchar(255))",
+				"insert into stock (id, sold) values (1, 0)");
+		try (Shop shop = Shop.ofStocks(dataSource)) {
+			Runnable read = () -> shop.see(stock(shop).sold);
+			assertSaleSurvives(shop, () -> shop.callLocked(Call.READ_ONLY_TRANSACTION, KEY, read));
+			assertSaleSurvives(shop,
+					() -> shop.call(Call.READ_ONLY_TRANSACTION, () -> shop.callLocked(Call.TRANSACTION, KEY, read)));
+			assertSaleSurvives(shop,
+					() -> shop.callLocked(Call.NO_TRANSACTION, KEY, () -> shop.call(Call.READ_ONLY_TRANSACTION, read)));
+			assertChangeIsSeen(shop, Call.TRANSACTION);
+		}
+	}
+
+	/**
+	 * Commits a sale, reads under the lock, and then writes another column of the same
+	 * row.
+	 */
+	private void assertSaleSurvives(Shop shop, Runnable lockedRead) {
+		Outcome outcome = run(shop, () -> {
+			shop.call(Call.TRANSACTION, () -> stock(shop).sell());
+			lockedRead.run();
+			shop.call(Call.TRANSACTION, () -> stock(shop).name = "exported");
+		});
+		assertThat(shop.jdbc().queryForObject("select sold from stock", Integer.class)).isOne();
+		assertThat(outcome.seen()).containsExactly("1");
+	}
+
+	private void assertChangeIsSeen(Shop shop, Call call) {
+		Outcome outcome = run(shop, () -> {
+			Stock stock = stock(shop);
+			new JdbcTemplate(this.primary).update("update stock set sold = 5");
+			shop.callLocked(call, KEY, () -> shop.see(stock.sold));
+		});
+		assertThat(outcome.seen()).as("%s", call).containsExactly("5");
+	}
+
+	private Outcome run(Shop shop, Runnable program) {
+		shop.jdbc().batchUpdate("delete from stock", "insert into stock (id, sold) values (1, 0)");
+		Outcome outcome = shop.run(List.of(), true, () -> shop.inRequest(program));
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.warnings()).isEmpty();
+		return outcome;
+	}
+
+	private static Stock stock(Shop shop) {
+		return shop.entities().find(Stock.class, 1L);
+	}
+
+}
