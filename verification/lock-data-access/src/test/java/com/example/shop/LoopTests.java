@@ -85,7 +85,7 @@ class LoopTests extends ShopCase {
 				parcel.state = state;
 				parcel.cart = cart;
 				cart.parcels.add(parcel);
-				parcel.id = 10 + cart.parcels.size();
+				parcel.id = 10L + cart.parcels.size();
 			}
 			transaction(() -> this.entities.persist(cart));
 			for (Parcel parcel : cart.parcels) {

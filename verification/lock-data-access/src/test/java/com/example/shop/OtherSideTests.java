@@ -126,14 +126,14 @@ class OtherSideTests extends ShopCase {
 		assertUnchanged(() -> course().notes, () -> {
 			Note note = new Note();
 			note.id = 2;
-			note.courseId = 1;
+			note.courseId = 1L;
 			this.entities.persist(note);
 		});
 	}
 
 	@Test
 	void childWithAPlainColumnForItsParentIsMoved() {
-		assertUnchanged(() -> course().notes, () -> find(Note.class, 1).courseId = 2);
+		assertUnchanged(() -> course().notes, () -> find(Note.class, 1).courseId = 2L);
 	}
 
 	@Test

@@ -67,6 +67,7 @@ public final class Shop implements AutoCloseable {
 			.initializers((context) -> beans.accept((GenericApplicationContext) context))
 			.properties(Patience.properties())
 			.properties("spring.application.name=shop", "spring.main.banner-mode=off", "lock.restart-guard=0",
+					"spring.data.jpa.repositories.enabled=false", "spring.data.jdbc.repositories.enabled=false",
 					"spring.jpa.hibernate.ddl-auto=create-only",
 					HIBERNATE + "session_factory.statement_inspector=" + Counter.class.getName())
 			.properties(properties)

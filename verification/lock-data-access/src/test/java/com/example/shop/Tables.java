@@ -4,34 +4,62 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Restores and reads the tables of the shop. */
-public final class Tables {
+final class Tables {
 
 	private final JdbcTemplate jdbc;
+
+	private final Map<Topic, List<String>> firstRows = new EnumMap<>(Topic.class);
+
+	/** The topics that still had their first rows when they were last read. */
+	private final Set<Topic> unchanged = EnumSet.noneOf(Topic.class);
 
 	Tables(JdbcTemplate jdbc) {
 		this.jdbc = jdbc;
 	}
 
+	/**
+	 * Restores the first rows. Among several topics, it saves time by skipping the
+	 * unchanged ones. A single topic is always restored, because a generated program may
+	 * have used up IDs in a transaction that it has rolled back.
+	 */
 	void reset(List<Topic> topics) {
-		topics.forEach((topic) -> this.jdbc.batchUpdate(topic.reset().toArray(String[]::new)));
+		for (Topic topic : topics) {
+			if (!this.unchanged.remove(topic) || topics.size() == 1) {
+				this.jdbc.batchUpdate(topic.reset().toArray(String[]::new));
+				this.firstRows.computeIfAbsent(topic, this::rows);
+			}
+		}
 	}
 
 	List<String> rows(List<Topic> topics) {
-		List<String> rows = new ArrayList<>();
+		List<String> all = new ArrayList<>();
 		for (Topic topic : topics) {
-			for (String table : topic.tables()) {
-				rows.addAll(this.jdbc.query("select * from " + table, (row, number) -> describe(table, row)));
+			List<String> rows = rows(topic);
+			if (rows.equals(this.firstRows.get(topic))) {
+				this.unchanged.add(topic);
 			}
+			all.addAll(rows);
 		}
-		Collections.sort(rows);
-		return rows;
+		return all;
+	}
+
+	private List<String> rows(Topic topic) {
+		return topic.tables()
+			.stream()
+			.flatMap((table) -> this.jdbc.query("select * from " + table, (row, number) -> describe(table, row))
+				.stream())
+			.sorted()
+			.toList();
 	}
 
 	private static String describe(String table, ResultSet row) throws SQLException {
@@ -51,7 +79,7 @@ public final class Tables {
 			return "null";
 		}
 		return switch (row.getMetaData().getColumnTypeName(column)) {
-			case "BINARY VARYING", "BINARY LARGE OBJECT" -> Arrays.toString(row.getBytes(column));
+			case "BINARY VARYING", "BINARY LARGE OBJECT", "bytea" -> Arrays.toString(row.getBytes(column));
 			case "oid" -> largeObject(row, column);
 			default -> row.getString(column);
 		};
@@ -63,7 +91,7 @@ public final class Tables {
 			query.setLong(1, row.getLong(column));
 			try (ResultSet content = query.executeQuery()) {
 				content.next();
-				return content.getString(1);
+				return Arrays.toString(content.getBytes(1));
 			}
 		}
 	}

@@ -12,6 +12,6 @@ public class Note {
 	public long id;
 
 	@Column(name = "courseId")
-	public long courseId = 1;
+	public Long courseId;
 
 }

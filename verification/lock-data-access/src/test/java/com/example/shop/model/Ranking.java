@@ -16,6 +16,6 @@ public class Ranking {
 
 	@ElementCollection
 	@OrderColumn(name = "pos")
-	public String[] names;
+	public String[] names = {};
 
 }

@@ -23,7 +23,7 @@ final class Generator {
 	private final Reads reads;
 
 	/** The keys only rise, so that no program takes two locks in both orders. */
-	private long key = 1;
+	private long lastKey = 1;
 
 	private Generator(long seed, Predicate<Topic> suitable) {
 		// The first numbers of neighboring seeds are alike
@@ -71,9 +71,14 @@ final class Generator {
 				() -> this.choose.oneIn(6) ? Lifecycle.remove(this.choose.slot().owner()) : changes.any());
 		others.add(changes.any());
 		steps.add(new Step("another holder commits", Run::executeElsewhere, others, true));
-		List<Step> work = some(3, () -> this.choose.oneIn(2) ? this.reads.any() : changes.any());
-		work.add(this.choose.oneIn(2) ? this.reads.wholeTopic() : this.reads.value(this.choose.focus()));
-		steps.add(locked(call(inTransaction), work).asEssential());
+		List<Step> work = some(2, () -> this.reads.value(this.choose.slot()));
+		work.add(this.reads.value(this.choose.focus()));
+		if (!this.choose.oneIn(3)) {
+			// What a change does to a collection depends on whether it is loaded yet
+			work.add(this.reads.wholeTopic().asEssential());
+			work.addAll(some(3, changes::any));
+		}
+		steps.add(locked(call(inTransaction), 1, work).asEssential());
 		return new Program(this.choose.topic(), true, List.of(caller(inTransaction, steps)));
 	}
 
@@ -103,11 +108,12 @@ final class Generator {
 
 	private Step locked(boolean inTransaction, int depth) {
 		Call call = call(inTransaction);
-		return locked(call, steps(3, inTransaction || call != Call.NO_TRANSACTION, depth));
+		long key = this.choose.oneIn(4) ? this.lastKey : ++this.lastKey;
+		return locked(call, key, steps(3, inTransaction || call != Call.NO_TRANSACTION, depth));
 	}
 
-	private Step locked(Call call, List<Step> steps) {
-		List<Long> keys = List.of(this.choose.oneIn(4) ? this.key : ++this.key);
+	private static Step locked(Call call, long key, List<Step> steps) {
+		List<Long> keys = List.of(key);
 		return new Step("locked " + keys + " with " + call, (run, body) -> {
 			run.prices.beforeCall(run.shop);
 			run.shop.callLocked(call, keys, () -> run.execute(body));

@@ -75,20 +75,20 @@ record Links(Attribute attribute, Attribute opposite) {
 		}
 	}
 
-	private static void take(Attribute attribute, Object entity, Object collection, Object element) {
+	private static void take(Attribute attribute, Object owner, Object collection, Object taken) {
 		if (!attribute.isCollection()) {
-			attribute.set(entity, null);
+			attribute.set(owner, null);
 		}
 		else if (collection instanceof Map<?, ?> map) {
 			// Hibernate does not notice a removal through the view of the values
 			new HashMap<>(map).forEach((key, value) -> {
-				if (Objects.equals(value, element)) {
+				if (Objects.equals(value, taken)) {
 					map.remove(key);
 				}
 			});
 		}
 		else {
-			elements(collection).remove(element);
+			elements(collection).remove(taken);
 		}
 	}
 

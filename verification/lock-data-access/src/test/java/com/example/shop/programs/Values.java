@@ -42,7 +42,7 @@ final class Values {
 		String letter = "abcd".substring(number, number + 1);
 		return switch (type.getSimpleName()) {
 			case "int", "Integer" -> number + 1;
-			case "long" -> 1L + number % 2;
+			case "Long" -> 1L + number % 2;
 			case "boolean" -> number % 2 == 0;
 			case "String" -> letter;
 			case "BigDecimal" -> new BigDecimal(List.of("11.8881", "10", "10.00", "0.005").get(number));
