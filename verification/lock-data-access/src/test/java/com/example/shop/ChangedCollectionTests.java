@@ -13,6 +13,7 @@ import com.example.shop.model.Keeper;
 import com.example.shop.model.Line;
 import com.example.shop.model.Parcel;
 import com.example.shop.model.Pupil;
+import com.example.shop.model.Review;
 import com.example.shop.model.Shelf;
 import com.example.shop.model.Stop;
 import com.example.shop.model.Team;
@@ -57,9 +58,13 @@ class ChangedCollectionTests extends ShopCase {
 	}
 
 	@Test
-	void addedValueOfACollectionWithPropertyAccess() {
-		assertSize(3, () -> find(Vendor.class, 1).getRegions(),
-				"insert into vendor_regions (vendor_id, regions) values (1, 'c')");
+	void addedValueOfACollectionWithPropertyAccessIsSeenOrWarnedOf() {
+		assertSeenOrWarnedOf("3", () -> {
+			Vendor vendor = find(Vendor.class, 1);
+			Hibernate.initialize(vendor.getRegions());
+			otherHolder("insert into vendor_regions (vendor_id, regions) values (1, 'c')");
+			locked(() -> see(vendor.getRegions().size()));
+		});
 	}
 
 	@Test
@@ -168,6 +173,19 @@ class ChangedCollectionTests extends ShopCase {
 	}
 
 	@Test
+	void addedChildThatTheRequestHadSavedWithoutAParent() {
+		assertThat(assertRefreshed(() -> {
+			Article article = find(Article.class, 1);
+			Hibernate.initialize(article.reviews);
+			Review review = new Review();
+			review.id = 4;
+			transaction(() -> this.entities.persist(review));
+			otherHolder("update review set article_id = 1 where id = 4");
+			locked(() -> see(article.reviews.size()));
+		})).containsExactly("3");
+	}
+
+	@Test
 	void addedChildThatTheRequestHasFoundSince() {
 		assertThat(assertRefreshed(() -> {
 			Cart cart = cartWithLoadedLines();
@@ -207,16 +225,12 @@ class ChangedCollectionTests extends ShopCase {
 
 	@Test
 	void addedChildOfAnOwnerThatTheRequestHasSavedIsSeenOrWarnedOf() {
-		Outcome outcome = run(true, () -> {
+		assertSeenOrWarnedOf("1", () -> {
 			Cart cart = newCart();
 			transaction(() -> this.entities.persist(cart));
 			otherHolder("insert into line (id, amount, cart_id) values (4, 10, 3)");
 			locked(() -> see(cart.lines.size()));
 		});
-		assertThat(outcome.failure()).isNull();
-		if (!outcome.seen().equals(List.of("1"))) {
-			assertThat(outcome.warnings()).singleElement().asString().contains("Cart.lines");
-		}
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package com.example.shop;
 import java.util.List;
 
 import com.example.shop.model.Cart;
+import com.example.shop.model.Course;
 import com.example.shop.model.Line;
 import com.example.shop.model.Player;
 import com.example.shop.model.Team;
@@ -172,6 +173,15 @@ class FetchedCollectionTests extends ShopCase {
 			Cart cart = cartWithFetchedLines();
 			otherHolder(INSERT_LINE);
 			locked(call, () -> see(cart.lines.size()));
+		});
+	}
+
+	@Test
+	void elementThatAnotherHolderHasMovedToAnotherIndexIsWarnedOf() {
+		assertWarnedOf("Course.queue", () -> {
+			Course course = query("from Course c join fetch c.queue p where p.id = 2", Course.class).get(0);
+			otherHolder("delete from course_queue where pos = 0", "update course_queue set pos = 0");
+			locked(() -> see(course.queue.size()));
 		});
 	}
 

@@ -1,7 +1,6 @@
 package com.example.shop;
 
 import java.sql.Clob;
-import java.util.List;
 import java.util.stream.Stream;
 
 import javax.sql.rowset.serial.SerialClob;
@@ -100,12 +99,6 @@ class LobAndArrayTests extends ShopCase {
 			otherHolder("update ranking_names set names = 'c' where pos = 0");
 			locked(() -> see(ranking.names[0]));
 		});
-	}
-
-	private void assertSeenOrWarnedOf(String expected, Runnable program) {
-		Outcome outcome = run(true, program);
-		assertThat(outcome.failure()).isNull();
-		assertThat(outcome.warnings()).hasSize(outcome.seen().equals(List.of(expected)) ? 0 : 1);
 	}
 
 	/** Writes through Hibernate, because each database has its own SQL for LOBs. */

@@ -75,6 +75,13 @@ abstract class ShopCase {
 		}
 	}
 
+	/** Asserts that a race either shows the expected value or causes one warning. */
+	void assertSeenOrWarnedOf(String expected, Runnable program) {
+		Outcome outcome = run(true, program);
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.warnings()).hasSize(outcome.seen().equals(List.of(expected)) ? 0 : 1);
+	}
+
 	private Outcome assertSameData(Runnable program) {
 		Outcome without = run(false, program);
 		assertThat(without.failure()).as("the failure without the lock").isNull();

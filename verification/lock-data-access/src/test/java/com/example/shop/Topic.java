@@ -8,16 +8,20 @@ import com.example.shop.model.Article;
 import com.example.shop.model.Attachment;
 import com.example.shop.model.Author;
 import com.example.shop.model.Badge;
+import com.example.shop.model.Banner;
 import com.example.shop.model.Book;
 import com.example.shop.model.CardPayment;
 import com.example.shop.model.Cart;
+import com.example.shop.model.Category;
 import com.example.shop.model.Checkup;
 import com.example.shop.model.City;
 import com.example.shop.model.Contract;
 import com.example.shop.model.Country;
 import com.example.shop.model.Course;
 import com.example.shop.model.Customer;
+import com.example.shop.model.Depot;
 import com.example.shop.model.Keeper;
+import com.example.shop.model.Label;
 import com.example.shop.model.Lesson;
 import com.example.shop.model.Line;
 import com.example.shop.model.Locker;
@@ -36,6 +40,8 @@ import com.example.shop.model.Stock;
 import com.example.shop.model.Survey;
 import com.example.shop.model.Task;
 import com.example.shop.model.Team;
+import com.example.shop.model.Truck;
+import com.example.shop.model.Vehicle;
 import com.example.shop.model.Vendor;
 
 /**
@@ -124,6 +130,24 @@ public enum Topic {
 			book (id, version, loans, shelf_id, author_id) values (1, 0, 0, 1, 1), (2, 0, 0, 1, 1), (3, 0, 0, 2, 2)
 			"""),
 
+	CATEGORIES(List.of(Category.class, Label.class, Banner.class), """
+			label (id, uses) values (1, 0), (2, 0)
+			category (id, clicks, parent_id) values (1, 0, null), (2, 0, 1), (3, 0, 1)
+			category_related (category_id, related_id) values (1, 2), (2, 1)
+			category_labels (categories_id, labels_id) values (1, 1), (1, 2), (2, 1)
+			banner (id, width, category_id, pos) values (1, 0, 1, 0), (2, 0, 1, 1)
+			category_keywords (category_id, keywords) values (1, 'a'), (1, 'b')
+			category_outlets (category_id, outlets_key, town, minutes) values (1, 'a', 'a', 1), (1, 'b', 'b', 2)
+			category_synonyms (category_id, synonyms) values (1, 'b'), (1, 'c')
+			"""),
+
+	DEPOTS(List.of(Depot.class, Vehicle.class, Truck.class), """
+			depot (id, bays) values (1, 0), (2, 0)
+			vehicle (id, dtype, miles, depot_id) values (1, 'Truck', 0, 1), (2, 'Vehicle', 0, 1), (3, 'Truck', 0, 2)
+			vehicle_details (id, paint) values (1, 'a')
+			vehicle_workshop (id, workshop_id) values (1, 1), (2, 1)
+			"""),
+
 	/** The entities that only the handwritten tests use. */
 	OTHERS(List.of(), """
 			profile (id, packed) values (1, 'a')
@@ -165,9 +189,7 @@ public enum Topic {
 	List<String> reset() {
 		List<String> statements = new ArrayList<>();
 		tables().forEach((table) -> statements.add(0, "delete from " + table));
-		if (this == MEMBERS) {
-			statements.add(0, "update member set sponsor_id = null");
-		}
+
 		this.rows.lines()
 			.filter((line) -> line.contains(" values "))
 			.forEach((line) -> statements.add("insert into " + line));

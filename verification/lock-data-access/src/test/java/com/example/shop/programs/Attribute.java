@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.ManyToMany;
@@ -67,7 +68,7 @@ record Attribute(Field field) {
 	}
 
 	boolean isOrdered() {
-		return has(OrderBy.class) || has(OrderColumn.class);
+		return has(OrderBy.class) || has(OrderColumn.class) || type() == SortedSet.class;
 	}
 
 	boolean isFinal() {

@@ -1,11 +1,9 @@
 package com.example.shop.programs;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,12 +11,16 @@ import java.util.function.Supplier;
 
 import jakarta.persistence.OrderColumn;
 
+import org.springframework.core.CollectionFactory;
+
 /**
  * Generates the steps that change attributes.
  *
  * @param careful whether each step keeps both sides of an association consistent
+ * @param keeping whether a step may use an object that the program has kept. A careful
+ * step only adds to such an object.
  */
-record Changes(Choices choose, boolean careful) {
+record Changes(Choices choose, boolean careful, boolean keeping) {
 
 	Step any() {
 		return at(this.choose.slot());
@@ -80,7 +82,7 @@ record Changes(Choices choose, boolean careful) {
 		Attribute attribute = slot.attribute();
 		if (attribute.isAssociation()) {
 			Links links = links(attribute);
-			Variable target = this.choose.oneIn(2) ? new Variable(attribute.target(), Variable.NEW)
+			Variable target = this.choose.oneIn(2) ? Variable.ofNew(attribute.target())
 					: this.choose.variable(attribute.target());
 			boolean persist = !attribute.cascades() || this.choose.oneIn(2);
 			return changeCollection(slot, ".add(" + name(target, persist) + ")" + links, (run, entity, value) -> run
@@ -121,7 +123,9 @@ record Changes(Choices choose, boolean careful) {
 				return;
 			}
 			Collection<Object> elements = copy ? Links.elements(value) : List.of();
-			attribute.set(entity, (value instanceof List) ? new ArrayList<>(elements) : new LinkedHashSet<>(elements));
+			Collection<Object> replacement = CollectionFactory.createCollection(attribute.type(), elements.size());
+			replacement.addAll(elements);
+			attribute.set(entity, replacement);
 		});
 	}
 
@@ -144,7 +148,8 @@ record Changes(Choices choose, boolean careful) {
 	}
 
 	private Step changeCollection(Slot slot, String text, Change change) {
-		return change(slot, this.choose.oneIn(4), text, change);
+		boolean mayKeep = this.keeping && (!this.careful || text.startsWith(".add") || text.startsWith(".put"));
+		return change(slot, mayKeep && this.choose.oneIn(3), text, change);
 	}
 
 	private static Step change(Slot slot, boolean kept, String text, Change change) {

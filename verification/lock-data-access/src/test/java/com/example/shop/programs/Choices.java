@@ -21,7 +21,7 @@ final class Choices {
 		this.random = random;
 		this.topic = topic;
 		Class<?> type = oneIn(2) ? topic.entities().get(0) : oneOf(topic.entities());
-		this.focus = new Slot(new Variable(type, oneIn(8) ? Variable.NEW : 1), oneOf(Attribute.of(type)));
+		this.focus = new Slot(oneIn(8) ? Variable.ofNew(type) : new Variable(type, 1), oneOf(Attribute.of(type)));
 	}
 
 	Topic topic() {
@@ -41,7 +41,7 @@ final class Choices {
 	}
 
 	Variable variable(Class<?> type) {
-		return new Variable(type, oneOf(List.of(1L, 1L, 1L, 2L, 2L, 3L, Variable.NEW, Variable.NEW)));
+		return oneIn(4) ? Variable.ofNew(type) : new Variable(type, oneOf(List.of(1, 1, 1, 2, 2, 3)));
 	}
 
 	Slot focus() {

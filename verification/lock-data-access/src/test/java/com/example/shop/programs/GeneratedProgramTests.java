@@ -20,8 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <p>
  * A failure prints programs from which all needless steps were removed. In them, a
  * variable such as {@code cart1} is found by its ID when it is first used, and one with
- * the ID 8 is created and persisted. {@code kept} is the object that the program first
- * got from an attribute. {@link Topic} has the rows that each program starts from.
+ * the ID 8 or 9 is created and persisted. {@code kept} is the object that the program
+ * first got from an attribute. {@link Topic} has the rows that each program starts from.
  */
 @Tag("gate")
 @OpenEnded

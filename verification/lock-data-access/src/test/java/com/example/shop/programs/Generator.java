@@ -64,19 +64,25 @@ final class Generator {
 
 	private Program race() {
 		boolean inTransaction = this.choose.oneIn(3);
-		Changes changes = new Changes(this.choose, true);
+		Changes changes = new Changes(this.choose, true, false);
 		List<Step> steps = new ArrayList<>(List.of(this.reads.at(this.choose.focus())));
 		steps.addAll(some(3, this.reads::any));
+		if (!inTransaction && this.choose.oneIn(2)) {
+			steps.add(transaction(Call.TRANSACTION,
+					Stream.generate(changes::any).limit(1L + this.choose.below(2)).toList()));
+		}
 		List<Step> others = some(2,
 				() -> this.choose.oneIn(6) ? Lifecycle.remove(this.choose.slot().owner()) : changes.any());
 		others.add(changes.any());
-		steps.add(new Step("another holder commits", Run::executeElsewhere, others, true));
-		List<Step> work = some(2, () -> this.reads.value(this.choose.slot()));
-		work.add(this.reads.value(this.choose.focus()));
+		steps.add(new Step(Program.OTHER_HOLDER, Run::executeElsewhere, others, true));
+		List<Step> work = some(2, () -> Reads.value(this.choose.slot(), false));
+		work.add(Reads.value(this.choose.focus(), false));
 		if (!this.choose.oneIn(3)) {
 			// What a change does to a collection depends on whether it is loaded yet
 			work.add(this.reads.wholeTopic().asEssential());
-			work.addAll(some(3, changes::any));
+			work.addAll(some(2, changes::any));
+			// A collection that was kept may be outdated, but must not lose an addition
+			work.add(new Changes(this.choose, true, true).any());
 		}
 		steps.add(locked(call(inTransaction), 1, work).asEssential());
 		return new Program(this.choose.topic(), true, List.of(caller(inTransaction, steps)));
@@ -94,7 +100,7 @@ final class Generator {
 	}
 
 	private Step step(boolean inTransaction, int depth) {
-		Changes changes = new Changes(this.choose, false);
+		Changes changes = new Changes(this.choose, false, true);
 		return switch (this.choose.below((depth < 2) ? 14 : 10)) {
 			case 0, 1, 2 -> this.reads.any();
 			case 3, 4 -> new Lifecycle(this.choose).any();
@@ -115,7 +121,7 @@ final class Generator {
 	private static Step locked(Call call, long key, List<Step> steps) {
 		List<Long> keys = List.of(key);
 		return new Step("locked " + keys + " with " + call, (run, body) -> {
-			run.prices.beforeCall(run.shop);
+			run.prices.compareWithRows(run.shop);
 			run.shop.callLocked(call, keys, () -> run.execute(body));
 		}, steps, false);
 	}

@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.OrderColumn;
+
 /**
  * Adds to an attribute and removes from it, as the helper methods of an entity do.
  *
@@ -70,7 +73,10 @@ record Links(Attribute attribute, Attribute opposite) {
 		else if (collection instanceof Map) {
 			((Map<Object, Object>) collection).put(attribute.keyOf(element), element);
 		}
-		else {
+		// A row has only one position, so an element that appears twice would corrupt the
+		// list
+		else if (!attribute.has(OneToMany.class) || !attribute.has(OrderColumn.class)
+				|| !elements(collection).contains(element)) {
 			elements(collection).add(element);
 		}
 	}

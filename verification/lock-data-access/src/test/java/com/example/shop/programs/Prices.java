@@ -87,7 +87,7 @@ final class Prices {
 	}
 
 	/** Compares the collections with their rows, as the current transaction sees them. */
-	void beforeCall(Shop shop) {
+	void compareWithRows(Shop shop) {
 		if (!this.watching) {
 			return;
 		}

@@ -11,6 +11,18 @@ import com.example.shop.Topic;
  */
 record Program(Topic topic, boolean race, List<Step> steps) {
 
+	static final String OTHER_HOLDER = "another holder commits";
+
+	/** Returns the same race, except that the other holder changes nothing. */
+	Program alone() {
+		Step caller = this.steps.get(0);
+		List<Step> body = caller.body()
+			.stream()
+			.map((step) -> step.text().equals(OTHER_HOLDER) ? step.withBody(List.of()) : step)
+			.toList();
+		return new Program(this.topic, this.race, List.of(caller.withBody(body)));
+	}
+
 	List<Program> shorter() {
 		return Step.shorterThan(this.steps).stream().map((fewer) -> new Program(this.topic, this.race, fewer)).toList();
 	}

@@ -27,9 +27,12 @@ record Reads(Choices choose) {
 		};
 	}
 
-	Step value(Slot slot) {
-		boolean kept = (slot.attribute().isCollection() || Values.isMutable(slot.attribute().type()))
-				&& this.choose.oneIn(4);
+	private Step value(Slot slot) {
+		boolean canBeKept = slot.attribute().isCollection() || Values.isMutable(slot.attribute().type());
+		return value(slot, canBeKept && this.choose.oneIn(4));
+	}
+
+	static Step value(Slot slot, boolean kept) {
 		return Step.of("read " + (kept ? "kept " : "") + slot,
 				(run) -> run.withValue(slot, kept, (entity, value) -> run.see(slot, value)));
 	}
@@ -83,6 +86,8 @@ record Reads(Choices choose) {
 		return Step.of(owner + " = query " + clauses, (run) -> query(run, owner.type(), clauses).forEach((entity) -> {
 			run.assign(owner, entity);
 			run.prices.fetched(entity, slot.attribute());
+			// A pending addition can later make a part look like the whole
+			run.prices.compareWithRows(run.shop);
 		}));
 	}
 

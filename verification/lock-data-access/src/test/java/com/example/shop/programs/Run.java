@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.example.shop.Call;
 import com.example.shop.Outcome;
 import com.example.shop.Shop;
 import jakarta.persistence.EntityManager;
 import org.hibernate.Hibernate;
+import org.hibernate.engine.spi.SessionImplementor;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -78,8 +80,23 @@ final class Run {
 		this.variables.clear();
 		this.kept.keySet().removeIf((slot) -> !this.locking || !slot.attribute().isCollection());
 		if (!this.locking) {
-			this.entities.clear();
+			loadAfresh();
 		}
+	}
+
+	/**
+	 * Keeps the order of the entities, because Hibernate cascades and flushes in that
+	 * order.
+	 */
+	private void loadAfresh() {
+		var entries = this.entities.unwrap(SessionImplementor.class)
+			.getPersistenceContext()
+			.reentrantSafeEntityEntries();
+		List<Variable> loaded = Stream.of(entries)
+			.map((each) -> new Variable(each.getKey().getClass(), (Long) each.getValue().getId()))
+			.toList();
+		this.entities.clear();
+		loaded.forEach((each) -> this.entities.find(each.type(), each.id()));
 	}
 
 	void assign(Variable variable, Object entity) {

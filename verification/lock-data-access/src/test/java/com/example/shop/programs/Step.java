@@ -18,6 +18,10 @@ record Step(String text, BiConsumer<Run, List<Step>> action, List<Step> body, bo
 		return new Step(text, (run, body) -> action.accept(run), List.of(), false);
 	}
 
+	Step withBody(List<Step> steps) {
+		return new Step(this.text, this.action, steps, this.essential);
+	}
+
 	Step asEssential() {
 		return new Step(this.text, this.action, this.body, true);
 	}
@@ -44,7 +48,7 @@ record Step(String text, BiConsumer<Run, List<Step>> action, List<Step> body, bo
 				}
 			}
 			for (List<Step> body : shorterThan(step.body)) {
-				variants.add(replace(steps, i, List.of(new Step(step.text, step.action, body, step.essential))));
+				variants.add(replace(steps, i, List.of(step.withBody(body))));
 			}
 		}
 		return variants;

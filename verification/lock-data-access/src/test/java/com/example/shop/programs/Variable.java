@@ -15,10 +15,16 @@ import org.springframework.util.StringUtils;
  */
 record Variable(Class<?> type, long id) {
 
+	private static final long NEW = 8;
+
 	/**
-	 * The ID of an entity that the first rows do not have, so that programs create it.
+	 * Returns a variable whose entity the first rows do not have, so that programs create
+	 * it.
 	 */
-	static final long NEW = 8;
+	static Variable ofNew(Class<?> type) {
+		// A subclass shares its IDs with its parent
+		return new Variable(type, (type.getSuperclass() == Object.class) ? NEW : NEW + 1);
+	}
 
 	boolean isNew() {
 		return this.id >= NEW;

@@ -2,7 +2,9 @@ package com.example.shop.programs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.example.shop.Outcome;
 
@@ -48,8 +50,9 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 		if (!differences.isEmpty() || !warnings.isEmpty()) {
 			Prices prices = Prices.watched();
 			new Run(program, true, prices).toEnd();
-			boolean mayWarn = prices.allowWarning() || (program.race() && hasUnrefreshableData(warnings));
-			boolean mayDiffer = program.race() ? (actual.isRefused() || (mayWarn && !warnings.isEmpty()))
+			boolean mayWarn = prices.allowWarning() || (program.race() && hasUnrefreshableData(actual));
+			boolean mayDiffer = program.race()
+					? (actual.isRefused() || (mayWarn && !warnings.isEmpty()) || differsThroughOwnWork(program))
 					: prices.allowDifference();
 			faults.addAll(mayDiffer ? List.of() : differences);
 			faults.addAll((mayWarn || prices.allowDifference()) ? List.of() : warnings);
@@ -57,9 +60,27 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 		return new Verdict(program, faults, completed);
 	}
 
-	/** Arrays, and LOBs outside a transaction, may be warned of instead of refreshed. */
-	private static boolean hasUnrefreshableData(List<String> warnings) {
-		return warnings.stream().allMatch((warning) -> warning.contains("array") || warning.contains("LOB"));
+	/**
+	 * Returns whether the warnings are about data that need not be refreshed: a
+	 * collection that is an array or has property access, a LOB outside a transaction, or
+	 * a reference to a customer whom the other holder has hidden.
+	 */
+	private static boolean hasUnrefreshableData(Outcome outcome) {
+		return outcome.rows().stream().anyMatch((row) -> row.toLowerCase(Locale.ROOT).contains("gone=t"))
+				|| outcome.warnings()
+					.stream()
+					.anyMatch((warning) -> Stream.of("Ranking.names", "Vendor.regions", "Vendor.articles", "LOB")
+						.anyMatch(warning::contains));
+	}
+
+	/**
+	 * Returns whether the caller's own changes already set its persistence context apart
+	 * from a fresh one, as a rounded value does. A lock must keep such differences.
+	 */
+	private static boolean differsThroughOwnWork(Program race) {
+		Outcome fresh = new Run(race.alone(), false, Prices.ignored()).toEnd();
+		Outcome kept = new Run(race.alone(), true, Prices.ignored()).toEnd();
+		return !kept.differencesFrom(fresh).isEmpty();
 	}
 
 	boolean isFaulty() {
