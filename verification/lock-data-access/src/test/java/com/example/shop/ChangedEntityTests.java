@@ -8,6 +8,7 @@ import com.example.shop.model.CardPayment;
 import com.example.shop.model.Cart;
 import com.example.shop.model.Contract;
 import com.example.shop.model.Country;
+import com.example.shop.model.Invoice;
 import com.example.shop.model.Line;
 import com.example.shop.model.Member;
 import com.example.shop.model.Money;
@@ -15,6 +16,7 @@ import com.example.shop.model.Payment;
 import com.example.shop.model.Policy;
 import com.example.shop.model.Price;
 import com.example.shop.model.Profile;
+import com.example.shop.model.Seat;
 import com.example.shop.model.Setting;
 import com.example.shop.model.Stock;
 import com.example.shop.model.Vendor;
@@ -178,6 +180,25 @@ class ChangedEntityTests extends ShopCase {
 			locked(() -> wallet.money = new Money(wallet.money.cents() + 1, "EUR"));
 		});
 		assertThat(rows("select cents from wallet")).containsExactly("6");
+	}
+
+	@Test
+	void entityWithAnIdClass() {
+		assertRefreshed(() -> {
+			Seat seat = this.entities.find(Seat.class, new Seat.Key(1, 2));
+			otherHolder("update seat set bookings = 5");
+			locked(() -> seat.bookings++);
+		});
+		assertThat(rows("select bookings from seat")).containsExactly("6");
+	}
+
+	@Test
+	void formula() {
+		assertThat(assertRefreshed(() -> {
+			Invoice invoice = find(Invoice.class, 1);
+			otherHolder("update invoice set net = 5");
+			locked(() -> see(invoice.gross));
+		})).containsExactly("10");
 	}
 
 	@Test
