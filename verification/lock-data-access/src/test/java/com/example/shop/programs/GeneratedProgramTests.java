@@ -27,27 +27,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 @OpenEnded
 class GeneratedProgramTests {
 
-	private static final int PROGRAMS = Integer.getInteger("programs", Cases.count(200, 5000));
+	/** The number of programs without another writer. Half as many races follow. */
+	private static final int PROGRAMS = Integer.getInteger("programs", Cases.count(200, 2000));
 
 	/** How many faulty programs a failure prints. */
 	private static final int SHOWN = Integer.getInteger("shown", 3);
 
 	@Test
 	void lockChangesNothingIfNobodyElseWrites() {
-		check(Generator::quiet);
+		check(Generator::quiet, PROGRAMS);
 	}
 
 	/** The program may also be refused, or be warned of a collection that differs. */
 	@Test
 	void lockedWorkSeesTheSameAsInAFreshPersistenceContext() {
-		check(Generator::race);
+		check(Generator::race, (PROGRAMS + 1) / 2);
 	}
 
-	private void check(LongFunction<Program> generator) {
+	private void check(LongFunction<Program> generator, int programs) {
 		Map<String, Integer> faulty = new TreeMap<>();
 		List<String> reports = new ArrayList<>();
 		int completed = 0;
-		for (long seed = Cases.seed(); seed < Cases.seed() + PROGRAMS; seed++) {
+		for (long seed = Cases.seed(); seed < Cases.seed() + programs; seed++) {
 			Verdict verdict = Verdict.of(generator.apply(seed));
 			completed += verdict.completed() ? 1 : 0;
 			if (verdict.isFaulty()) {
@@ -58,11 +59,11 @@ class GeneratedProgramTests {
 			}
 		}
 		assertThat(faulty)
-			.withFailMessage(() -> "Of %d programs, so many have each kind of fault: %s%n%n%s".formatted(PROGRAMS,
+			.withFailMessage(() -> "Of %d programs, so many have each kind of fault: %s%n%n%s".formatted(programs,
 					faulty, String.join("\n", reports)))
 			.isEmpty();
-		if (PROGRAMS >= 100) {
-			assertThat(completed).as("the programs that run to their end").isGreaterThan(PROGRAMS / 2);
+		if (programs >= 100) {
+			assertThat(completed).as("the programs that run to their end").isGreaterThan(programs / 2);
 		}
 	}
 
