@@ -2,6 +2,7 @@ package com.example.shop;
 
 import java.util.ArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import com.example.shop.model.Coupon;
 import com.example.shop.model.Device;
@@ -9,34 +10,36 @@ import com.example.shop.model.Invoice;
 import com.example.shop.model.Options;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * A row can hold another value than the one that the request has written to it. A lock
- * must not mistake that for the work of another holder.
+ * must not mistake that for the work of another holder where the column explains it.
  */
 class StoredValueTests extends ShopCase {
 
 	@Test
 	void defaultOfAColumn() {
-		assertUnnoticed(() -> {
+		assertComputed("null", "draft", () -> {
 			Invoice invoice = saveInvoice((each) -> each.state = null);
-			locked(() -> see(invoice.state));
+			return () -> invoice.state;
 		});
 	}
 
 	@Test
 	void formulaOverAColumnThatTheRequestHasChanged() {
-		assertUnnoticed(() -> {
+		assertComputed("2", "10", () -> {
 			Invoice invoice = find(Invoice.class, 1);
 			transaction(() -> invoice.net = 5);
-			locked(() -> see(invoice.gross));
+			return () -> invoice.gross;
 		});
 	}
 
 	@Test
 	void valueThatTheStatementTransforms() {
-		assertUnnoticed(() -> {
+		assertComputed("a", "A", () -> {
 			Invoice invoice = saveInvoice((each) -> each.code = "a");
-			locked(() -> see(invoice.code));
+			return () -> invoice.code;
 		});
 	}
 
@@ -71,6 +74,20 @@ class StoredValueTests extends ShopCase {
 			Coupon coupon = this.entities.find(Coupon.class, "a");
 			locked(() -> coupon.uses++);
 		});
+	}
+
+	/**
+	 * What the database computes is written past the persistence context, so the method
+	 * may see it. It cannot be told from a write of another holder, which must not be
+	 * missed.
+	 */
+	private void assertComputed(String held, String stored, Supplier<Supplier<Object>> request) {
+		Outcome outcome = run(true, () -> {
+			Supplier<Object> value = request.get();
+			locked(() -> assertThat(String.valueOf(value.get())).isIn(held, stored));
+		});
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.warnings()).isEmpty();
 	}
 
 	/** Saves an invoice whose row equals it, except for what the given change causes. */

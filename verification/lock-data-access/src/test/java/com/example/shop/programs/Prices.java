@@ -11,6 +11,7 @@ import org.hibernate.CacheMode;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.proxy.HibernateProxy;
 
 /**
  * Watches a run for the three cases in which a lock may be noticed although nobody else
@@ -21,6 +22,8 @@ import org.hibernate.SessionFactory;
  * <li>The program has written past its persistence context, which may become visible.
  * Generated programs do that only by detaching an entity that they have changed.
  * </ul>
+ * It also watches for a read-only entity that the program has changed. Hibernate keeps no
+ * record of such an entity's row, so the library warns as if another holder had written.
  */
 final class Prices {
 
@@ -31,7 +34,11 @@ final class Prices {
 
 	private final List<Object> changed = new ArrayList<>();
 
+	private final List<Object> readOnly = new ArrayList<>();
+
 	private boolean collectionDiffers;
+
+	private boolean readOnlyDiffers;
 
 	private boolean wrotePastContext;
 
@@ -52,6 +59,10 @@ final class Prices {
 		return this.collectionDiffers;
 	}
 
+	boolean allow(String warning) {
+		return this.readOnlyDiffers && warning.contains("because a read-only ");
+	}
+
 	boolean allowDifference() {
 		return this.wrotePastContext;
 	}
@@ -67,6 +78,10 @@ final class Prices {
 		if (Hibernate.isInitialized(entity)) {
 			Attribute.of(Hibernate.getClass(entity)).forEach((attribute) -> fetched(entity, attribute));
 		}
+	}
+
+	void madeReadOnly(Object entity) {
+		this.readOnly.add(entity);
 	}
 
 	void changed(Object entity) {
@@ -100,13 +115,19 @@ final class Prices {
 				fresh.setCacheMode(CacheMode.IGNORE);
 				this.collectionDiffers |= this.collections.stream()
 					.anyMatch((each) -> differs(each.getKey(), each.getValue(), fresh));
+				this.readOnlyDiffers |= this.readOnly.stream()
+					.filter(Hibernate::isInitialized)
+					.anyMatch((entity) -> Attribute.of(Hibernate.getClass(entity))
+						.stream()
+						.anyMatch((each) -> !each.isCollection() && differs(entity, each, fresh)));
 			}
 		});
 	}
 
 	private static boolean differs(Object entity, Attribute attribute, Session fresh) {
 		Object id = Values.idOf(entity);
-		if (id == null || !Hibernate.isInitialized(entity) || !Hibernate.isInitialized(attribute.get(entity))) {
+		if (id == null || !Hibernate.isInitialized(entity) || (!Hibernate.isInitialized(attribute.get(entity))
+				&& !(attribute.get(entity) instanceof HibernateProxy))) {
 			return false;
 		}
 		Object stored = fresh.find(Hibernate.getClass(entity), id);
