@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 
 import com.mongodb.client.MongoClient;
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
@@ -33,6 +35,7 @@ import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests an application that has a database and the light starter.
@@ -43,6 +46,9 @@ class LightStarterTests {
 		.withUserConfiguration(Application.class)
 		.withPropertyValues("spring.application.name=light")
 		.withPropertyValues(Patience.properties());
+
+	private final ApplicationContextRunner withoutStore = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class));
 
 	@ParameterizedTest
 	@ValueSource(strings = { "io.lettuce.core.RedisClient", "io.netty.util.Version", "reactor.core.publisher.Mono" })
@@ -82,9 +88,23 @@ class LightStarterTests {
 	}
 
 	@Test
-	void applicationWithoutAStoreFailsAlthoughNoBeanIsKnownToUseLocks() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("set 'lock.enabled=false'"));
+	void applicationThatNeedsNoLockStartsWithoutAStore() {
+		this.withoutStore.run((context) -> assertThatRuntimeException()
+			.isThrownBy(() -> context.getBean(LockManager.class).tryAcquire(LeaseRequest.of("orders")))
+			.withMessageContaining("set 'lock.enabled=false'"));
+	}
+
+	@Test
+	void applicationThatUsesLocksFailsWithoutAStore() {
+		this.withoutStore.withBean(Orders.class)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("set 'lock.enabled=false'"));
+	}
+
+	@Test
+	void lockManagerOfTheApplicationNeedsNoStore() {
+		this.withoutStore.withBean(Orders.class)
+			.withBean(LockManager.class, () -> mock())
+			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(LockManager.class));
 	}
 
 	@Test

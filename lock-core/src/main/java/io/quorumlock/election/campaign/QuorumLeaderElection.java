@@ -129,6 +129,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	@Override
 	public Leadership campaign(String role) {
+		this.engine.store().require();
 		if (this.stopped) {
 			throw new IllegalStateException("This instance cannot campaign for role '" + role
 					+ "', because its leader election has been stopped. Start campaigns before the shutdown");

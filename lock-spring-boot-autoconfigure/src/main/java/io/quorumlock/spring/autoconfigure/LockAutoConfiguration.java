@@ -8,6 +8,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.NoStoreCheck;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
@@ -29,11 +30,11 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
-@Import({ LightStarterCheck.class, LockEventConfiguration.class, StoreConfiguration.class,
-		LockManagerConfiguration.class, ReplacedLockManager.class, LeaderElectionConfiguration.class,
-		AnnotatedMethodConfiguration.class, ListenerConfiguration.class, TransactionConfiguration.class,
-		ObserveConfiguration.class, AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class,
-		FormerProperties.class, UnknownProperties.class, LockExceptionHandler.class })
+@Import({ NoStoreCheck.class, LockEventConfiguration.class, StoreConfiguration.class, LockManagerConfiguration.class,
+		ReplacedLockManager.class, LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class,
+		ListenerConfiguration.class, TransactionConfiguration.class, ObserveConfiguration.class,
+		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, FormerProperties.class,
+		UnknownProperties.class, LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 
 	/**

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
@@ -8,6 +9,7 @@ import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.boot.BootLine;
 import io.quorumlock.spring.time.TimeSource;
@@ -54,6 +56,9 @@ class LockManagerConfiguration {
 			.forEach((name) -> beans.registerDependentBean(name, ReplacedLockManager.NAME));
 		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), time, nodes.timers(),
 				time.entropy(), callbacks.executor(), policy);
+		if (nodes instanceof ConnectedNodes connected) {
+			Optional.ofNullable(connected.refusal()).ifPresent(manager.engine().store()::markMissing);
+		}
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);
 		introduce(manager.engine().rollCall());
 		return properties.confirmRelease() ? manager.confirmReleases() : manager;

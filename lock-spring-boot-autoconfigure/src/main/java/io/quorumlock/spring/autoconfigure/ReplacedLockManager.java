@@ -3,21 +3,16 @@ package io.quorumlock.spring.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.Consumer;
 
 import io.quorumlock.LockManager;
-import io.quorumlock.node.Answer;
-import io.quorumlock.node.BatchResult;
-import io.quorumlock.node.LeaseNode;
-import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.NoNode;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.EngineLoop;
-import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,22 +55,9 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);
-		return new QuorumLockManager(List.of(new NoNode("none", thread)), any, time, thread, time.entropy(),
-				ForkJoinPool.commonPool())
+		return new QuorumLockManager(List.of(new NoNode("the LockManager was replaced", thread)), any, time, thread,
+				time.entropy(), ForkJoinPool.commonPool())
 			.onClose(thread::close);
-	}
-
-	private record NoNode(String name, Timers thread) implements LeaseNode {
-
-		@Override
-		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-			this.thread.later(() -> result.accept(new Answer.NotSent("the LockManager was replaced")));
-		}
-
-		@Override
-		public void subscribe(String channel, Consumer<String> messages) {
-		}
-
 	}
 
 }

@@ -20,6 +20,10 @@ public record LockMetrics(LockEngine engine) implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
+		if (this.engine.store().isMissing()) {
+			// The meters would report an outage
+			return;
+		}
 		Map<String, LeaseMeters> names = new ConcurrentHashMap<>();
 		NodeMeters nodes = new NodeMeters(registry, this.engine.monitor(), this.engine.settings().quorum());
 		long began = this.engine.ticker().nanos();

@@ -185,6 +185,7 @@ class InvalidPropertyTests {
 	void withoutAnyRedisTheNodesAreAskedFor() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
+			.withPropertyValues("lock.startup-check=fail")
 			.run((context) -> assertThat(analyze(context.getStartupFailure()).getDescription())
 				.contains("the application has no store for locks, or several of the same kind"));
 	}

@@ -7,6 +7,7 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -35,6 +37,13 @@ class ShedLockAutoConfigurationTests {
 					.hasSingleBean(LockProvider.class)
 					.hasSingleBean(QuorumLockProvider.class));
 		}
+	}
+
+	@Test
+	void storeIsNeededOnlyIfShedLockIsEnabled() {
+		this.runner.run((context) -> assertThat(context).hasNotFailed());
+		this.runner.withUserConfiguration(Enabled.class)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("has no store for locks"));
 	}
 
 	@Test
@@ -64,6 +73,12 @@ class ShedLockAutoConfigurationTests {
 	void isListed() {
 		assertThat(ImportCandidates.load(AutoConfiguration.class, null))
 			.contains(ShedLockAutoConfiguration.class.getName());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableSchedulerLock(defaultLockAtMostFor = "1h")
+	static class Enabled {
+
 	}
 
 }

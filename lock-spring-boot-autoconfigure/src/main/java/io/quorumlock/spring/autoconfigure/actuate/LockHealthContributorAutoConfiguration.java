@@ -1,9 +1,12 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import java.util.Map;
 import java.util.Optional;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.actuate.health.HealthIndicatorFactoryBean;
+import io.quorumlock.spring.actuate.health.HealthReport;
 import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
@@ -32,11 +35,20 @@ public final class LockHealthContributorAutoConfiguration {
 			ConfigurableListableBeanFactory beans) {
 		return new HealthIndicatorFactoryBean(() -> {
 			LockManager manager = lockManager.getObject();
+			if (hasNoStore(manager)) {
+				return () -> new HealthReport(HealthReport.Status.UP, Map.of("store", "none"));
+			}
 			LockHealthIndicator indicator = new LockHealthIndicator(manager,
 					nodes(beans).map(ConnectedNodes::failover).orElse(null),
 					() -> nodes(beans).map(ConnectedNodes::conflict).orElse(null));
 			return () -> indicator.call().withWaits(LongWaits.describe(beans, LongWaits.OF_JOBS));
 		});
+	}
+
+	private static boolean hasNoStore(LockManager manager) {
+		// A mock has no engine
+		return manager instanceof QuorumLockManager own
+				&& Optional.ofNullable(own.engine()).filter((engine) -> engine.store().isMissing()).isPresent();
 	}
 
 	/**

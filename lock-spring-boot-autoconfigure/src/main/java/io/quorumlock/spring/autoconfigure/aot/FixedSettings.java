@@ -11,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
@@ -93,7 +94,8 @@ final class FixedSettings {
 		if (!isEnabled) {
 			return effects;
 		}
-		boolean hasStore = BeanNames.hasLocal(this.beans, ConnectedNodes.class);
+		boolean hasStore = BeanNames.hasLocal(this.beans, ConnectedNodes.class)
+				&& BeanNames.hasLocal(this.beans, Store.class);
 		if (hasStore) {
 			effects.put(NODES, StoreTypes.describe(stores));
 		}

@@ -11,7 +11,7 @@ import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +45,13 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 @Lazy
 public final class RedisLockAutoConfiguration {
 
+	/**
+	 * The details of an application in which no servers were found. That is not known
+	 * before its beans are created, because the servers may be listed late or come from a
+	 * parent context.
+	 */
+	private static final LockConnectionDetails NO_SERVERS = List::of;
+
 	@Bean
 	@ConditionalOnMissingBean
 	LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
@@ -55,6 +62,9 @@ public final class RedisLockAutoConfiguration {
 	@Bean
 	Store lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
 			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
+		if (details == NO_SERVERS) {
+			return new NoStore();
+		}
 		LockCredentialsProvider provider = credentials.getIfAvailable();
 		return new RedisLeaseNodes(details, redis, settings,
 				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null);
@@ -73,10 +83,7 @@ public final class RedisLockAutoConfiguration {
 		}
 		NodeDefaults.requireNone(redis);
 		LockConnectionDetails details = application.get();
-		if (details == null) {
-			throw MissingStore.failure();
-		}
-		return details;
+		return (details != null) ? details : NO_SERVERS;
 	}
 
 	/**

@@ -60,6 +60,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private final StoreContext context;
 
+	private @Nullable Supplier<RuntimeException> refusal;
+
 	private ConnectedNodes(List<Store> stores, Supplier<Stream<OtherStore.Finder>> others, LockProperties properties,
 			LockSettings settings, Ticker ticker) {
 		int votes = stores.stream().mapToInt(Store::votes).sum();
@@ -88,6 +90,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 			LockProperties properties, LockSettings settings, Ticker ticker) {
 		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
 		StoreChoice choice = StoreChoice.inEffect(beans, environment);
+		if (choice.stores().isEmpty()) {
+			return withoutStore(MissingStore.advice(beans, environment), properties, settings, ticker);
+		}
 		for (StoreType type : known.listed(properties.nodes())) {
 			if (choice.stores().stream().noneMatch(type.getClass()::isInstance)) {
 				throw type.missing();
@@ -96,6 +101,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		Map<Store, StoreType> types = new LinkedHashMap<>();
 		choice.stores().forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
 		List<Store> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
+		if (stores.get(0) instanceof NoStore) {
+			return withoutStore(MissingStore.advice(), properties, settings, ticker);
+		}
 		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(OtherStore.Finder.class)::stream,
 				properties, settings, ticker);
 		try {
@@ -107,6 +115,21 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 			nodes.close();
 			throw ex;
 		}
+	}
+
+	private static ConnectedNodes withoutStore(String advice, LockProperties properties, LockSettings settings,
+			Ticker ticker) {
+		boolean isListed = properties.nodes() != null;
+		if (isListed || properties.startupCheck() == StartupCheck.FAIL) {
+			throw MissingStore.failure(isListed, advice);
+		}
+		Store none = new NoStore();
+		ConnectedNodes nodes = new ConnectedNodes(List.of(none), Stream::empty, properties, settings, ticker);
+		nodes.nodes.addAll(none.connect(nodes.context).nodes());
+		nodes.refusal = () -> MissingStore.failure(false, advice);
+		logger.info("Locks: no store, because the application has none, or several of the same kind. Every attempt "
+				+ "to take a lock fails");
+		return nodes;
 	}
 
 	private void add(Store store, StoreType type) {
@@ -128,6 +151,14 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		}
 		this.watch.start(this.context.guard(), timers());
 		new QuorumCheck(mode).report(this);
+	}
+
+	/**
+	 * Returns the source of the exception for each request if the application has
+	 * {@linkplain NoStore no store}, or else {@code null}.
+	 */
+	public @Nullable Supplier<RuntimeException> refusal() {
+		return this.refusal;
 	}
 
 	/** Returns what a failover may do to locks, or {@code null} if no store says so. */

@@ -5,7 +5,9 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
@@ -13,11 +15,13 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.lock.LockMode;
 import io.quorumlock.spring.method.AnnotatedMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
  * How sure it is that an application needs locks or roles. Finding that out creates no
@@ -49,6 +53,37 @@ public enum LockUsage {
 			return CERTAIN;
 		}
 		return anyBean(beans, (name, type) -> mentionsLocks(type)) ? POSSIBLE : NONE;
+	}
+
+	/**
+	 * Returns whether an application whose singletons have been created is known to use
+	 * locks or roles. This is wider than {@link #CERTAIN}, which cannot grow without
+	 * stopping applications that start on an unsupported database. It includes observed
+	 * locks, ShedLock's annotations, and lazy beans that ask for the library's API.
+	 */
+	static boolean isKnown(ConfigurableListableBeanFactory beans) {
+		return beans.containsLocalBean("shedLockScheduledTasks")
+				|| anyBean(beans, (name, type) -> hasGuardedMethod(type, LockMode.ENFORCE)
+						|| (isOfApplication(beans, name) && usesApi(beans, name, type)));
+	}
+
+	private static boolean usesApi(ConfigurableListableBeanFactory beans, String name, Class<?> type) {
+		// ShutdownOrder lets these depend on the lock manager, which they do not use
+		boolean isOrdered = Executor.class.isAssignableFrom(type)
+				|| ScheduledAnnotationBeanPostProcessor.class.isAssignableFrom(type);
+		if (isOrdered || !beans.containsSingleton(name)) {
+			return asksFor(type, LockUsage::needsStore);
+		}
+		return Stream.of(beans.getDependenciesForBean(name))
+			.filter(beans::containsBean)
+			.map((dependency) -> beans.getType(dependency, false))
+			.anyMatch((given) -> given != null && needsStore(given));
+	}
+
+	/** Returns whether beans of this type are of no use without a store. */
+	private static boolean needsStore(Class<?> type) {
+		return isLockApi(type) || Jobs.class.isAssignableFrom(type) || LeaderContainers.class.isAssignableFrom(type)
+				|| type.getName().startsWith("io.quorumlock.shedlock.");
 	}
 
 	/** Returns whether any bean has a {@link LeaderOnly} method. */
@@ -95,19 +130,18 @@ public enum LockUsage {
 
 	private static boolean mentionsLocks(Class<?> type) {
 		return !type.getName().matches("io\\.quorumlock\\.spring\\..*Configuration")
-				&& (asksForLocks(type) || hasGuardedMethod(type, LockMode.ENFORCE));
+				&& (asksFor(type, (each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)))
+						|| hasGuardedMethod(type, LockMode.ENFORCE));
 	}
 
-	/**
-	 * Returns whether a field or a parameter of a class has a type of the library's API.
-	 */
-	private static boolean asksForLocks(Class<?> type) {
+	/** Returns whether a field or a parameter of a class has one of the wanted types. */
+	private static boolean asksFor(Class<?> type, Predicate<Class<?>> wanted) {
 		Stream<Class<?>> parameters = Stream
 			.<Executable>concat(Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
 			.flatMap((each) -> Stream.of(each.getParameterTypes()));
 		boolean asks = Stream.concat(parameters, Stream.of(type.getDeclaredFields()).map(Field::getType))
-			.anyMatch((each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)));
-		return asks || (type.getSuperclass() != null && asksForLocks(type.getSuperclass()));
+			.anyMatch(wanted);
+		return asks || (type.getSuperclass() != null && asksFor(type.getSuperclass(), wanted));
 	}
 
 	private static boolean isInjected(ConfigurableListableBeanFactory beans, String name) {

@@ -25,10 +25,10 @@ public final class MissingStore {
 	}
 
 	/**
-	 * Returns whether the application would start without a store. That requires that
-	 * none of its beans is known to use locks or roles, and that it has neither the light
-	 * starter nor the client of the fallback. With one of these, it needs a lock manager
-	 * in any case.
+	 * Returns whether the application would start without a lock manager. That requires
+	 * that none of its beans is known to use locks or roles, and that it has neither the
+	 * light starter nor the client of the fallback. With one of these, it gets a lock
+	 * manager in any case.
 	 */
 	public static boolean isTolerated(ConfigurableListableBeanFactory beans) {
 		return !hasFallback(beans) && !new ClassPathResource(LIGHT_STARTER, beans.getBeanClassLoader()).exists()
@@ -45,19 +45,21 @@ public final class MissingStore {
 	}
 
 	/**
-	 * Returns the failure for an application in which even the fallback has found no
-	 * servers. That is not known before its beans are created, because the servers may be
-	 * listed late or come from a parent context.
+	 * Returns the failure for an application that has {@linkplain NoStore no store}.
+	 * @param isListed whether {@code lock.nodes} is set
 	 */
-	public static InvalidLockPropertyException failure() {
-		return InvalidLockPropertyException.notSet("lock.nodes",
-				"the application has no store for locks, or several of the same kind", advice());
+	static InvalidLockPropertyException failure(boolean isListed, String advice) {
+		return isListed
+				? new InvalidLockPropertyException("lock.nodes", "(set)", "the application has no store for locks",
+						advice)
+				: InvalidLockPropertyException.notSet("lock.nodes",
+						"the application has no store for locks, or several of the same kind", advice);
 	}
 
 	/**
-	 * Says why an application has got no lock manager. With the light starter, it may
-	 * have asked for the fallback and lack only its client. Otherwise, the text is the
-	 * general {@linkplain #advice() advice}.
+	 * Says why an application has got no store. With the light starter, it may have asked
+	 * for the fallback and lack only its client. Otherwise, the text is the general
+	 * {@linkplain #advice() advice}.
 	 */
 	public static String advice(@Nullable BeanFactory factory, @Nullable Environment environment) {
 		if (factory instanceof ConfigurableListableBeanFactory beans && environment != null && !hasFallback(beans)) {

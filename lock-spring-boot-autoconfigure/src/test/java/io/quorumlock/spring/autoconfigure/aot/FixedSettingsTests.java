@@ -1,5 +1,10 @@
 package io.quorumlock.spring.autoconfigure.aot;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -9,6 +14,9 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.mongodb.MongoLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +28,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -65,6 +74,22 @@ class FixedSettingsTests {
 			""")
 	void sameBeansAreAccepted(boolean hasDataSource, String build, String run) {
 		start(hasDataSource, build, run);
+	}
+
+	@Test
+	void lightStarterWithoutAStoreFixesNoStore(@TempDir Path jar) throws IOException {
+		Path marker = jar.resolve(MissingStore.LIGHT_STARTER);
+		Files.createDirectories(marker.getParent());
+		Files.createFile(marker);
+		try (URLClassLoader loader = new URLClassLoader(new URL[] { jar.toUri().toURL() }, getClass().getClassLoader());
+				AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			context.setClassLoader(loader);
+			context.register(LockAutoConfiguration.class);
+			context.refreshForAotProcessing(new RuntimeHints());
+			assertThat(context.containsBeanDefinition("lockNodes")).isTrue();
+			FixedSettings settings = new FixedSettings(context.getBeanFactory(), context.getEnvironment());
+			assertThat(settings.built()).isEqualTo(settings.wanted());
+		}
 	}
 
 	private static void start(boolean hasDataSource, String build, String run) {

@@ -83,7 +83,7 @@ class UnsupportedStoreTests {
 	@Test
 	void missingStoreIsExplained() {
 		assertThat(
-				analysis(this.withoutRedis.withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))))
+				analysis(this.withoutRedis.withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class)).withBean(Locked.class)))
 			.contains(ADVICE);
 	}
 

@@ -8,10 +8,12 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 
@@ -35,6 +37,13 @@ class LockRegistryAutoConfigurationTests {
 					.hasSingleBean(LockRegistry.class)
 					.hasSingleBean(QuorumLockRegistry.class));
 		}
+	}
+
+	@Test
+	void storeIsNeededOnlyIfTheRegistryIsInjected() {
+		this.runner.run((context) -> assertThat(context).hasNotFailed());
+		this.runner.withBean(LockRegistryLeaderInitiator.class, new RuntimeBeanReference(LockRegistry.class))
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("has no store for locks"));
 	}
 
 	@Test
