@@ -205,8 +205,12 @@ public final class NodeLifecycle {
 
 	/** Returns advice for the problems whose reason does not show what to correct. */
 	private static String advice(NodeProblem reason) {
-		boolean unreachable = reason.kind() == NodeProblem.Kind.UNREACHABLE || reason.kind() == NodeProblem.Kind.SILENT;
-		return unreachable ? "Check that it is running and reachable. " : "";
+		return switch (reason.kind()) {
+			case UNREACHABLE, SILENT -> "Check that it is running and reachable. ";
+			case UNSUPPORTED -> "To keep the locks in another store, such as Redis, set 'lock.nodes'. To run without "
+					+ "locks, set 'lock.enabled=false'. ";
+			default -> "";
+		};
 	}
 
 }

@@ -21,7 +21,12 @@ public final class Warnings implements AutoCloseable {
 	private final Level level;
 
 	public Warnings(Class<?> type) {
-		this.logger = (Logger) LoggerFactory.getLogger(type);
+		this(type.getName());
+	}
+
+	/** Collects the warnings of a logger and of all loggers below it. */
+	public Warnings(String logger) {
+		this.logger = (Logger) LoggerFactory.getLogger(logger);
 		this.level = this.logger.getLevel();
 		this.logger.setLevel(Level.WARN);
 		// Other threads log while a test reads the messages

@@ -38,4 +38,9 @@ final class DatabaseAddress {
 				+ ((server.group(3) != null) ? server.group(3) : "");
 	}
 
+	/** Returns whether a URL names a database in the memory of this JVM. */
+	static boolean isInMemory(String url) {
+		return url.startsWith("jdbc:h2:mem:");
+	}
+
 }

@@ -33,7 +33,7 @@ final class UrlDatabase implements DatabaseNode {
 			throw withoutDriver(target, JdbcUrl.of(properties) != null);
 		}
 		this.dataSource = found;
-		this.settings = DatabaseSettings.of(properties, settings, () -> target.url().startsWith("jdbc:h2:mem:"));
+		this.settings = DatabaseSettings.of(properties, settings, () -> DatabaseAddress.isInMemory(target.url()));
 	}
 
 	/**
@@ -66,6 +66,11 @@ final class UrlDatabase implements DatabaseNode {
 		return InvalidLockPropertyException.notSet(JdbcUrl.PROPERTY,
 				"locks reach the R2DBC database of the application through JDBC, and that driver is missing",
 				remedy + "; the application still needs no DataSource. " + MissingStore.advice());
+	}
+
+	@Override
+	public boolean mayBeShared() {
+		return !DatabaseAddress.isInMemory(this.dataSource.target().url());
 	}
 
 	@Override

@@ -108,6 +108,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 				properties, settings, ticker);
 		try {
 			stores.forEach((store) -> nodes.add(store, Objects.requireNonNull(types.get(store))));
+			if (nodes.unsupported().isEmpty() && stores.stream().allMatch(Store::mayBeShared)) {
+				settings.warnIfUnnamed();
+			}
 			nodes.check(properties.startupCheck(), known, choice);
 			return nodes;
 		}
@@ -217,6 +220,18 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	/** Returns the type of each node, by the name of the node. */
 	Map<String, StoreType> types() {
 		return this.types;
+	}
+
+	/**
+	 * Returns the problem of each unsupported node by its name, if the other nodes are
+	 * too few for a quorum. The result is empty if a lock can ever be granted.
+	 */
+	Map<String, NodeProblem> unsupported() {
+		Map<String, NodeProblem> unsupported = new LinkedHashMap<>();
+		this.nodes.forEach((node) -> node.problem()
+			.filter((problem) -> problem.kind() == NodeProblem.Kind.UNSUPPORTED)
+			.ifPresent((problem) -> unsupported.put(node.name(), problem)));
+		return (this.nodes.size() - unsupported.size() < this.settings.quorum()) ? unsupported : Map.of();
 	}
 
 	/** Asks all nodes, and returns the problem of each unusable node by its name. */

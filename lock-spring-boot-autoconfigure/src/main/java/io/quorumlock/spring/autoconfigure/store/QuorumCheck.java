@@ -53,7 +53,8 @@ record QuorumCheck(StartupCheck mode) {
 		if (this.mode == StartupCheck.FAIL || needsScript) {
 			throw new UnusableNodesException(count, quorum, problems, nodes.types());
 		}
-		if (!isUndecided(count, quorum, problems)) {
+		// An unsupported node has logged its own warning, with the remedy
+		if (!isUndecided(count, quorum, problems) && nodes.unsupported().isEmpty()) {
 			logger.warn("{}. The application starts, but calls that need a lock fail until the store is usable",
 					UnusableNodesException.message(count, quorum, problems, nodes.types()));
 		}

@@ -48,6 +48,14 @@ public interface Store {
 	}
 
 	/**
+	 * Returns whether other applications may keep their locks in this store too. Called
+	 * after {@link #connect}.
+	 */
+	default boolean mayBeShared() {
+		return !isStartedForApplication();
+	}
+
+	/**
 	 * Returns a sentence for the health details that says what a failover may do to
 	 * locks, or {@code null} if there is nothing to say.
 	 */

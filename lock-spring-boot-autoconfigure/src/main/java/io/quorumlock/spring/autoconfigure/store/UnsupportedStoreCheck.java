@@ -1,26 +1,21 @@
 package io.quorumlock.spring.autoconfigure.store;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Stops an application that needs locks but can never get one, because its database is
- * not supported. An application that merely has the starter on its class path gets a
- * warning instead. The check runs after all singletons have been created, because only
- * then is it known whether any bean needs locks.
+ * not supported. An application that merely has the starter on its class path starts,
+ * with the warning that the node has logged. The check runs after all singletons have
+ * been created, because only then is it known whether any bean needs locks.
  */
 public final class UnsupportedStoreCheck implements SmartInitializingSingleton {
-
-	private static final Logger logger = LoggerFactory.getLogger(UnsupportedStoreCheck.class);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -45,21 +40,11 @@ public final class UnsupportedStoreCheck implements SmartInitializingSingleton {
 	}
 
 	private void check(ConnectedNodes nodes) {
-		Map<String, NodeProblem> unsupported = new LinkedHashMap<>();
-		nodes.nodes()
-			.forEach((node) -> node.problem()
-				.filter((problem) -> problem.kind() == NodeProblem.Kind.UNSUPPORTED)
-				.ifPresent((problem) -> unsupported.put(node.name(), problem)));
-		int count = nodes.nodes().size();
-		int quorum = nodes.settings().quorum();
-		if (count - unsupported.size() >= quorum) {
-			return;
+		Map<String, NodeProblem> unsupported = nodes.unsupported();
+		if (!unsupported.isEmpty() && LockUsage.of(this.beans, this.properties.mode()) == LockUsage.CERTAIN) {
+			throw new UnusableNodesException(nodes.nodes().size(), nodes.settings().quorum(), unsupported,
+					nodes.types());
 		}
-		if (LockUsage.of(this.beans, this.properties.mode()) == LockUsage.CERTAIN) {
-			throw new UnusableNodesException(count, quorum, unsupported, nodes.types());
-		}
-		logger.warn("No lock can ever be granted, because the database is not supported. The application starts "
-				+ "because no bean is known to need a lock. {}", MissingStore.advice());
 	}
 
 }

@@ -8,8 +8,8 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.store.UnsupportedStoreCheck;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.Patience;
@@ -58,10 +58,25 @@ class UnsupportedStoreTests {
 	}
 
 	@Test
-	void applicationThatTakesNoLockStarts() {
-		try (Warnings warnings = new Warnings(UnsupportedStoreCheck.class)) {
+	void applicationThatTakesNoLockStartsWithOneWarning() {
+		try (Warnings warnings = new Warnings("io.quorumlock")) {
 			this.hsql.run((context) -> assertThat(context).hasNotFailed());
 			assertThat(warnings.messages()).singleElement().asString().contains(ADVICE);
+		}
+	}
+
+	@Test
+	void missingNameIsWarnedOfOnlyIfOthersCanUseTheDatabase() {
+		try (Warnings warnings = new Warnings(LockSettings.class)) {
+			this.hsql.withPropertyValues("spring.datasource.url=jdbc:h2:mem:unnamed")
+				.run((context) -> assertThat(context).hasNotFailed());
+			this.hsql.withPropertyValues("lock.jdbc.url=jdbc:h2:mem:unnamed-by-url")
+				.run((context) -> assertThat(context).hasNotFailed());
+			assertThat(warnings.messages()).isEmpty();
+			this.hsql
+				.withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:" + FreePorts.next() + "/down")
+				.run((context) -> assertThat(context).hasNotFailed());
+			assertThat(warnings.messages()).singleElement().asString().contains("has no name");
 		}
 	}
 
@@ -82,9 +97,8 @@ class UnsupportedStoreTests {
 
 	@Test
 	void missingStoreIsExplained() {
-		assertThat(
-				analysis(this.withoutRedis.withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class)).withBean(Locked.class)))
-			.contains(ADVICE);
+		assertThat(analysis(this.withoutRedis.withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
+			.withBean(Locked.class))).contains(ADVICE);
 	}
 
 	@Test
