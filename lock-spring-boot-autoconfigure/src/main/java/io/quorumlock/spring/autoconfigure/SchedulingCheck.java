@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
@@ -22,21 +23,27 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  */
 final class SchedulingCheck implements SmartInitializingSingleton {
 
+	/** The property that {@code @SpringBootTest} adds to the environment. */
+	private static final String IN_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+
 	private static final Logger logger = LoggerFactory.getLogger(SchedulingCheck.class);
 
 	private final AnnotatedMethodScanner scanner;
 
 	private final ConfigurableListableBeanFactory beans;
 
-	SchedulingCheck(AnnotatedMethodScanner scanner, ConfigurableListableBeanFactory beans) {
+	private final Environment environment;
+
+	SchedulingCheck(AnnotatedMethodScanner scanner, ConfigurableListableBeanFactory beans, Environment environment) {
 		this.scanner = scanner;
 		this.beans = beans;
+		this.environment = environment;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		// Tests often leave scheduling out, and call the methods themselves
-		if (LockUsage.isReplacedByTest(this.beans)
+		if (LockUsage.isReplacedByTest(this.beans) || this.environment.containsProperty(IN_TEST)
 				|| BeanNames.hasLocal(this.beans, ScheduledAnnotationBeanPostProcessor.class)) {
 			return;
 		}

@@ -8,9 +8,15 @@ import io.quorumlock.testkit.Patience;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,6 +42,32 @@ class SchedulingCheckTests {
 					.contains("Chores.report()", "Chores.poll()", "@EnableScheduling")
 					.doesNotContain("disabled()", "pay()"));
 		}
+	}
+
+	@Test
+	void springBootTestMayLeaveSchedulingOut() {
+		TestContext test = new TestContextManager(WithoutScheduling.class).getTestContext();
+		SchedulingCheck check = test.getApplicationContext().getBean(SchedulingCheck.class);
+		// The start resets the logging system, so the check is repeated afterwards
+		try (Warnings warnings = new Warnings(SchedulingCheck.class)) {
+			check.afterSingletonsInstantiated();
+			assertThat(warnings.messages()).isEmpty();
+		}
+		finally {
+			test.markApplicationContextDirty(null);
+		}
+	}
+
+	@SpringBootTest(classes = { Chores.class, Locks.class }, webEnvironment = WebEnvironment.NONE,
+			properties = "lock.jdbc.url=jdbc:h2:mem:unscheduled-test")
+	static class WithoutScheduling {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ LockAutoConfiguration.class, JdbcLockAutoConfiguration.class })
+	static class Locks {
+
 	}
 
 	@EnableScheduling
