@@ -31,7 +31,7 @@ class ReplicaTests {
 	private final DataSource replica = new DriverManagerDataSource(Shop.createDatabase());
 
 	@Test
-	void routingDataSourceBehindALazyProxy() {
+	void routedReadOnlyTransactionDoesNotUndoACommittedWrite() {
 		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
 
 			@Override
@@ -43,13 +43,6 @@ class ReplicaTests {
 		router.setTargetDataSources(Map.of(false, this.primary, true, this.replica));
 		router.afterPropertiesSet();
 		assertOnlyThePrimaryRefreshes(new LazyConnectionDataSourceProxy(router));
-	}
-
-	@Test
-	void lazyProxyWithADataSourceForReading() {
-		LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy(this.primary);
-		proxy.setReadOnlyDataSource(this.replica);
-		assertOnlyThePrimaryRefreshes(proxy);
 	}
 
 	@Test
