@@ -90,8 +90,7 @@
  * <li>A read-only transaction counts as reading from a replica if PostgreSQL, MySQL or
  * MariaDB says so, which takes one more statement. It also does if Hibernate releases its
  * connection after each transaction, and gets the next one from an
- * {@code AbstractRoutingDataSource} or from a {@code LazyConnectionDataSourceProxy} with
- * a {@code readOnlyDataSource}.
+ * {@code AbstractRoutingDataSource}.
  * <li>The library adds listeners to Hibernate, which record what each session loads and
  * writes. It does so at startup if a method or a bean can cause a refresh, and otherwise
  * at the first refresh.

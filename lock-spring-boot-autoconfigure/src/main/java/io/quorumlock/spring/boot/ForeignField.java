@@ -85,9 +85,6 @@ public enum ForeignField {
 	/** Whether a Redis cache need not wait for its writes. Version 3 lacks this field. */
 	REDIS_CACHE_ASYNCHRONOUS("asynchronousWrites", "org.springframework.data.redis.cache.DefaultRedisCacheWriter"),
 
-	/** The replica of Spring's lazy proxy, which has a setter but no getter. */
-	READ_ONLY_TARGET("readOnlyDataSource", "org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy"),
-
 	/** The target of datasource-proxy. */
 	DATASOURCE_PROXY_TARGET("dataSource", "net.ttddyy.dsproxy.support.ProxyDataSource"),
 

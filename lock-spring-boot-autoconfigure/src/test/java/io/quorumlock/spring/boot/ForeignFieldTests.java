@@ -45,7 +45,7 @@ class ForeignFieldTests {
 			case MONGO_DATABASE -> "String";
 			case HIKARI_STATE -> "int";
 			case C3P0_CLOSED, REDIS_CACHE_ASYNCHRONOUS -> "boolean";
-			case READ_ONLY_TARGET, DATASOURCE_PROXY_TARGET -> "DataSource";
+			case DATASOURCE_PROXY_TARGET -> "DataSource";
 			case P6SPY_TARGET -> "CommonDataSource";
 			case OPEN_TELEMETRY_TARGET -> "DataSource";
 			case HIKARI_ENTRY -> "PoolEntry";

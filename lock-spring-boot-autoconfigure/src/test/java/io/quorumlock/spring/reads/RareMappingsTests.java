@@ -122,6 +122,15 @@ class RareMappingsTests extends OpenView {
 	}
 
 	@Test
+	void columnThatHibernateNeverWritesIsRefreshedInAnEntityThatWasJustSaved() {
+		Seat seat = new Seat();
+		seat.id = 4;
+		asCaller(true, () -> this.entities.persist(seat));
+		change("update seat set flight_id = 1 where id = 4");
+		this.service.locked(() -> assertThat(seat.flightId).isOne());
+	}
+
+	@Test
 	void softlyDeletedEntityIsNotFound() {
 		this.entities.find(Meal.class, 1);
 		change("update meal set deleted = true");

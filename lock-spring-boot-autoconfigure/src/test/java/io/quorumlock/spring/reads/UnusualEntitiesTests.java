@@ -134,6 +134,20 @@ class UnusualEntitiesTests extends OpenView {
 	}
 
 	@Test
+	void rowThatTheCallerHasWrittenAndAnotherHolderHasHiddenIsNotFound() {
+		asCaller(true, () -> product().sold = 1);
+		change("update product set sold = -1");
+		this.service.locked(() -> assertThat(product()).isNull());
+	}
+
+	@Test
+	void rowThatTheCallerHasHiddenIsLookedUpOnlyOnce() {
+		asCaller(true, () -> product().sold = -1);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(2);
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
+	}
+
+	@Test
 	void changeOfARowThatWasHiddenWhenItWasReadIsReported() {
 		change("update product set sold = -1");
 		Product product = (Product) this.entities.createNativeQuery("select * from product where id = 1", Product.class)

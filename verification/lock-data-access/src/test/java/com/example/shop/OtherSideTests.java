@@ -9,6 +9,7 @@ import com.example.shop.model.Badge;
 import com.example.shop.model.Book;
 import com.example.shop.model.Cart;
 import com.example.shop.model.Course;
+import com.example.shop.model.Depot;
 import com.example.shop.model.Keeper;
 import com.example.shop.model.Lesson;
 import com.example.shop.model.Line;
@@ -17,8 +18,11 @@ import com.example.shop.model.Note;
 import com.example.shop.model.Pupil;
 import com.example.shop.model.Shelf;
 import com.example.shop.model.Task;
+import com.example.shop.model.Vehicle;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A loaded collection differs from its rows once the request has changed only the other
@@ -153,6 +157,12 @@ class OtherSideTests extends ShopCase {
 	}
 
 	@Test
+	void manyToOneWithAJoinTableIsMoved() {
+		assertUnchanged(() -> find(Depot.class, 1).repairs,
+				() -> find(Vehicle.class, 1).workshop = find(Depot.class, 2));
+	}
+
+	@Test
 	void owningSideOfAOneToOneIsSet() {
 		assertUnnoticed(() -> {
 			Member member = find(Member.class, 2);
@@ -168,6 +178,19 @@ class OtherSideTests extends ShopCase {
 			transaction(() -> member.badge.member = null);
 			locked(() -> see(member.badge == null));
 		});
+	}
+
+	@Test
+	void oneToOneThatTheRequestHasSetIsClearedByAnotherHolder() {
+		assertThat(assertRefreshed(() -> {
+			Member member = find(Member.class, 2);
+			transaction(() -> {
+				member.badge = find(Badge.class, 2);
+				member.badge.member = member;
+			});
+			otherHolder("update badge set member_id = null where id = 2");
+			locked(() -> see(member.badge == null));
+		})).containsExactly("true");
 	}
 
 	/**

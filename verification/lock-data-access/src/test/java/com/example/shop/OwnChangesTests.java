@@ -7,6 +7,7 @@ import java.util.Map;
 
 import com.example.shop.model.Cart;
 import com.example.shop.model.Contract;
+import com.example.shop.model.Customer;
 import com.example.shop.model.Line;
 import com.example.shop.model.Meeting;
 import com.example.shop.model.Options;
@@ -108,6 +109,15 @@ class OwnChangesTests extends ShopCase {
 			Contract contract = find(Contract.class, 1);
 			transaction(() -> contract.customer.gone = true);
 			locked(() -> contract.state = "ended");
+		});
+	}
+
+	@Test
+	void parentThatWasHiddenBeforeItsChildWasLoaded() {
+		assertUnnoticed(() -> {
+			transaction(() -> find(Customer.class, 1).gone = true);
+			Contract contract = find(Contract.class, 1);
+			locked(() -> see(contract.customer == null));
 		});
 	}
 

@@ -2,10 +2,12 @@ package com.example.shop;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
 import com.example.shop.model.Stock;
+import io.quorumlock.testkit.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A replica can be older than the persistence context, so a lock never refreshes from
- * one. The replica of these tests is a second database, which never receives a change.
+ * one. The replicas of these tests never receive a change.
  */
 @Tag("gate")
 class ReplicaTests {
@@ -43,6 +45,33 @@ class ReplicaTests {
 		router.setTargetDataSources(Map.of(false, this.primary, true, this.replica));
 		router.afterPropertiesSet();
 		assertOnlyThePrimaryRefreshes(new LazyConnectionDataSourceProxy(router));
+	}
+
+	/** Spring does not know of such routing, which a driver or a proxy does. */
+	@Test
+	void standbyServerIsRecognizedByItself() {
+		try (PostgresServer server = PostgresServer.start()) {
+			AtomicReference<String> reader = new AtomicReference<>(server.url());
+			DataSource routing = new DriverManagerDataSource() {
+
+				@Override
+				public String getUrl() {
+					return TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? reader.get()
+							: server.url();
+				}
+
+			};
+			try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(routing))) {
+				shop.jdbc().update("insert into stock (id, sold) values (1, 0)");
+				try (PostgresServer standby = server.standby()) {
+					new JdbcTemplate(new DriverManagerDataSource(standby.url()))
+						.execute("select pg_wal_replay_pause()");
+					reader.set(standby.url());
+					assertSaleSurvives(shop,
+							() -> shop.callLocked(Call.READ_ONLY_TRANSACTION, KEY, () -> shop.see(stock(shop).sold)));
+				}
+			}
+		}
 	}
 
 	@Test

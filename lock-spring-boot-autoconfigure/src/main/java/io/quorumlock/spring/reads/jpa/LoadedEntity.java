@@ -16,7 +16,7 @@ import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.persister.entity.EntityPersister;
-import org.hibernate.type.EntityType;
+import org.hibernate.type.ManyToOneType;
 import org.hibernate.type.OneToOneType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * copied. Nothing else of it is touched.
  */
 final class LoadedEntity {
+
+	/** Marks a row that the session has hidden, which saves reading it at each lock. */
+	private static final Object HIDDEN = new Object();
 
 	private final Refresh refresh;
 
@@ -65,34 +68,58 @@ final class LoadedEntity {
 		return attribute.in(this.loaded);
 	}
 
+	private @Nullable Object current(Attribute attribute) {
+		return attribute.in(this.type.getValues(this.entity));
+	}
+
 	private boolean wrote(Object what) {
 		return this.refresh.wrote(key(), what, 0);
 	}
 
 	/**
-	 * Compares an attribute with its row, and tells the refresh if another holder has
-	 * changed it.
+	 * Compares an attribute with its row.
 	 * @param stored the value in the row, with a key in the place of an entity
 	 */
 	void compare(Attribute attribute, @Nullable Object stored) {
 		Object held = loaded(attribute);
-		if (!Attribute.isFetched(held) || this.values.isSame(attribute.type(), held, stored)
-				|| isHiddenTarget(attribute.type(), stored)) {
-			return;
+		// Hibernate does not record an edit of the mappedBy side in the loaded state
+		if (Attribute.isFetched(held) && !isHiddenTarget(attribute
+			.type(), stored) && (!this.values.isSame(attribute.type(), held, stored)
+					|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
+			this.differences.put(attribute, stored);
 		}
-		this.differences.put(attribute, stored);
-		// A foreign key that leads to no visible row has been loaded as null
-		if (!(attribute.type() instanceof OneToOneType) && !isLocator(attribute) && !isOwnWork(attribute)
-				&& (held != null || resolve(attribute) != null)) {
+	}
+
+	/**
+	 * Tells the refresh what another holder has changed. Call this once all entities are
+	 * compared.
+	 */
+	void report() {
+		for (Attribute each : this.differences.keySet()) {
+			if (isInverse(each) || isLocator(each) || isOwnWork(each) || leadsToHiddenRow(each)) {
+				continue;
+			}
 			this.rowChanged = true;
-			// Without a loaded state, nothing tells whether the caller has made the
-			// change
-			if (!this.entry.isReadOnly()) {
+			// The caller may have changed a read-only entity, and the database may have
+			// computed a value that Hibernate does not insert
+			if (!this.entry.isReadOnly()
+					&& (this.type.getPropertyInsertability()[each.root().position()] || !wrote(Part.ROW))) {
 				this.refresh.changes()
-					.merge(key(), attribute.type().isAssociationType() ? Part.FOREIGN_KEY : Part.ROW,
+					.merge(key(), each.type().isAssociationType() ? Part.FOREIGN_KEY : Part.ROW,
 							(first, second) -> (first == Part.ROW) ? second : first);
 			}
 		}
+	}
+
+	private static boolean isInverse(Attribute attribute) {
+		return attribute.type() instanceof OneToOneType;
+	}
+
+	/** Hibernate loads a foreign key as {@code null} if it does not find the row. */
+	private boolean leadsToHiddenRow(Attribute attribute) {
+		return loaded(attribute) == null && attribute.type().isAssociationType()
+				&& (this.refresh.hidden().contains(this.values.keyOf(this.differences.get(attribute)))
+						|| resolve(attribute) == null);
 	}
 
 	/** Tells the refresh why the query has not found the entity. */
@@ -110,30 +137,37 @@ final class LoadedEntity {
 	 * itself, or has found it as it is, for example with a native query.
 	 */
 	private boolean isOnlyHidden() {
-		if (isRestricted(this.type) && wrote(Part.ROW)) {
+		SessionHistory history = this.refresh.history();
+		if (history.timeOf(key(), HIDDEN) > history.timeOf(key(), Part.ROW)) {
 			return true;
 		}
 		// This query ignores the restriction, and does not read embedded objects
 		Object[] row = this.type.getDatabaseSnapshot(this.entry.getId(), this.refresh.session());
+		Type[] types = this.type.getPropertyTypes();
 		int[] modified = (row != null) ? this.type.findModified(row, this.loaded, this.entity, this.refresh.session())
 				: null;
-		if (row == null || (modified != null
-				&& !IntStream.of(modified).allMatch((i) -> this.type.getPropertyTypes()[i].isComponentType()))) {
+		if (row == null || (modified != null && !IntStream.of(modified)
+			.allMatch((i) -> types[i].isComponentType()
+					|| (!types[i].isAssociationType() && this.values.isSame(types[i], this.loaded[i], row[i]))))) {
 			return false;
 		}
-		warnOfChange("a restriction hides the row of a " + this.type.getEntityName());
+		if (wrote(Part.ROW)) {
+			history.wrote(key(), HIDDEN);
+		}
+		else {
+			warnOfChange("a restriction hides the row of a " + this.type.getEntityName());
+		}
 		return true;
-	}
-
-	private static boolean isRestricted(EntityPersister type) {
-		return type.hasWhereRestrictions() || type.getSoftDeleteMapping() != null;
 	}
 
 	/** A join does not tell a hidden target from none, but the foreign key must stay. */
 	private boolean isHiddenTarget(Type type, @Nullable Object stored) {
-		return stored == null && type instanceof EntityType reference && !(type instanceof OneToOneType)
-				&& !EntityQuery.hasPlainForeignKey(this.refresh, reference)
-				&& isRestricted(this.values.persister(reference.getAssociatedEntityName()));
+		if (stored != null || !(type instanceof ManyToOneType reference)
+				|| EntityQuery.hasPlainForeignKey(this.refresh, reference)) {
+			return false;
+		}
+		EntityPersister target = this.values.persister(reference.getAssociatedEntityName());
+		return target.hasWhereRestrictions() || target.getSoftDeleteMapping() != null;
 	}
 
 	/** The content of a driver's LOB is not compared, so it is always exchanged. */
@@ -144,30 +178,38 @@ final class LoadedEntity {
 
 	/**
 	 * Returns whether the session's own work explains a difference. That is possible only
-	 * for an attribute that Hibernate does not write, such as the {@code mappedBy} side
-	 * of a one-to-one association, or a second mapping of a foreign key.
+	 * for an attribute that Hibernate does not update, such as a second mapping of a
+	 * foreign key.
 	 */
 	private boolean isOwnWork(Attribute attribute) {
 		int position = attribute.root().position();
-		if (attribute.type() instanceof OneToOneType) {
-			return Stream.of(loaded(attribute), this.differences.get(attribute))
-				.map(this.values::keyOf)
-				.allMatch((target) -> target == null
-						|| ((wrote(attribute.root().path()) || this.refresh.wrote(target, Part.ROW, 0))
-								&& !this.refresh.isChanged(target, Part.FOREIGN_KEY)));
-		}
 		if (this.type.getPropertyUpdateability()[position] || !wrote(Part.ROW)) {
 			return false;
 		}
-		if (wrote(attribute.root().path()) || this.type.getPropertyInsertability()[position]) {
-			return wrote(attribute.root().path());
-		}
-		// A value that the database generates is null in an entity that has just been
-		// saved
-		return attribute.type().isAssociationType() || (loaded(attribute) == null && wrote(Part.FOREIGN_KEY))
-				|| Attribute.columns(this.type, position)
+		return wrote(attribute.root().path()) || (!this.type.getPropertyInsertability()[position]
+				&& (attribute.type().isAssociationType() || Attribute.columns(this.type, position)
 					.stream()
-					.anyMatch((column) -> wrote(column) || Attribute.writerOf(this.type, column) != null);
+					.anyMatch((column) -> wrote(column) || Attribute.writerOf(this.type, column) != null)));
+	}
+
+	/** Does the same for the {@code mappedBy} side of a one-to-one association. */
+	private boolean isOwnWorkOnOtherSide(Attribute attribute) {
+		Object stored = this.differences.get(attribute);
+		if (this.values.isSame(attribute.type(), current(attribute), stored)) {
+			return true;
+		}
+		return !isTakenAway(attribute) && (this.values.isSame(attribute.type(), loaded(attribute), stored)
+				|| Stream.of(loaded(attribute), stored)
+					.map(this.values::keyOf)
+					.allMatch((target) -> target == null
+							|| ((wrote(attribute.root().path()) || this.refresh.wrote(target, Part.ROW, 0))
+									&& !this.refresh.isChanged(target, Part.FOREIGN_KEY))));
+	}
+
+	/** Returns whether another holder has moved or deleted the target of the entity. */
+	private boolean isTakenAway(Attribute attribute) {
+		EntityKey target = isInverse(attribute) ? this.values.keyOf(current(attribute)) : null;
+		return target != null && this.refresh.isChanged(target, Part.FOREIGN_KEY);
 	}
 
 	/** Returns the value of the row, with an entity of this session in place of a key. */
@@ -180,17 +222,16 @@ final class LoadedEntity {
 	}
 
 	/**
-	 * Copies what another holder has changed. Call this once all entities are compared.
+	 * Copies what another holder has changed. Call this once all entities have reported.
 	 * @return whether the entity has changed
 	 */
 	boolean update() {
 		if (this.differences.isEmpty()) {
 			return false;
 		}
-		Object[] current = this.type.getValues(this.entity);
 		this.differences.keySet()
-			.removeIf((each) -> (each.type() instanceof OneToOneType) ? isOwnWork(each)
-					: (!this.rowChanged && (!isLocator(each) || each.in(current) != loaded(each))));
+			.removeIf((each) -> isInverse(each) ? isOwnWorkOnOtherSide(each)
+					: (!this.rowChanged && (!isLocator(each) || current(each) != loaded(each))));
 		boolean changed = this.rowChanged || !this.differences.keySet().stream().allMatch(this::isLocator);
 		if (changed && this.entry.isReadOnly()) {
 			this.refresh.findings()
@@ -198,22 +239,23 @@ final class LoadedEntity {
 						PersistenceContexts.READ_UNDER_LOCK + ", or load them without a read-only transaction or hint");
 			return false;
 		}
-		if (!this.differences.keySet().stream().allMatch((each) -> hasNoPendingChange(each, current))) {
+		if (this.differences.keySet().stream().anyMatch(this::hasPendingChange)) {
 			this.refresh.outdated("a " + this.type.getEntityName()
 					+ " has a change that has not been flushed, and its row has changed in the same attribute");
 			return false;
 		}
 		for (Attribute each : this.differences.keySet()) {
 			Attribute root = each.root();
-			this.refresh.refuseChange(root.type(), root.in(current), this.type.getEntityName() + "." + root.path(),
+			this.refresh.refuseChange(root.type(), current(root), this.type.getEntityName() + "." + root.path(),
 					this.entry.getId());
 			each.set(this.entity, this.entry, resolve(each));
 		}
 		return changed;
 	}
 
-	private boolean hasNoPendingChange(Attribute attribute, Object[] current) {
-		return this.refresh.values(false).isSame(attribute.type(), loaded(attribute), attribute.in(current));
+	private boolean hasPendingChange(Attribute attribute) {
+		return !this.refresh.values(false).isSame(attribute.type(), loaded(attribute), current(attribute))
+				&& !isTakenAway(attribute);
 	}
 
 	/** Lets the entity derive its transient state again, as after any load. */

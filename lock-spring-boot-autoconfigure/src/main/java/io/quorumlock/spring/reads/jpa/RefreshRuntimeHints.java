@@ -2,7 +2,6 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
@@ -23,7 +22,6 @@ public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
 			.map((event) -> "org.hibernate.event.spi." + event + "EventListener[]")
 			.filter((name) -> ClassUtils.isPresent(name, classLoader))
 			.forEach((name) -> hints.reflection().registerType(ClassUtils.resolveClassName(name, classLoader)));
-		ForeignField.READ_ONLY_TARGET.registerHint(hints, classLoader);
 	}
 
 }

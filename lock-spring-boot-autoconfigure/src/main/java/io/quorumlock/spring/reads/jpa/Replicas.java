@@ -7,14 +7,12 @@ import java.sql.Statement;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.spring.boot.ForeignField;
 import org.hibernate.ConnectionReleaseMode;
 import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -38,7 +36,11 @@ final class Replicas {
 		return !session.isTransactionInProgress() && isRouted(session) && session.doReturningWork(Replicas::isReplica);
 	}
 
-	/** Returns whether Spring may give the session another server than before. */
+	/**
+	 * Returns whether Spring may give the session another server than before. The
+	 * {@code readOnlyDataSource} of a lazy proxy does not count, because Spring marks a
+	 * connection as read-only only if the session keeps that connection.
+	 */
 	private static boolean isRouted(SessionImplementor session) {
 		ConnectionProvider provider = session.getFactory().getServiceRegistry().getService(ConnectionProvider.class);
 		if (provider == null || !provider.isUnwrappableAs(DataSource.class)
@@ -49,10 +51,7 @@ final class Replicas {
 			return false;
 		}
 		try {
-			DataSource source = provider.unwrap(DataSource.class);
-			return source.isWrapperFor(AbstractRoutingDataSource.class) || (source
-				.isWrapperFor(LazyConnectionDataSourceProxy.class)
-					&& ForeignField.READ_ONLY_TARGET.read(source.unwrap(LazyConnectionDataSourceProxy.class)) != null);
+			return provider.unwrap(DataSource.class).isWrapperFor(AbstractRoutingDataSource.class);
 		}
 		catch (SQLException ex) {
 			logger.debug("Could not unwrap the DataSource, so it may route to a replica", ex);
