@@ -90,7 +90,12 @@
  * <li>A read-only transaction counts as reading from a replica if PostgreSQL, MySQL or
  * MariaDB says so, which takes one more statement. It also does if Hibernate releases its
  * connection after each transaction, and gets the next one from an
- * {@code AbstractRoutingDataSource}.
+ * {@code AbstractRoutingDataSource}. Such a router may send a method without a
+ * transaction to a replica too. The refresh then waits for the method's first writing
+ * transaction, which fails if the method has already changed what another holder has
+ * changed.
+ * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
+ * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and
  * writes. It does so at startup if a method or a bean can cause a refresh, and otherwise
  * at the first refresh.

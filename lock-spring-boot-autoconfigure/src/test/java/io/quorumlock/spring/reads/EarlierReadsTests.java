@@ -354,7 +354,9 @@ class EarlierReadsTests extends OpenView {
 
 	@Test
 	void refreshCostsOneStatementForEachTypeOfEntityAndOfLoadedCollection() {
-		this.entities.createQuery("from product", Product.class).getResultList().forEach((each) -> each.tags.size());
+		this.entities.createQuery("from product", Product.class)
+			.getResultList()
+			.forEach((each) -> Hibernate.initialize(each.tags));
 		assertThat(statementsOf(() -> this.service.locked(() -> this.service.locked(this::nothing)))).hasSize(2);
 	}
 

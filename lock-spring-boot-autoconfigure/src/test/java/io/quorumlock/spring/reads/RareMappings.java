@@ -3,8 +3,10 @@ package io.quorumlock.spring.reads;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -21,6 +23,7 @@ import jakarta.persistence.JoinTable;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MapKeyJoinColumn;
+import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OrderColumn;
 import jakarta.persistence.SecondaryTable;
@@ -32,13 +35,15 @@ import org.hibernate.annotations.FilterDef;
 import org.hibernate.annotations.Formula;
 import org.hibernate.annotations.ListIndexBase;
 import org.hibernate.annotations.ParamDef;
+import org.hibernate.annotations.Parent;
 import org.hibernate.annotations.SoftDelete;
 import org.hibernate.annotations.SortNatural;
 
 /** Entities with the mappings that few applications have. */
 final class RareMappings {
 
-	static final List<Class<?>> ENTITIES = List.of(Flight.class, Airport.class, Gate.class, Seat.class, Meal.class);
+	static final List<Class<?>> ENTITIES = List.of(Flight.class, Airport.class, Gate.class, Seat.class, Meal.class,
+			Ticket.class, Bag.class);
 
 	private RareMappings() {
 	}
@@ -166,6 +171,68 @@ final class RareMappings {
 		/** A second mapping of the column that the flight's collection writes. */
 		@Column(name = "flight_id", insertable = false, updatable = false)
 		Integer flightId;
+
+	}
+
+	/** Hibernate 6.6 cannot select the columns of generic associations. */
+	@MappedSuperclass
+	static class Issued<T> {
+
+		@Id
+		int id;
+
+		@ManyToOne
+		T issuer;
+
+		@ManyToMany
+		Set<T> stops = new HashSet<>();
+
+	}
+
+	@Entity(name = "ticket")
+	static class Ticket extends Issued<Airport> {
+
+		@Embedded
+		Fare fare;
+
+		@ElementCollection
+		List<Fare> extras = new ArrayList<>();
+
+	}
+
+	/** No version of Hibernate can select this without its parent. */
+	@Embeddable
+	static class Fare {
+
+		@Parent
+		Ticket ticket;
+
+		int cents;
+
+		Ticket getTicket() {
+			return this.ticket;
+		}
+
+		void setTicket(Ticket ticket) {
+			this.ticket = ticket;
+		}
+
+	}
+
+	/** Has the shape of Spring Data's {@code AbstractPersistable}. */
+	@MappedSuperclass
+	static class Identified<I extends Serializable> {
+
+		@Id
+		I id;
+
+	}
+
+	@Entity(name = "bag")
+	static class Bag extends Identified<Long> {
+
+		@ManyToOne(fetch = FetchType.LAZY)
+		Bag container;
 
 	}
 

@@ -5,11 +5,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.RareMappings.Airport;
+import io.quorumlock.spring.reads.RareMappings.Bag;
 import io.quorumlock.spring.reads.RareMappings.Flight;
 import io.quorumlock.spring.reads.RareMappings.Meal;
 import io.quorumlock.spring.reads.RareMappings.Seat;
+import io.quorumlock.spring.reads.RareMappings.Ticket;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
+import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +29,9 @@ class RareMappingsTests extends OpenView {
 	@BeforeEach
 	void insertFlight() {
 		Stream
-			.of("flight_meal", "meal", "seat", "flight_fees", "flight_codes", "flight_crew", "flight_waypoints",
-					"diversion", "flight_details", "flight", "gate", "airport")
+			.of("bag", "ticket_airport", "ticket_extras", "ticket", "flight_meal", "meal", "seat", "flight_fees",
+					"flight_codes", "flight_crew", "flight_waypoints", "diversion", "flight_details", "flight", "gate",
+					"airport")
 			.forEach((table) -> change("delete from " + table));
 		change("insert into airport (id, code) values (1, 'A'), (2, 'B')",
 				"insert into gate (terminal, door, queue) values (1, 1, 0), (1, 2, 7)",
@@ -128,6 +132,43 @@ class RareMappingsTests extends OpenView {
 		asCaller(true, () -> this.entities.persist(seat));
 		change("update seat set flight_id = 1 where id = 4");
 		this.service.locked(() -> assertThat(seat.flightId).isOne());
+	}
+
+	@Test
+	void entityWhoseColumnsCannotBeSelectedIsRefreshedFromACopy() {
+		change("insert into ticket (id, cents, issuer_id) values (1, 10, 1)");
+		Ticket ticket = this.entities.find(Ticket.class, 1);
+		Stream.of(ticket.stops, ticket.extras).forEach(Hibernate::initialize);
+		this.service.locked(() -> ticket.fare.cents++);
+		change("update ticket set cents = cents + 5, issuer_id = 2",
+				"insert into ticket_airport (ticket_id, stops_id) values (1, 2)",
+				"insert into ticket_extras (ticket_id, cents) values (1, 3)");
+		this.service.locked(() -> ticket.fare.cents += ticket.extras.get(0).cents);
+		assertThat(column("select cents from ticket")).containsExactly("19");
+		assertThat(ticket.fare.ticket).isSameAs(ticket).isSameAs(ticket.extras.get(0).ticket);
+		assertThat(ticket.stops).containsExactly(this.entities.find(Airport.class, 2)).containsExactly(ticket.issuer);
+	}
+
+	@Test
+	void referenceToAGenericIdCostsNoFurtherStatement() {
+		change("insert into bag (id, container_id) values (1, null), (2, null)");
+		List<Bag> bags = this.entities.createQuery("from bag order by id", Bag.class).getResultList();
+		this.service.locked(this::nothing);
+		change("update bag set container_id = 2 where id = 1");
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
+		assertThat(bags.get(0).container).isSameAs(bags.get(1));
+	}
+
+	@Test
+	void statelessSessionWritesAnEntityWithCollections() {
+		Ticket ticket = new Ticket();
+		ticket.fare = new RareMappings.Fare();
+		Shop.Database.FACTORY.unwrap(SessionFactory.class).inStatelessTransaction((session) -> {
+			session.insert(ticket);
+			ticket.fare.cents = 5;
+			session.update(ticket);
+		});
+		assertThat(column("select cents from ticket")).containsExactly("5");
 	}
 
 	@Test

@@ -3,6 +3,9 @@ package com.example.shop;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
@@ -34,6 +37,44 @@ class ReplicaTests {
 
 	@Test
 	void routedReadOnlyTransactionDoesNotUndoACommittedWrite() {
+		assertOnlyThePrimaryRefreshes(new LazyConnectionDataSourceProxy(router(this.primary, this.replica)));
+	}
+
+	/** Spring does not know of such routing, which a driver or a proxy does. */
+	@Test
+	void standbyServerIsRecognizedByItself() {
+		withStandby(TransactionSynchronizationManager::isCurrentTransactionReadOnly, UnaryOperator.identity(),
+				(shop, server) -> assertSaleSurvives(shop,
+						() -> shop.callLocked(Call.READ_ONLY_TRANSACTION, KEY, () -> shop.see(stock(shop).sold))));
+	}
+
+	@Test
+	void methodThatCouldNotBeRefreshedBeforeItsTransactionLosesNoUpdate() {
+		withStandby(() -> !TransactionSynchronizationManager.isActualTransactionActive(),
+				(routed) -> router(routed, routed), (shop, server) -> {
+					Outcome outcome = shop.run(List.of(), true, () -> shop.inRequest(() -> {
+						Stock stock = stock(shop);
+						server.update("update stock set sold = 5");
+						shop.callLocked(Call.NO_TRANSACTION, KEY, () -> {
+							stock.sell();
+							shop.call(Call.TRANSACTION, shop.entities()::flush);
+						});
+					}));
+					assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
+					assertThat(server.queryForObject("select sold from stock", Integer.class)).isEqualTo(5);
+				});
+	}
+
+	@Test
+	void lazyProxyThatCannotReachAReplicaIsAlwaysRefreshed() {
+		try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(this.primary))) {
+			for (Call call : Call.values()) {
+				assertChangeIsSeen(shop, call);
+			}
+		}
+	}
+
+	private static DataSource router(DataSource writing, DataSource reading) {
 		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
 
 			@Override
@@ -42,43 +83,35 @@ class ReplicaTests {
 			}
 
 		};
-		router.setTargetDataSources(Map.of(false, this.primary, true, this.replica));
+		router.setTargetDataSources(Map.of(false, writing, true, reading));
 		router.afterPropertiesSet();
-		assertOnlyThePrimaryRefreshes(new LazyConnectionDataSourceProxy(router));
+		return router;
 	}
 
-	/** Spring does not know of such routing, which a driver or a proxy does. */
-	@Test
-	void standbyServerIsRecognizedByItself() {
+	/**
+	 * Runs a test with one stock, on PostgreSQL with a standby that has stopped
+	 * replaying.
+	 */
+	private static void withStandby(BooleanSupplier usesStandby, UnaryOperator<DataSource> wrapper,
+			BiConsumer<Shop, JdbcTemplate> test) {
 		try (PostgresServer server = PostgresServer.start()) {
 			AtomicReference<String> reader = new AtomicReference<>(server.url());
-			DataSource routing = new DriverManagerDataSource() {
+			DataSource routed = new DriverManagerDataSource() {
 
 				@Override
 				public String getUrl() {
-					return TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? reader.get()
-							: server.url();
+					return usesStandby.getAsBoolean() ? reader.get() : server.url();
 				}
 
 			};
-			try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(routing))) {
+			try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(wrapper.apply(routed)))) {
 				shop.jdbc().update("insert into stock (id, sold) values (1, 0)");
 				try (PostgresServer standby = server.standby()) {
 					new JdbcTemplate(new DriverManagerDataSource(standby.url()))
 						.execute("select pg_wal_replay_pause()");
 					reader.set(standby.url());
-					assertSaleSurvives(shop,
-							() -> shop.callLocked(Call.READ_ONLY_TRANSACTION, KEY, () -> shop.see(stock(shop).sold)));
+					test.accept(shop, new JdbcTemplate(new DriverManagerDataSource(server.url())));
 				}
-			}
-		}
-	}
-
-	@Test
-	void lazyProxyThatCannotReachAReplicaIsAlwaysRefreshed() {
-		try (Shop shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(this.primary))) {
-			for (Call call : Call.values()) {
-				assertChangeIsSeen(shop, call);
 			}
 		}
 	}

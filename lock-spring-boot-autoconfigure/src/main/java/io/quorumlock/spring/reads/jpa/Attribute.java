@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
@@ -106,9 +108,16 @@ record Attribute(String path, Type type, int position, @Nullable Attribute paren
 	 * Changes an entity together with Hibernate's record of its row, so that no update
 	 * follows. Embedded objects are copied, because the application may share them.
 	 */
+	@SuppressWarnings("removal") // All supported versions inject a parent like this
 	void set(Object entity, EntityEntry entry, @Nullable Object value) {
 		EntityPersister persister = entry.getPersister();
 		SessionFactoryImplementor factory = persister.getFactory();
+		if (value != null && this.parent == null
+				&& persister.getAttributeMapping(this.position) instanceof EmbeddableValuedModelPart embedded) {
+			// The value may come from a copy of the entity
+			Optional.ofNullable(embedded.getParentInjectionAttributePropertyAccess())
+				.ifPresent((access) -> access.getSetter().set(value, entity));
+		}
 		persister.setValue(entity, root().position, rootValue(persister.getValues(entity), value, factory));
 		@Nullable Object[] loaded = entry.getLoadedState();
 		if (loaded != null) {
@@ -122,10 +131,19 @@ record Attribute(String path, Type type, int position, @Nullable Attribute paren
 			return value;
 		}
 		ComponentType embedded = (ComponentType) this.parent.type;
-		@Nullable Object[] values = embedded.getPropertyValues(this.parent.in(state)).clone();
+		Object former = this.parent.in(state);
+		@Nullable Object[] values = embedded.getPropertyValues(former).clone();
 		values[this.position] = value;
-		return this.parent.rootValue(state,
-				Arrays.stream(values).allMatch(Objects::isNull) ? null : embedded.deepCopy(values, factory), factory);
+		if (Arrays.stream(values).allMatch(Objects::isNull)) {
+			return this.parent.rootValue(state, null, factory);
+		}
+		// Only a copy of the object itself keeps its class and its @Parent
+		boolean copied = former != null && embedded.isMutable();
+		Object copy = embedded.deepCopy(copied ? former : values, factory);
+		if (copied) {
+			embedded.setPropertyValues(copy, values);
+		}
+		return this.parent.rootValue(state, copy, factory);
 	}
 
 }

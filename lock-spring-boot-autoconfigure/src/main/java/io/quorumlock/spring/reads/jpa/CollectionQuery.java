@@ -1,6 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.EntityType;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		int known = collections.stream().mapToInt((each) -> each.saved().size()).sum();
 		// The limit of entities does not count those with a version
 		boolean tooMany = this.role.getOwnerEntityPersister().isVersioned() && known > HibernateContext.LIMIT;
-		Map<EntityKey, List<Object[]>> found = tooMany ? null : read(collections, known + FURTHER_ROWS);
+		Map<EntityKey, List<Element>> found = tooMany ? null : read(collections, known + FURTHER_ROWS);
 		if (found == null) {
 			collections.forEach(this::warnOfChange);
 			return List.of();
@@ -38,8 +40,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		List<Runnable> updates = new ArrayList<>();
 		List<LoadedCollection> unfiltered = new ArrayList<>();
 		for (LoadedCollection each : collections) {
-			List<Element> rows = each.elements()
-				.of(found.getOrDefault(each.owner(), List.of()).stream().map(this::element).toList());
+			List<Element> rows = found.getOrDefault(each.owner(), List.of());
 			boolean differs = cutOff || each.differs(rows);
 			if (differs && !each.baseline().whole() && !this.filters.equals(Filters.NONE)) {
 				// The query may have fetched it before the filters were enabled
@@ -57,15 +58,39 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		return updates;
 	}
 
-	private @Nullable Map<EntityKey, List<Object[]>> read(List<LoadedCollection> collections, int limit) {
+	private @Nullable Map<EntityKey, List<Element>> read(List<LoadedCollection> collections, int limit) {
+		EntityPersister owner = this.role.getOwnerEntityPersister();
+		String path = this.role.getRole().substring(owner.getEntityName().length() + 1);
+		Elements elements = collections.get(0).elements();
+		List<EntityKey> keys = collections.stream().map(LoadedCollection::owner).toList();
+		Map<EntityKey, List<Element>> stored = new HashMap<>();
+		Map<EntityKey, List<Object[]>> found = this.refresh
+			.read(RowQuery.of(text(path, elements), List.of(this.role.getElementType()), this.filters, limit), keys);
+		if (found != null) {
+			found.forEach((key, rows) -> stored.put(key, elements.of(rows.stream().map(this::element).toList())));
+			return stored;
+		}
+		found = Attribute.allOf(owner)
+			.stream()
+			.filter((each) -> each.path().equals(path))
+			.findAny()
+			.map((attribute) -> this.refresh.read(RowQuery.ofCopies(owner, attribute, this.filters), keys))
+			.orElse(null);
+		if (found == null) {
+			return null;
+		}
+		found.forEach((key, rows) -> rows.forEach((row) -> stored.put(key, elements.of(row[1]))));
+		return stored;
+	}
+
+	private String text(String path, Elements elements) {
 		String index = "0";
-		if (collections.get(0).elements().collection() instanceof Map) {
+		if (elements.collection() instanceof Map) {
 			index = "key(x)";
 		}
 		else if (this.role.hasIndex()) {
 			index = "index(x) - " + this.role.getAttributeMapping().getIndexMetadata().getListIndexBase();
 		}
-		String owner = this.role.getOwnerEntityPersister().getEntityName();
 		String condition = "id(e) in :ids";
 		String value = "x, 0";
 		if (this.role.getElementType() instanceof EntityType type) {
@@ -75,12 +100,8 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 				condition += " and exists (select 1 from " + type.getAssociatedEntityName() + " t where t = x)";
 			}
 		}
-		String text = "select id(e), %s, %s from %s e join e%s x where %s".formatted(index, value, owner,
-				this.role.getRole().substring(owner.length()), condition);
-		return this.refresh.rows()
-			.read(this.refresh.session(),
-					new Rows.Query(text, List.of(this.role.getElementType()), this.filters, limit),
-					collections.stream().map(LoadedCollection::owner).toList());
+		return "select id(e), %s, %s from %s e join e.%s x where %s".formatted(index, value,
+				this.role.getOwnerEntityPersister().getEntityName(), path, condition);
 	}
 
 	/**

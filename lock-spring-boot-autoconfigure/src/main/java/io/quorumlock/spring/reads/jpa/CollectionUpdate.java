@@ -84,7 +84,9 @@ final class CollectionUpdate {
 			warn("is an array or has property access", ", or map it as a collection with field access");
 		}
 		else if (attribute == null || hasPendingChange()) {
-			warn("has a change that has not been flushed", "");
+			this.refresh.conflict(this.role.getRole()
+					+ " has been changed by another holder, but has a change that has " + "not been flushed",
+					this.role.getRole(), this.key);
 		}
 		else if (!this.refresh.context().isLoadFinished()
 				|| !this.loaded.baseline().filters().equals(Filters.of(this.session, this.role))) {
@@ -120,12 +122,11 @@ final class CollectionUpdate {
 	}
 
 	private void warnOfPart() {
+		String reason = this.role.getRole() + " differs from its rows. It is not refreshed, as a query has fetched it, "
+				+ "possibly in part, or its owner has just been saved";
 		this.refresh.findings()
-			.outdated(
-					this.role.getRole() + " differs from its rows, and is not refreshed since a query has fetched "
-							+ "it, possibly in part, or since its owner has just been saved",
-					"If the method needs all elements, let it query them, or do not fetch the collection before the "
-							+ "lock. To load only some elements, query those instead of fetching the collection");
+			.outdated(reason, "Do not fetch the collection before the lock. Let Hibernate load it on access, or query "
+					+ "the elements themselves instead of their owner");
 	}
 
 	private void reload(Attribute attribute, boolean misplaced, boolean ordered) {

@@ -7,6 +7,7 @@ import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.EntityType;
 import org.hibernate.type.ManyToOneType;
+import org.jspecify.annotations.Nullable;
 
 /** Compares all entities of one type with their rows, in one query. */
 record EntityQuery(Refresh refresh, EntityPersister type) {
@@ -18,10 +19,14 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 			.filter((each) -> !each.type().isCollectionType()
 					&& entities.stream().anyMatch((entity) -> Attribute.isFetched(entity.loaded(each))))
 			.toList();
-		Rows.Query query = new Rows.Query(text(attributes), attributes.stream().map(Attribute::type).toList(),
-				Filters.NONE, 0);
-		Map<EntityKey, List<Object[]>> found = this.refresh.rows()
-			.read(this.refresh.session(), query, entities.stream().map(LoadedEntity::key).toList());
+		List<EntityKey> keys = entities.stream().map(LoadedEntity::key).toList();
+		Map<EntityKey, List<Object[]>> found = this.refresh.read(
+				RowQuery.of(text(attributes), attributes.stream().map(Attribute::type).toList(), Filters.NONE, 0),
+				keys);
+		boolean copies = found == null;
+		if (copies) {
+			found = this.refresh.read(RowQuery.ofCopies(this.type, null, Filters.NONE), keys);
+		}
 		for (LoadedEntity each : entities) {
 			List<Object[]> rows = (found != null) ? found.get(each.key()) : null;
 			if (rows == null) {
@@ -31,11 +36,25 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 				each.notFound();
 			}
 			else {
-				for (int i = 0; i < attributes.size(); i++) {
-					Object value = rows.get(0)[i + 1];
-					each.compare(attributes.get(i), (attributes.get(i).type() instanceof EntityType reference)
-							? this.refresh.values(false).key(reference.getAssociatedEntityName(), value) : value);
-				}
+				compare(each, attributes, rows.get(0), copies ? (Object[]) rows.get(0)[1] : null);
+			}
+		}
+	}
+
+	private void compare(LoadedEntity entity, List<Attribute> attributes, Object[] row, Object @Nullable [] copy) {
+		for (int i = 0; i < attributes.size(); i++) {
+			Attribute attribute = attributes.get(i);
+			Object value = (copy != null) ? attribute.in(copy) : row[i + 1];
+			if (copy == null && attribute.type() instanceof EntityType reference) {
+				value = this.refresh.values(false).key(reference.getAssociatedEntityName(), value);
+			}
+			// A join does not tell a hidden target from none, but the foreign key must
+			// stay
+			boolean mayBeHidden = value == null && attribute.type() instanceof ManyToOneType reference
+					&& (copy != null || !hasPlainForeignKey(reference))
+					&& (target(reference).hasWhereRestrictions() || target(reference).getSoftDeleteMapping() != null);
+			if (!mayBeHidden && Attribute.isFetched(value)) {
+				entity.compare(attribute, value);
 			}
 		}
 	}
@@ -48,10 +67,14 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 			if (!(attributes.get(i).type() instanceof EntityType reference)) {
 				columns.append(", ").append(path);
 			}
-			else if (hasPlainForeignKey(this.refresh, reference)) {
-				// id() would apply a restriction of the target, and fk() cannot stand
-				// alone
-				columns.append(", coalesce(fk(").append(path).append("), null)");
+			else if (hasPlainForeignKey(reference)) {
+				// id() applies the target's restriction. fk() cannot stand alone, and
+				// does
+				// not know the type of a generic ID
+				Class<?> id = target(reference).getIdentifierType().getReturnedClass();
+				columns.append((id == Long.class || id == Integer.class)
+						? ", cast(fk(" + path + ") as " + id.getSimpleName() + ")"
+						: ", coalesce(fk(" + path + "), null)");
 			}
 			else {
 				columns.append(", id(j").append(i).append(")");
@@ -62,12 +85,13 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 	}
 
 	/** Returns whether one column holds the ID of the target, which needs no join. */
-	static boolean hasPlainForeignKey(Refresh refresh, EntityType reference) {
+	private boolean hasPlainForeignKey(EntityType reference) {
 		return reference instanceof ManyToOneType && reference.isReferenceToPrimaryKey()
-				&& !refresh.values(false)
-					.persister(reference.getAssociatedEntityName())
-					.getIdentifierType()
-					.isComponentType();
+				&& !target(reference).getIdentifierType().isComponentType();
+	}
+
+	private EntityPersister target(EntityType reference) {
+		return this.refresh.values(false).persister(reference.getAssociatedEntityName());
 	}
 
 }

@@ -12,6 +12,7 @@ import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
+import org.hibernate.collection.spi.AbstractPersistentCollection;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionEntry;
 import org.hibernate.engine.spi.CollectionKey;
@@ -173,12 +174,13 @@ final class HistoryListeners {
 	 * @param after whether it has rows from now on
 	 */
 	private static void written(AbstractCollectionEvent event, boolean before, boolean after) {
-		SessionImplementor session = event.getSession();
-		PersistentCollection<?> collection = event.getCollection();
+		// The event of a stateless session fails if it is asked for that session
+		if (!(event.getCollection() instanceof AbstractPersistentCollection<?> collection)
+				|| !(collection.getSession() instanceof SessionImplementor session)) {
+			return;
+		}
 		Object id = event.getAffectedOwnerIdOrNull();
-		// A stateless session reports itself as null
-		CollectionEntry entry = (session != null && collection != null)
-				? session.getPersistenceContextInternal().getCollectionEntry(collection) : null;
+		CollectionEntry entry = session.getPersistenceContextInternal().getCollectionEntry(collection);
 		if (entry == null || id == null) {
 			return;
 		}

@@ -16,7 +16,6 @@ import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.persister.entity.EntityPersister;
-import org.hibernate.type.ManyToOneType;
 import org.hibernate.type.OneToOneType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +82,8 @@ final class LoadedEntity {
 	void compare(Attribute attribute, @Nullable Object stored) {
 		Object held = loaded(attribute);
 		// Hibernate does not record an edit of the mappedBy side in the loaded state
-		if (Attribute.isFetched(held) && !isHiddenTarget(attribute
-			.type(), stored) && (!this.values.isSame(attribute.type(), held, stored)
-					|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
+		if (Attribute.isFetched(held) && (!this.values.isSame(attribute.type(), held, stored)
+				|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
 			this.differences.put(attribute, stored);
 		}
 	}
@@ -160,16 +158,6 @@ final class LoadedEntity {
 		return true;
 	}
 
-	/** A join does not tell a hidden target from none, but the foreign key must stay. */
-	private boolean isHiddenTarget(Type type, @Nullable Object stored) {
-		if (stored != null || !(type instanceof ManyToOneType reference)
-				|| EntityQuery.hasPlainForeignKey(this.refresh, reference)) {
-			return false;
-		}
-		EntityPersister target = this.values.persister(reference.getAssociatedEntityName());
-		return target.hasWhereRestrictions() || target.getSoftDeleteMapping() != null;
-	}
-
 	/** The content of a driver's LOB is not compared, so it is always exchanged. */
 	private boolean isLocator(Attribute attribute) {
 		return Stream.of(loaded(attribute), this.differences.get(attribute))
@@ -240,8 +228,8 @@ final class LoadedEntity {
 			return false;
 		}
 		if (this.differences.keySet().stream().anyMatch(this::hasPendingChange)) {
-			this.refresh.outdated("a " + this.type.getEntityName()
-					+ " has a change that has not been flushed, and its row has changed in the same attribute");
+			this.refresh.conflict("a " + this.type.getEntityName() + " has a change that has not been flushed, and its "
+					+ "row has changed in the same attribute", this.type.getEntityName(), this.entry.getId());
 			return false;
 		}
 		for (Attribute each : this.differences.keySet()) {

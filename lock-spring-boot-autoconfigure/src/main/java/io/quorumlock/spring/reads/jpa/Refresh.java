@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,6 +48,10 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 		return new StoredValues(this.session, written);
 	}
 
+	@Nullable Map<EntityKey, List<Object[]>> read(RowQuery query, List<EntityKey> keys) {
+		return this.rows.read(this.session, query, keys);
+	}
+
 	@Nullable EntityEntry entry(EntityKey key) {
 		Object entity = context().getEntity(key);
 		return (entity != null) ? context().getEntry(entity) : null;
@@ -76,6 +81,19 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 
 	void outdated(String reason) {
 		this.findings.outdated(reason, PersistenceContexts.READ_UNDER_LOCK);
+	}
+
+	/**
+	 * Reports a pending change that would overwrite that of another holder. The caller
+	 * may mean to do that, but a locked method that has run before its refresh does not.
+	 */
+	void conflict(String reason, String name, Object id) {
+		if (this.findings.isLate()) {
+			refuse(() -> true, name, id);
+		}
+		else {
+			outdated(reason);
+		}
 	}
 
 	/** Returns whether an attribute of an entity changes from now on. */
