@@ -97,8 +97,7 @@ class AnnotatedMethodConfiguration {
 						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));
 	}
 
-	// This advice runs just after the lock's advice, so that it sees the method's own
-	// lock
+	// This advice runs inside the lock's advice, to see the method's own lock
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	@ConditionalOnClass(name = RedisCacheWriters.CONFIGURER)

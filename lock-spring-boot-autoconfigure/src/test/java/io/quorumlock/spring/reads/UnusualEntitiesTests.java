@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.transaction.UnexpectedRollbackException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -66,6 +68,26 @@ class UnusualEntitiesTests extends OpenView {
 			review.stars++;
 		});
 		assertWarned("locked", "Review, which cannot be read by its ID");
+	}
+
+	@Test
+	void transactionCannotCommitAfterADeadlockInItsRefresh() {
+		this.entities.find(Review.class, 1);
+		// Only the first statement fails
+		change("alter table review rename to away", "create sequence attempt",
+				"create view review as select * from away "
+						+ "where case when nextval('attempt') = 1 then signal('40001', 'Deadlock ' || id) end is null");
+		try {
+			assertThatExceptionOfType(UnexpectedRollbackException.class).isThrownBy(() -> asCaller(true, () -> {
+				assertThatExceptionOfType(DataAccessException.class)
+					.isThrownBy(() -> this.service.locked(this::nothing));
+				product().sold++;
+			}));
+		}
+		finally {
+			change("drop view review", "drop sequence attempt", "alter table away rename to review");
+		}
+		assertThat(sold()).isZero();
 	}
 
 	@Test

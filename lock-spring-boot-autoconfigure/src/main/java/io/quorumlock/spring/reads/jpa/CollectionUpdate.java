@@ -84,9 +84,8 @@ final class CollectionUpdate {
 			warn("is an array or has property access", ", or map it as a collection with field access");
 		}
 		else if (attribute == null || hasPendingChange()) {
-			this.refresh.conflict(this.role.getRole()
-					+ " has been changed by another holder, but has a change that has " + "not been flushed",
-					this.role.getRole(), this.key);
+			String reason = " has been changed by another holder, but has a change that has not been flushed";
+			this.refresh.conflict(this.role.getRole() + reason, this.role.getRole(), this.key);
 		}
 		else if (!this.refresh.context().isLoadFinished()
 				|| !this.loaded.baseline().filters().equals(Filters.of(this.session, this.role))) {

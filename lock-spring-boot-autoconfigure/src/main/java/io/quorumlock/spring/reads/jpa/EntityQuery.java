@@ -48,8 +48,7 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 			if (copy == null && attribute.type() instanceof EntityType reference) {
 				value = this.refresh.values(false).key(reference.getAssociatedEntityName(), value);
 			}
-			// A join does not tell a hidden target from none, but the foreign key must
-			// stay
+			// A join takes a hidden target for none, but its key must stay
 			boolean mayBeHidden = value == null && attribute.type() instanceof ManyToOneType reference
 					&& (copy != null || !hasPlainForeignKey(reference))
 					&& (target(reference).hasWhereRestrictions() || target(reference).getSoftDeleteMapping() != null);
@@ -68,9 +67,8 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 				columns.append(", ").append(path);
 			}
 			else if (hasPlainForeignKey(reference)) {
-				// id() applies the target's restriction. fk() cannot stand alone, and
-				// does
-				// not know the type of a generic ID
+				// id() would apply the target's restriction. fk() cannot stand
+				// alone, and does not know the type of a generic ID
 				Class<?> id = target(reference).getIdentifierType().getReturnedClass();
 				columns.append((id == Long.class || id == Integer.class)
 						? ", cast(fk(" + path + ") as " + id.getSimpleName() + ")"
