@@ -92,8 +92,8 @@
  * connection after each transaction, and gets the next one from an
  * {@code AbstractRoutingDataSource}. Such a router may send a method without a
  * transaction to a replica too. The refresh then waits for the method's first writing
- * transaction, which fails if the method has already changed what another holder has
- * changed.
+ * transaction, and warns if it finds a change. That transaction fails if the method has
+ * already changed the same attribute.
  * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
  * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and

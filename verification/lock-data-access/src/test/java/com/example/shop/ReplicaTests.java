@@ -60,8 +60,16 @@ class ReplicaTests {
 							shop.call(Call.TRANSACTION, shop.entities()::flush);
 						});
 					}));
+					assertThat(outcome.warnings()).singleElement().asString().contains("may lead to a replica");
 					assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
 					assertThat(server.queryForObject("select sold from stock", Integer.class)).isEqualTo(5);
+					// The remedy of the warning
+					outcome = shop.run(List.of(), true, () -> shop.inRequest(() -> {
+						Stock stock = stock(shop);
+						shop.callLocked(Call.TRANSACTION, KEY, stock::sell);
+					}));
+					assertThat(outcome.warnings()).isEmpty();
+					assertThat(server.queryForObject("select sold from stock", Integer.class)).isEqualTo(6);
 				});
 	}
 

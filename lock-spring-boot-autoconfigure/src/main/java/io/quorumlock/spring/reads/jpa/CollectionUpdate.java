@@ -148,6 +148,7 @@ final class CollectionUpdate {
 		else if (this.elements.type().isMutable()) {
 			keepUnchangedObjects(fresh);
 		}
+		this.refresh.warnIfLate();
 		detach(this.session, this.former);
 		attach(fresh);
 		this.loaded.setBaseline(fresh, rows, this.loaded.baseline().filters());

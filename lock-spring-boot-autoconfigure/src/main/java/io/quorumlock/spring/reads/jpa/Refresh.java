@@ -96,6 +96,15 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 		}
 	}
 
+	/** Call this on finding a change, which the method may have missed until now. */
+	void warnIfLate() {
+		if (this.findings.isLate()) {
+			this.findings.outdated(
+					"it has begun on a connection that may lead to a replica, where nothing is refreshed",
+					"Make the method @Transactional, without readOnly");
+		}
+	}
+
 	/** Returns whether an attribute of an entity changes from now on. */
 	BooleanSupplier watch(Object entity, EntityPersister type) {
 		Type[] types = type.getPropertyTypes();
