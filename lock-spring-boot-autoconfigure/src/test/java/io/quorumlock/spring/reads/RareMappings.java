@@ -156,7 +156,21 @@ final class RareMappings {
 
 	}
 
-	record GateId(int terminal, int door) implements Serializable {
+	static class GateId implements Serializable {
+
+		int terminal;
+
+		int door;
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof GateId id && id.terminal == this.terminal && id.door == this.door;
+		}
+
+		@Override
+		public int hashCode() {
+			return 31 * this.terminal + this.door;
+		}
 
 	}
 
