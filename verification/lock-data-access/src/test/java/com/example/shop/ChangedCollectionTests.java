@@ -10,6 +10,7 @@ import com.example.shop.model.Article;
 import com.example.shop.model.Cart;
 import com.example.shop.model.Course;
 import com.example.shop.model.Keeper;
+import com.example.shop.model.Label;
 import com.example.shop.model.Line;
 import com.example.shop.model.Parcel;
 import com.example.shop.model.Pupil;
@@ -49,6 +50,12 @@ class ChangedCollectionTests extends ShopCase {
 	@Test
 	void addedLinkOfAnInverseManyToMany() {
 		assertSize(2, () -> find(Pupil.class, 1).courses, ENROL_FIRST_PUPIL);
+	}
+
+	@Test
+	void repeatedLinkOfAnInverseManyToMany() {
+		assertSize(3, () -> find(Label.class, 1).categories,
+				"insert into category_labels (categories_id, labels_id) values (2, 1)");
 	}
 
 	@Test

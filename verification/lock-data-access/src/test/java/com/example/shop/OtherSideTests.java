@@ -8,9 +8,11 @@ import com.example.shop.model.Animal;
 import com.example.shop.model.Badge;
 import com.example.shop.model.Book;
 import com.example.shop.model.Cart;
+import com.example.shop.model.Category;
 import com.example.shop.model.Course;
 import com.example.shop.model.Depot;
 import com.example.shop.model.Keeper;
+import com.example.shop.model.Label;
 import com.example.shop.model.Lesson;
 import com.example.shop.model.Line;
 import com.example.shop.model.Member;
@@ -149,6 +151,12 @@ class OtherSideTests extends ShopCase {
 	@Test
 	void owningSideOfAManyToManyGrows() {
 		assertUnchanged(() -> find(Pupil.class, 2).courses, () -> course().pupils.add(find(Pupil.class, 2)));
+	}
+
+	@Test
+	void owningSideOfAManyToManyRepeatsALink() {
+		assertUnchanged(() -> find(Label.class, 1).categories,
+				() -> find(Category.class, 2).labels.add(find(Label.class, 1)));
 	}
 
 	@Test

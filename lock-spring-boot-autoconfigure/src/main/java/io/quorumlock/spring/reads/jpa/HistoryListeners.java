@@ -200,9 +200,7 @@ final class HistoryListeners {
 			return;
 		}
 		EntityKey owner = session.generateEntityKey(id, role.getOwnerEntityPersister());
-		if (!after) {
-			history.wrote(owner, new Link(role, null, false));
-		}
+		history.wrote(owner, new Link(role, null, after));
 		if (!collection.wasInitialized()) {
 			return;
 		}
