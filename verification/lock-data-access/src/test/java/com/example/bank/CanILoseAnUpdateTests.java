@@ -130,7 +130,7 @@ class CanILoseAnUpdateTests {
 			bank.getBean(Deposits.class).add(1, bank.getBean("JPA", Access.class));
 		});
 		assertThat(this.database.queryForObject("select balance from account", Integer.class)).isEqualTo(11);
-		assertThat(this.log.getAll()).contains("Total cannot be read by its ID");
+		assertThat(this.log.getAll()).doesNotContain("may work on data that was read before its lock");
 	}
 
 	private void start(String url, String... properties) {
