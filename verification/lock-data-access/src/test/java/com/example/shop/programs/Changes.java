@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import jakarta.persistence.OrderColumn;
@@ -149,7 +151,31 @@ record Changes(Choices choose, boolean careful, boolean keeping) {
 
 	private Step changeCollection(Slot slot, String text, Change change) {
 		boolean mayKeep = this.keeping && (!this.careful || text.startsWith(".add") || text.startsWith(".put"));
-		return change(slot, mayKeep && this.choose.oneIn(3), text, change);
+		boolean kept = mayKeep && this.choose.oneIn(3);
+		return change(slot, kept, text, (kept && this.careful) ? repeatedIfIgnored(slot, change) : change);
+	}
+
+	/**
+	 * An outdated set or map ignores the addition of what it has already. That is a read
+	 * of the outdated object, which nothing can notice, so the entity's own one gets the
+	 * addition too.
+	 */
+	private static Change repeatedIfIgnored(Slot slot, Change change) {
+		return (run, entity, value) -> {
+			Object current = slot.attribute().get(entity);
+			Object before = (value == current) ? null : copyOfSetOrMap(value);
+			change.apply(run, entity, value);
+			if (before != null && before.equals(copyOfSetOrMap(value))) {
+				change.apply(run, entity, current);
+			}
+		};
+	}
+
+	private static Object copyOfSetOrMap(Object value) {
+		if (value instanceof Map<?, ?> map) {
+			return new HashMap<>(map);
+		}
+		return (value instanceof Set<?> set) ? new HashSet<>(set) : null;
 	}
 
 	private static Step change(Slot slot, boolean kept, String text, Change change) {
