@@ -34,6 +34,11 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>com.mysql</groupId>
+			<artifactId>mysql-connector-j</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
 			<version>${project.version}</version>

@@ -74,7 +74,8 @@
  * changes it.
  * <li>An entity that has changed gets its {@code @PostLoad} callbacks again. A change
  * that has not been flushed is kept.
- * <li>A difference that the column explains, such as a rounded time, is no change.
+ * <li>A difference that the type of the column explains, such as a rounded time, is no
+ * change. The library asks the database for that type once, when the first value differs.
  * <li>A {@code Blob} or a {@code Clob} that was read from the database is exchanged
  * without a comparison.
  * <li>The refresh costs one statement for each type of entity and one for each mapped

@@ -114,6 +114,15 @@ public final class Shop implements AutoCloseable {
 				HIBERNATE + "cache.use_second_level_cache=false");
 	}
 
+	/** Starts a shop that has one kind of entity, and that creates no table. */
+	static Shop of(Class<?> entity, String url) {
+		return new Shop(
+				(context) -> context.registerBean(PersistenceManagedTypes.class,
+						() -> PersistenceManagedTypes.of(entity.getName())),
+				"spring.datasource.url=" + url, "spring.jpa.hibernate.ddl-auto=none",
+				HIBERNATE + "cache.use_second_level_cache=false");
+	}
+
 	/** Returns the URL of an empty database. */
 	static String createDatabase() {
 		if (System.getProperty("postgres") != null) {

@@ -12,6 +12,8 @@ import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
+import org.hibernate.metamodel.mapping.ModelPart;
+import org.hibernate.metamodel.mapping.ModelPartContainer;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
@@ -22,27 +24,29 @@ import org.jspecify.annotations.Nullable;
  * associations, in which case each of its own attributes does.
  *
  * @param path the name in a query, such as {@code address.country}
+ * @param mapping names its columns
  * @param position the index among the attributes of the entity or the embedded object
  * @param parent the embedded object that has this attribute, if there is one
  */
-record Attribute(String path, Type type, int position, @Nullable Attribute parent) {
+record Attribute(String path, Type type, @Nullable ModelPart mapping, int position, @Nullable Attribute parent) {
 
 	static List<Attribute> allOf(EntityPersister type) {
 		List<Attribute> all = new ArrayList<>();
-		add(type.getPropertyNames(), type.getPropertyTypes(), null, all);
+		add(type.getPropertyNames(), type.getPropertyTypes(), type, null, all);
 		return all;
 	}
 
-	private static void add(String[] names, Type[] types, @Nullable Attribute parent, List<Attribute> all) {
+	private static void add(String[] names, Type[] types, @Nullable ModelPart owner, @Nullable Attribute parent,
+			List<Attribute> all) {
 		for (int i = 0; i < names.length; i++) {
-			Attribute attribute = new Attribute((parent != null) ? parent.path + "." + names[i] : names[i], types[i], i,
-					parent);
+			Attribute attribute = new Attribute((parent != null) ? parent.path + "." + names[i] : names[i], types[i],
+					mapping(owner, names[i]), i, parent);
 			// Hibernate adds attributes for an @IdClass, and for what a collection writes
 			if (names[i].startsWith("_") && (names[i].endsWith("Backref") || names[i].endsWith("identifierMapper"))) {
 				continue;
 			}
 			if (types[i] instanceof ComponentType embedded && leaves(embedded).anyMatch(Type::isAssociationType)) {
-				add(embedded.getPropertyNames(), embedded.getSubtypes(), attribute, all);
+				add(embedded.getPropertyNames(), embedded.getSubtypes(), attribute.mapping, attribute, all);
 			}
 			else {
 				all.add(attribute);
@@ -88,6 +92,11 @@ record Attribute(String path, Type type, int position, @Nullable Attribute paren
 			.mapToObj((i) -> type.getPropertyTypes()[i])
 			.findFirst()
 			.orElse(null);
+	}
+
+	/** Returns how an entity or an embedded object maps one of its attributes. */
+	static @Nullable ModelPart mapping(@Nullable ModelPart owner, String name) {
+		return (owner instanceof ModelPartContainer container) ? container.findSubPart(name, null) : null;
 	}
 
 	/** Returns the attribute of the entity itself to which this one belongs. */

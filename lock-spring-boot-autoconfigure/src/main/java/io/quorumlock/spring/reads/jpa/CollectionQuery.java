@@ -130,7 +130,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		Elements elements = collection.elements();
 		List<Element> before = elements.current();
 		this.refresh.findings()
-			.outdatedIf(() -> !elements.isSame(before, elements.current()),
+			.outdatedIf(() -> elements.isEditedSince(before),
 					"it changes " + this.role.getRole() + ", which could not be compared with its rows, for example "
 							+ "because more than " + HibernateContext.LIMIT + " of them are loaded",
 					PersistenceContexts.READ_UNDER_LOCK);

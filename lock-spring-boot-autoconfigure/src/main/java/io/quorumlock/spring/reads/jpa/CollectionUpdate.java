@@ -110,8 +110,7 @@ final class CollectionUpdate {
 
 	private boolean hasPendingChange() {
 		// Hibernate does not notice a change within an element, or past its wrapper
-		return this.former.isDirty() || !new Elements(this.refresh.values(false), this.role, this.former)
-			.isSame(this.loaded.saved(), this.elements.current());
+		return this.former.isDirty() || this.elements.isEditedSince(this.loaded.saved());
 	}
 
 	private void warn(String obstacle, String alternative) {
@@ -238,10 +237,10 @@ final class CollectionUpdate {
 	 * saved. A {@code mappedBy} collection only saves new elements and deletes orphans.
 	 */
 	private boolean hasUnsavedChange(List<Element> original) {
-		List<Element> current = this.elements.current();
 		if (!this.role.isInverse() || this.role.hasIndex()) {
-			return !this.elements.isSame(original, current);
+			return this.elements.isEditedSince(original);
 		}
+		List<Element> current = this.elements.current();
 		Set<?> had = this.elements.keys(original);
 		Set<?> has = this.elements.keys(current);
 		return current.stream()

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.type.Type;
@@ -43,6 +44,13 @@ record Elements(StoredValues values, CollectionPersister role, PersistentCollect
 
 	Type type() {
 		return this.role.getElementType();
+	}
+
+	/**
+	 * Returns whether the application has edited the collection since it had a content.
+	 */
+	boolean isEditedSince(List<Element> content) {
+		return !new Elements(this.values.exact(), this.role, this.collection).isSame(content, current());
 	}
 
 	List<Element> current() {
@@ -91,9 +99,10 @@ record Elements(StoredValues values, CollectionPersister role, PersistentCollect
 	}
 
 	private boolean isSame(Element held, Element read) {
-		return (held.index() == read.index()
-				|| this.values.isSame(this.role.getIndexType(), held.index(), read.index()))
-				&& this.values.isSame(type(), held.value(), read.value());
+		PluralAttributeMapping mapping = this.role.getAttributeMapping();
+		return (held.index() == read.index() || this.values.isSame(this.role.getIndexType(),
+				mapping.getIndexDescriptor(), held.index(), read.index()))
+				&& this.values.isSame(type(), mapping.getElementDescriptor(), held.value(), read.value());
 	}
 
 	/**

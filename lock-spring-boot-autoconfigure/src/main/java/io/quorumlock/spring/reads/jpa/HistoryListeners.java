@@ -204,7 +204,7 @@ final class HistoryListeners {
 		if (!collection.wasInitialized()) {
 			return;
 		}
-		Elements elements = new Elements(new StoredValues(session, false), role, collection);
+		Elements elements = new Elements(new StoredValues(session, null), role, collection);
 		Object snapshot = collection.getStoredSnapshot();
 		Set<EntityKey> had = (before && snapshot != null) ? elements.keys(elements.of(snapshot)) : Set.of();
 		Set<EntityKey> has = after ? elements.keys(elements.current()) : Set.of();

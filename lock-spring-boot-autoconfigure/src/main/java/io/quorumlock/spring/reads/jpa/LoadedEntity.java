@@ -82,7 +82,7 @@ final class LoadedEntity {
 	void compare(Attribute attribute, @Nullable Object stored) {
 		Object held = loaded(attribute);
 		// Hibernate does not record an edit of the mappedBy side in the loaded state
-		if (Attribute.isFetched(held) && (!this.values.isSame(attribute.type(), held, stored)
+		if (Attribute.isFetched(held) && (!this.values.isSame(attribute.type(), attribute.mapping(), held, stored)
 				|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
 			this.differences.put(attribute, stored);
 		}
@@ -145,8 +145,8 @@ final class LoadedEntity {
 		int[] modified = (row != null) ? this.type.findModified(row, this.loaded, this.entity, this.refresh.session())
 				: null;
 		if (row == null || (modified != null && !IntStream.of(modified)
-			.allMatch((i) -> types[i].isComponentType()
-					|| (!types[i].isAssociationType() && this.values.isSame(types[i], this.loaded[i], row[i]))))) {
+			.allMatch((i) -> types[i].isComponentType() || (!types[i].isAssociationType()
+					&& this.values.isSame(types[i], this.type.getAttributeMapping(i), this.loaded[i], row[i]))))) {
 			return false;
 		}
 		if (wrote(Part.ROW)) {

@@ -45,7 +45,7 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 	}
 
 	StoredValues values(boolean written) {
-		return new StoredValues(this.session, written);
+		return new StoredValues(this.session, written ? this.rows : null);
 	}
 
 	@Nullable Map<EntityKey, List<Object[]>> read(RowQuery query, List<EntityKey> keys) {
