@@ -91,10 +91,11 @@
  * <li>A read-only transaction counts as reading from a replica if PostgreSQL, MySQL or
  * MariaDB says so, which takes one more statement. It also does if Hibernate releases its
  * connection after each transaction, and gets the next one from an
- * {@code AbstractRoutingDataSource}. Such a router may send a method without a
- * transaction to a replica too. The refresh then waits for the method's first writing
- * transaction, and warns if it finds a change. That transaction fails if the method has
- * already changed the same attribute.
+ * {@code AbstractRoutingDataSource}.
+ * <li>For a method without a transaction, such a router is asked as if a transaction were
+ * active, so that the refresh reads from the primary. If it still returns a replica, the
+ * refresh waits for the method's first writing transaction. If it then finds a change,
+ * that transaction fails, because the method may already have read the former value.
  * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
  * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and

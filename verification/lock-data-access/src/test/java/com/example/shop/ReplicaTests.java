@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
@@ -49,27 +50,42 @@ class ReplicaTests {
 	}
 
 	@Test
-	void methodThatCouldNotBeRefreshedBeforeItsTransactionLosesNoUpdate() {
+	void routerThatReservesThePrimaryForTransactionsRefreshesAMethodWithoutOne() {
 		withStandby(() -> !TransactionSynchronizationManager.isActualTransactionActive(),
 				(routed) -> router(routed, routed), (shop, server) -> {
-					Outcome outcome = shop.run(List.of(), true, () -> shop.inRequest(() -> {
-						Stock stock = stock(shop);
-						server.update("update stock set sold = 5");
-						shop.callLocked(Call.NO_TRANSACTION, KEY, () -> {
-							stock.sell();
-							shop.call(Call.TRANSACTION, shop.entities()::flush);
-						});
-					}));
-					assertThat(outcome.warnings()).singleElement().asString().contains("may lead to a replica");
-					assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
-					assertThat(server.queryForObject("select sold from stock", Integer.class)).isEqualTo(5);
-					// The remedy of the warning
-					outcome = shop.run(List.of(), true, () -> shop.inRequest(() -> {
-						Stock stock = stock(shop);
-						shop.callLocked(Call.TRANSACTION, KEY, stock::sell);
-					}));
-					assertThat(outcome.warnings()).isEmpty();
-					assertThat(server.queryForObject("select sold from stock", Integer.class)).isEqualTo(6);
+					Outcome outcome = sellAfterAnotherHolder(shop, server, 5, Call.NO_TRANSACTION, (stock) -> {
+						shop.see(TransactionSynchronizationManager.isActualTransactionActive());
+						shop.see(shop.jdbc().queryForObject("select pg_is_in_recovery()", Boolean.class));
+						readAndThenSell(shop, stock);
+					});
+					assertThat(outcome.failure()).isNull();
+					assertThat(outcome.seen()).as("how the method is routed").containsExactly("false", "true");
+					assertThat(sold(server)).isEqualTo(6);
+				});
+	}
+
+	/** The router decides by something that the library does not know. */
+	@Test
+	void methodThatCouldNotBeRefreshedBeforeItsTransactionLosesNoUpdate() {
+		withStandby(() -> TransactionSynchronizationManager.getCurrentTransactionName() == null,
+				(routed) -> router(routed, routed), (shop, server) -> {
+					Consumer<Stock> readFirst = (stock) -> readAndThenSell(shop, stock);
+					Consumer<Stock> sellFirst = (stock) -> {
+						stock.sell();
+						shop.call(Call.TRANSACTION, shop.entities()::flush);
+					};
+					for (Consumer<Stock> sale : List.of(readFirst, sellFirst)) {
+						Outcome outcome = sellAfterAnotherHolder(shop, server, 5, Call.NO_TRANSACTION, sale);
+						assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
+						assertThat(outcome.failure()).hasMessageContaining("Make the method @Transactional");
+						assertThat(sold(server)).isEqualTo(5);
+						// Without another holder, and with the remedy
+						assertThat(sellAfterAnotherHolder(shop, server, 0, Call.NO_TRANSACTION, sale).failure())
+							.isNull();
+						assertThat(sold(server)).isOne();
+						assertThat(sellAfterAnotherHolder(shop, server, 5, Call.TRANSACTION, sale).failure()).isNull();
+						assertThat(sold(server)).isEqualTo(6);
+					}
 				});
 	}
 
@@ -80,6 +96,27 @@ class ReplicaTests {
 				assertChangeIsSeen(shop, call);
 			}
 		}
+	}
+
+	/** Reads the stock from the standby, and sells one under the lock. */
+	private static Outcome sellAfterAnotherHolder(Shop shop, JdbcTemplate server, int sold, Call call,
+			Consumer<Stock> sale) {
+		Outcome outcome = shop.run(List.of(), true, () -> shop.inRequest(() -> {
+			Stock stock = stock(shop);
+			server.update("update stock set sold = ?", sold);
+			shop.callLocked(call, KEY, () -> sale.accept(stock));
+		}));
+		assertThat(outcome.warnings()).isEmpty();
+		return outcome;
+	}
+
+	private static void readAndThenSell(Shop shop, Stock stock) {
+		int sold = stock.sold;
+		shop.call(Call.TRANSACTION, () -> stock.sold = sold + 1);
+	}
+
+	private static int sold(JdbcTemplate server) {
+		return server.queryForObject("select sold from stock", Integer.class);
 	}
 
 	private static DataSource router(DataSource writing, DataSource reading) {

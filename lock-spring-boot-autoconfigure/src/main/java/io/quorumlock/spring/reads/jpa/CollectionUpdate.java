@@ -147,7 +147,7 @@ final class CollectionUpdate {
 		else if (this.elements.type().isMutable()) {
 			keepUnchangedObjects(fresh);
 		}
-		this.refresh.warnIfLate();
+		this.refresh.refuseIfLate(this.role.getRole(), this.key);
 		detach(this.session, this.former);
 		attach(fresh);
 		this.loaded.setBaseline(fresh, rows, this.loaded.baseline().filters());

@@ -17,9 +17,9 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Tells whether a session may now read from a replica. A replica can be older than the
- * session, so a refresh from it would set entities back, and the next write would undo
- * what has been committed.
+ * Keeps a refresh away from replicas. A replica can be older than the session, so a
+ * refresh from it would set entities back, and the next write would undo what has been
+ * committed.
  */
 final class Replicas {
 
@@ -28,12 +28,36 @@ final class Replicas {
 	private Replicas() {
 	}
 
-	static boolean mayServe(SessionImplementor session) {
+	/**
+	 * Runs a refresh, unless it might read from a replica.
+	 * @return whether the refresh has run
+	 */
+	static boolean runOnPrimary(SessionImplementor session, Runnable refresh) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			// A driver or a proxy in front of the database can route too
-			return isRouted(session) || session.doReturningWork(Replicas::isReplica);
+			return !isRouted(session) && runUnlessReplica(session, refresh);
 		}
-		return !session.isTransactionInProgress() && isRouted(session) && session.doReturningWork(Replicas::isReplica);
+		if (session.isTransactionInProgress() || !isRouted(session)) {
+			refresh.run();
+			return true;
+		}
+		// A router may reserve the primary for transactions, so let it see one
+		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
+		TransactionSynchronizationManager.setActualTransactionActive(true);
+		try {
+			return runUnlessReplica(session, refresh);
+		}
+		finally {
+			TransactionSynchronizationManager.setActualTransactionActive(active);
+		}
+	}
+
+	private static boolean runUnlessReplica(SessionImplementor session, Runnable refresh) {
+		if (session.doReturningWork(Replicas::isReplica)) {
+			return false;
+		}
+		refresh.run();
+		return true;
 	}
 
 	/**
