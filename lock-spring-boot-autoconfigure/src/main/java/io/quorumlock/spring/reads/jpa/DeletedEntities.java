@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -38,9 +39,15 @@ record DeletedEntities(Refresh refresh) {
 					+ "refers to it");
 			return;
 		}
+		Map<Object, List<PersistentCollection<?>>> byOwner = new IdentityHashMap<>();
+		this.refresh.context()
+			.forEachCollectionEntry(
+					(collection, entry) -> byOwner.computeIfAbsent(collection.getOwner(), (owner) -> new ArrayList<>())
+						.add(collection),
+					false);
 		entities.stream()
 			.filter((each) -> isDeleted(each.getKey()))
-			.forEach((each) -> detach(each.getKey(), each.getValue()));
+			.forEach((each) -> detach(each.getKey(), each.getValue(), byOwner.getOrDefault(each.getKey(), List.of())));
 	}
 
 	private boolean isDeleted(@Nullable Object entity) {
@@ -57,16 +64,13 @@ record DeletedEntities(Refresh refresh) {
 					&& type.getFactory().getMappingMetamodel().isEntityClass(Hibernate.getClass(each)));
 	}
 
-	private void detach(Object entity, EntityEntry entry) {
+	private void detach(Object entity, EntityEntry entry, List<PersistentCollection<?>> own) {
 		PersistenceContext context = this.refresh.context();
 		EntityPersister type = entry.getPersister();
 		Object[] loaded = entry.getLoadedState();
 		boolean pending = loaded != null
 				&& type.findDirty(type.getValues(entity), loaded, entity, this.refresh.session()) != null;
 		BooleanSupplier changed = this.refresh.watch(entity, type);
-		List<PersistentCollection<?>> own = new ArrayList<>();
-		context.forEachCollectionEntry((collection, its) -> own.add(collection), false);
-		own.removeIf((each) -> each.getOwner() != entity);
 		own.forEach((each) -> CollectionUpdate.detach(this.refresh.session(), each));
 		context.removeEntityHolder(entry.getEntityKey());
 		context.removeEntry(entity);

@@ -7,8 +7,10 @@ import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
+import io.quorumlock.spring.reads.jpa.SessionHistory.KeyColumn;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Link;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import io.quorumlock.spring.reads.jpa.SessionHistory.UnsavedAttribute;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
@@ -154,7 +156,7 @@ final class HistoryListeners {
 			}
 			else if (inserted ? (types[i] instanceof OneToOneType && values[i] != null)
 					: isChanged(types[i], loaded[i], values[i])) {
-				history.wrote(key, type.getPropertyNames()[i]);
+				history.wrote(key, new UnsavedAttribute(type.getPropertyNames()[i]));
 			}
 		}
 		if (foreignKey) {
@@ -212,7 +214,7 @@ final class HistoryListeners {
 			if (role.isOneToMany()) {
 				history.wrote(element, Part.ROW);
 				history.wrote(element, Part.FOREIGN_KEY);
-				history.wrote(element, Elements.keyColumn(role).getSelectionExpression());
+				history.wrote(element, new KeyColumn(Elements.keyColumn(role).getSelectionExpression()));
 			}
 			history.wrote(owner, new Link(role, element, has.contains(element)));
 		}

@@ -8,7 +8,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.quorumlock.spring.reads.jpa.SessionHistory.Change;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Hiding;
+import io.quorumlock.spring.reads.jpa.SessionHistory.KeyColumn;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import io.quorumlock.spring.reads.jpa.SessionHistory.UnsavedAttribute;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.event.spi.EventSource;
@@ -25,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * copied. Nothing else of it is touched.
  */
 final class LoadedEntity {
-
-	/** Marks a row that the session has hidden, which saves reading it at each lock. */
-	private static final Object HIDDEN = new Object();
 
 	private final Refresh refresh;
 
@@ -71,7 +72,7 @@ final class LoadedEntity {
 		return attribute.in(this.type.getValues(this.entity));
 	}
 
-	private boolean wrote(Object what) {
+	private boolean wrote(Change what) {
 		return this.refresh.wrote(key(), what, 0);
 	}
 
@@ -136,7 +137,7 @@ final class LoadedEntity {
 	 */
 	private boolean isOnlyHidden() {
 		SessionHistory history = this.refresh.history();
-		if (history.timeOf(key(), HIDDEN) > history.timeOf(key(), Part.ROW)) {
+		if (history.timeOf(key(), new Hiding()) > history.timeOf(key(), Part.ROW)) {
 			return true;
 		}
 		// This query ignores the restriction, and does not read embedded objects
@@ -150,7 +151,8 @@ final class LoadedEntity {
 			return false;
 		}
 		if (wrote(Part.ROW)) {
-			history.wrote(key(), HIDDEN);
+			// That saves reading the row at each lock
+			history.wrote(key(), new Hiding());
 		}
 		else {
 			warnOfChange("a restriction hides the row of a " + this.type.getEntityName());
@@ -174,10 +176,11 @@ final class LoadedEntity {
 		if (this.type.getPropertyUpdateability()[position] || !wrote(Part.ROW)) {
 			return false;
 		}
-		return wrote(attribute.root().path()) || (!this.type.getPropertyInsertability()[position]
+		return wrote(new UnsavedAttribute(attribute.root().path())) || (!this.type.getPropertyInsertability()[position]
 				&& (attribute.type().isAssociationType() || Attribute.columns(this.type, position)
 					.stream()
-					.anyMatch((column) -> wrote(column) || Attribute.writerOf(this.type, column) != null)));
+					.anyMatch((column) -> wrote(new KeyColumn(column))
+							|| Attribute.writerOf(this.type, column) != null)));
 	}
 
 	/** Does the same for the {@code mappedBy} side of a one-to-one association. */
@@ -189,9 +192,9 @@ final class LoadedEntity {
 		return !isTakenAway(attribute) && (this.values.isSame(attribute.type(), loaded(attribute), stored)
 				|| Stream.of(loaded(attribute), stored)
 					.map(this.values::keyOf)
-					.allMatch((target) -> target == null
-							|| ((wrote(attribute.root().path()) || this.refresh.wrote(target, Part.ROW, 0))
-									&& !this.refresh.isChanged(target, Part.FOREIGN_KEY))));
+					.allMatch((target) -> target == null || ((wrote(new UnsavedAttribute(attribute.root().path()))
+							|| this.refresh.wrote(target, Part.ROW, 0))
+							&& !this.refresh.isChanged(target, Part.FOREIGN_KEY))));
 	}
 
 	/** Returns whether another holder has moved or deleted the target of the entity. */

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.SessionCache;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Change;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import jakarta.persistence.OptimisticLockException;
 import org.hibernate.LockMode;
@@ -60,7 +61,7 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 	}
 
 	/** Returns whether the session has written a part of an entity after a time. */
-	boolean wrote(EntityKey entity, Object what, long since) {
+	boolean wrote(EntityKey entity, Change what, long since) {
 		long time = this.history.timeOf(entity, what);
 		if (time == 0 && (what == Part.ROW || what == Part.FOREIGN_KEY)) {
 			// Hibernate inserts an entity with an identity column before the flush
