@@ -62,7 +62,7 @@ class ColumnTypeTests {
 	}
 
 	private void check(String url, String timestamp, String anyNumber, boolean rounds) {
-		try (Shop started = Shop.of(Reading.class, url)) {
+		try (Shop started = Shop.of(List.of(Reading.class), url, "spring.jpa.hibernate.ddl-auto=none")) {
 			this.shop = started;
 			started.jdbc()
 				.batchUpdate("""

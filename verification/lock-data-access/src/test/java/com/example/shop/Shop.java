@@ -114,13 +114,13 @@ public final class Shop implements AutoCloseable {
 				HIBERNATE + "cache.use_second_level_cache=false");
 	}
 
-	/** Starts a shop that has one kind of entity, and that creates no table. */
-	static Shop of(Class<?> entity, String url) {
+	/** Starts a shop that has only the given entities. */
+	static Shop of(List<Class<?>> entities, String url, String property) {
+		String[] names = entities.stream().map(Class::getName).toArray(String[]::new);
 		return new Shop(
 				(context) -> context.registerBean(PersistenceManagedTypes.class,
-						() -> PersistenceManagedTypes.of(entity.getName())),
-				"spring.datasource.url=" + url, "spring.jpa.hibernate.ddl-auto=none",
-				HIBERNATE + "cache.use_second_level_cache=false");
+						() -> PersistenceManagedTypes.of(names)),
+				"spring.datasource.url=" + url, HIBERNATE + "cache.use_second_level_cache=false", property);
 	}
 
 	/** Returns the URL of an empty database. */

@@ -56,7 +56,9 @@ record RowQuery(String name, boolean copies, List<Type> types, Filters filters,
 		return new RowQuery(name, true, types, filters, (session, ids) -> {
 			List<Object[]> rows = new ArrayList<>();
 			for (Object id : ids) {
-				Object copy = ((SessionImplementor) session).internalLoad(type.getEntityName(), id, true, true);
+				// An entity can be its own ID, and Hibernate would load the row into it
+				Object ownId = type.getIdentifierType().deepCopy(id, type.getFactory());
+				Object copy = ((SessionImplementor) session).internalLoad(type.getEntityName(), ownId, true, true);
 				Object[] state = (copy != null) ? type.getValues(Hibernate.unproxy(copy)) : null;
 				Object value = (state != null && collection != null) ? collection.in(state) : state;
 				if (value != null) {
