@@ -93,7 +93,7 @@ record Column(Kind kind, int scale) {
 
 	private boolean turnsTime(Temporal exact, Temporal stored) {
 		Duration difference = Duration.between(stored, exact);
-		if (difference.abs().getSeconds() > 0) {
+		if (difference.abs().toSeconds() > 0) {
 			return false;
 		}
 		long lost = difference.toNanos();
@@ -102,6 +102,9 @@ record Column(Kind kind, int scale) {
 		// Before that, Hibernate rounds a time of day, and most drivers any other time
 		long sent = exact.isSupported(ChronoField.YEAR) || exact instanceof Instant ? Math.min(unit, MICROSECOND)
 				: MILLISECOND;
+		if (lost != 0 && stored.get(ChronoField.NANO_OF_SECOND) % Math.max(unit, sent) != 0) {
+			return false;
+		}
 		if (unit <= sent) {
 			return Math.abs(lost) < sent;
 		}
