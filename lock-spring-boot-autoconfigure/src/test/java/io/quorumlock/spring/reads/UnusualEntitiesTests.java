@@ -41,9 +41,10 @@ class UnusualEntitiesTests extends OpenView {
 			this.service.locked(() -> product().sold++);
 		});
 		assertThat(sold()).isEqualTo(6);
-		assertThat(statementsOf(() -> this.service.locked(this::nothing))).satisfiesExactly(
-				(trial) -> assertThat(trial).contains("from total"),
-				(reload) -> assertThat(reload).contains("from product"));
+		// Hibernate would log a failure for each further statement about the total
+		assertThat(statementsOf(() -> this.service.locked(this::nothing))).singleElement()
+			.asString()
+			.contains("from product");
 	}
 
 	@Test

@@ -39,7 +39,7 @@ record DeletedEntities(Refresh refresh) {
 					+ "refers to it");
 			return;
 		}
-		Map<Object, List<PersistentCollection<?>>> byOwner = new IdentityHashMap<>();
+		IdentityHashMap<Object, List<PersistentCollection<?>>> byOwner = new IdentityHashMap<>();
 		this.refresh.context()
 			.forEachCollectionEntry(
 					(collection, entry) -> byOwner.computeIfAbsent(collection.getOwner(), (owner) -> new ArrayList<>())

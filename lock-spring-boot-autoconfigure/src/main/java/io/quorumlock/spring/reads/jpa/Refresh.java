@@ -48,7 +48,7 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 	}
 
 	StoredValues values(boolean written) {
-		return new StoredValues(this.session, written ? this.rows : null);
+		return new StoredValues(this.session, written ? this.rows.tables() : null);
 	}
 
 	@Nullable Map<EntityKey, List<Object[]>> read(RowQuery query, List<EntityKey> keys) {
