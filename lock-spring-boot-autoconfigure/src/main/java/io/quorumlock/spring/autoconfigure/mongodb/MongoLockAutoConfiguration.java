@@ -5,6 +5,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
@@ -34,7 +35,10 @@ public final class MongoLockAutoConfiguration {
 	Store lockMongoNodes(ConfigurableListableBeanFactory beans, LockProperties properties, MongoLockProperties mongo,
 			LockSettings settings) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		MongoStoreType.requireClasses(loader, properties.nodes() != null);
+		NoStore none = MongoStoreType.ifClassIsMissing(loader, properties.nodes() != null);
+		if (none != null) {
+			return none;
+		}
 		return MongoNodes.of(StoreTypes.load(loader).entries(properties.nodes(), MongoStoreType.class), beans, mongo,
 				settings);
 	}

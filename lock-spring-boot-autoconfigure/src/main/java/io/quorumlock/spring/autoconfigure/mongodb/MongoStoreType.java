@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +84,11 @@ final class MongoStoreType implements StoreType {
 				&& !MissingStore.isTolerated(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
 	}
 
-	/** Throws an exception if the driver or the module is missing. */
-	static void requireClasses(@Nullable ClassLoader loader, boolean isListed) {
+	/**
+	 * Returns what takes the place of MongoDB if the driver or the module is missing, or
+	 * {@code null} if both are present.
+	 */
+	static @Nullable NoStore ifClassIsMissing(@Nullable ClassLoader loader, boolean isListed) {
 		String reason;
 		String remedy;
 		if (!ClassUtils.isPresent(DRIVER, loader)) {
@@ -97,11 +101,11 @@ final class MongoStoreType implements StoreType {
 			remedy = "Add the dependency 'io.quorumlock:lock-mongodb'";
 		}
 		else {
-			return;
+			return null;
 		}
-		throw isListed ? new InvalidLockPropertyException("lock.nodes", NAME, reason, remedy)
+		return new NoStore(() -> isListed ? new InvalidLockPropertyException("lock.nodes", NAME, reason, remedy)
 				: InvalidLockPropertyException.notSet("lock.nodes", "the application has MongoDB, and " + reason,
-						remedy);
+						remedy));
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.boot.MovedType;
@@ -63,7 +64,7 @@ public final class RedisLockAutoConfiguration {
 	Store lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
 			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
 		if (details == NO_SERVERS) {
-			return new NoStore();
+			return NoStore.notFound(false, MissingStore.advice());
 		}
 		LockCredentialsProvider provider = credentials.getIfAvailable();
 		return new RedisLeaseNodes(details, redis, settings,

@@ -91,7 +91,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
 		StoreChoice choice = StoreChoice.inEffect(beans, environment);
 		if (choice.stores().isEmpty()) {
-			return withoutStore(MissingStore.advice(beans, environment), properties, settings, ticker);
+			NoStore none = NoStore.notFound(properties.nodes() != null, MissingStore.advice(beans, environment));
+			return withoutStore(none, properties, settings, ticker);
 		}
 		for (StoreType type : known.listed(properties.nodes())) {
 			if (choice.stores().stream().noneMatch(type.getClass()::isInstance)) {
@@ -101,8 +102,10 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		Map<Store, StoreType> types = new LinkedHashMap<>();
 		choice.stores().forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
 		List<Store> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
-		if (stores.get(0) instanceof NoStore) {
-			return withoutStore(MissingStore.advice(), properties, settings, ticker);
+		for (Store store : stores) {
+			if (store instanceof NoStore none) {
+				return withoutStore(none, properties, settings, ticker);
+			}
 		}
 		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(OtherStore.Finder.class)::stream,
 				properties, settings, ticker);
@@ -120,18 +123,15 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		}
 	}
 
-	private static ConnectedNodes withoutStore(String advice, LockProperties properties, LockSettings settings,
+	private static ConnectedNodes withoutStore(NoStore none, LockProperties properties, LockSettings settings,
 			Ticker ticker) {
-		boolean isListed = properties.nodes() != null;
-		if (isListed || properties.startupCheck() == StartupCheck.FAIL) {
-			throw MissingStore.failure(isListed, advice);
+		if (properties.nodes() != null || properties.startupCheck() == StartupCheck.FAIL) {
+			throw none.failure();
 		}
-		Store none = new NoStore();
 		ConnectedNodes nodes = new ConnectedNodes(List.of(none), Stream::empty, properties, settings, ticker);
 		nodes.nodes.addAll(none.connect(nodes.context).nodes());
-		nodes.refusal = () -> MissingStore.failure(false, advice);
-		logger.info("Locks: no store, because the application has none, or several of the same kind. Every attempt "
-				+ "to take a lock fails");
+		nodes.refusal = none::failure;
+		logger.info("Locks: no store. Every attempt to take a lock fails, because {}", none.failure().getReason());
 		return nodes;
 	}
 

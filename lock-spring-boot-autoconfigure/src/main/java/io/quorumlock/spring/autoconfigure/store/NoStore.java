@@ -1,15 +1,41 @@
 package io.quorumlock.spring.autoconfigure.store;
 
 import java.util.List;
+import java.util.function.Supplier;
+
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 
 /**
- * Takes the place of the store in an application that has none. The lock manager then
- * exists, but refuses every request. If it did not exist, code that looks it up on demand
- * might run without locks.
+ * Takes the place of the store in an application that has none, or that lacks the driver
+ * for its store. The lock manager then exists, but refuses every request. If it did not
+ * exist, code that looks it up on demand might run without locks.
  *
  * @see NoStoreCheck
  */
-public final class NoStore implements Store {
+public class NoStore implements Store {
+
+	private final Supplier<InvalidLockPropertyException> failure;
+
+	/**
+	 * Creates the placeholder.
+	 * @param failure creates the exception that says what is missing, for a failed start
+	 * and for each request
+	 */
+	public NoStore(Supplier<InvalidLockPropertyException> failure) {
+		this.failure = failure;
+	}
+
+	/**
+	 * Returns the placeholder for an application in which no store was found.
+	 * @param isListed whether {@code lock.nodes} is set
+	 */
+	public static NoStore notFound(boolean isListed, String advice) {
+		return new NoStore(() -> MissingStore.failure(isListed, advice));
+	}
+
+	InvalidLockPropertyException failure() {
+		return this.failure.get();
+	}
 
 	@Override
 	public Connection connect(StoreContext context) {

@@ -100,13 +100,6 @@ class StoreWithoutDefaultDataSourceTests {
 	}
 
 	@Test
-	void missingDriverIsNamed() {
-		r2dbc("r2dbc:h2:mem:///driverless").withClassLoader(new FilteredClassLoader("org.h2"))
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("Add the dependency 'com.h2database:h2'"));
-	}
-
-	@Test
 	void dataSourceWinsOverR2dbc() {
 		r2dbc("r2dbc:h2:mem:///loses").withBean(DataSource.class, () -> h2("wins"))
 			.run((context) -> assertThat(store(context)).isEqualTo("h2:mem:wins"));

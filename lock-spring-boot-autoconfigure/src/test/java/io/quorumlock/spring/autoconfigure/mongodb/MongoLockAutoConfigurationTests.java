@@ -95,7 +95,7 @@ class MongoLockAutoConfigurationTests {
 						.applyConnectionString(new ConnectionString("mongodb://" + HOST))
 						.transportSettings(com.mongodb.connection.TransportSettings.nettyBuilder().build())
 						.build());
-		assertThat(failure(reactive.withClassLoader(new FilteredClassLoader(MongoClient.class))))
+		assertThat(failure(reactive.withClassLoader(new FilteredClassLoader(MongoClient.class)).withBean(Locked.class)))
 			.contains("Add the dependency 'org.mongodb:mongodb-driver-sync'");
 		assertThat(startupLine(reactive.withPropertyValues("lock.mongodb.database=shop"))).contains("on " + HOST);
 	}
