@@ -73,11 +73,11 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2" })
 	void schedulesRoundsAndTheRollAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
-			if (product.hasRollCall()) {
+			if (release.equals("0.4") && product.hasRollCall()) {
 				assertEntryOfTheReleaseDelaysTheAdmission(store);
 			}
 			// This comes first, so that only the release has saved jobs under their ids
@@ -88,46 +88,27 @@ class StoredStateTests {
 				assertJobsAndPermits(context);
 				assertScheduleCountsFromTheStartOfTheRelease(context);
 				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
+				if (!release.equals("0.4")) {
+					assertReaderAndWriterKeepTheirSeats(context.getBean(Archive.class));
+				}
 				if (product.hasRollCall()) {
-					assertReleaseKeepsTheRollCallOff(store, context);
+					if (release.equals("0.4")) {
+						assertReleaseKeepsTheRollCallOff(store, context);
+					}
+					else {
+						assertReleaseIsOnTheSameRoll(store, context);
+					}
 				}
 			}
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD" })
+	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD", "0.5, MARIADB", "0.5, MYSQL",
+			"0.5, MONGODB", "0.5, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
 		schedulesRoundsAndTheRollAreKnownToo(release, product);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2" })
-	void readWriteLocksAndThePresentRollAreKnownToo(String release, Product product) throws Exception {
-		try (Store store = Store.start(product, 1)) {
-			load(store, release);
-			// This comes first, so that only the release has saved jobs under their ids
-			assertJobsSurviveARefactoring(store, release);
-			try (ConfigurableApplicationContext context = start(store)) {
-				assertMarkLetsTheStoreVote(context);
-				assertLocksAndSavedRuns(context);
-				assertJobsAndPermits(context);
-				assertScheduleCountsFromTheStartOfTheRelease(context);
-				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
-				assertReaderAndWriterKeepTheirSeats(context.getBean(Archive.class));
-				if (product.hasRollCall()) {
-					assertReleaseIsOnTheSameRoll(store, context);
-				}
-			}
-		}
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "0.5, MARIADB", "0.5, MYSQL", "0.5, MONGODB", "0.5, ETCD" })
-	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
-	void readWriteLocksOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
-		readWriteLocksAndThePresentRollAreKnownToo(release, product);
 	}
 
 	@ParameterizedTest
