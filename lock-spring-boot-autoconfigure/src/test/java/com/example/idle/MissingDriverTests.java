@@ -96,6 +96,15 @@ class MissingDriverTests {
 		assertFails(missing.runner().withPropertyValues(property.replace("HOST", HOST)), problem, missing.advice());
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "r2dbc:mssql://127.0.0.1/shop, on which locks do not work",
+			"r2dbc:postgresql://127.0.0.1/shop?unheardOf=1, unheardOf" })
+	void r2dbcDatabaseThatLocksCannotUseStopsOnlyAContextThatNeedsThem(String url, String advice) {
+		ApplicationContextRunner runner = withR2dbc(library(), url);
+		runner.run((context) -> assertRefuses(context, advice));
+		assertFails(runner.withBean(Locked.class), advice);
+	}
+
 	@Test
 	void locksDoNotMoveFromR2dbcToMongoDb() {
 		withMongo(Missing.JDBC_DRIVER.runner()).run((context) -> assertRefuses(context, Missing.JDBC_DRIVER.advice()));
@@ -138,9 +147,9 @@ class MissingDriverTests {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(configurations));
 	}
 
-	private static ApplicationContextRunner withR2dbc(ApplicationContextRunner runner) {
+	private static ApplicationContextRunner withR2dbc(ApplicationContextRunner runner, String url) {
 		return runner.withBean(ConnectionFactory.class,
-				() -> new OptionsCapableConnectionFactory(ConnectionFactoryOptions.parse("r2dbc:h2:mem:///driverless"),
+				() -> new OptionsCapableConnectionFactory(ConnectionFactoryOptions.parse(url),
 						unused(ConnectionFactory.class)));
 	}
 
@@ -172,7 +181,7 @@ class MissingDriverTests {
 
 		ApplicationContextRunner runner() {
 			ApplicationContextRunner runner = library().withClassLoader(new FilteredClassLoader(this.classes));
-			return (this == JDBC_DRIVER) ? withR2dbc(runner) : withMongo(runner);
+			return (this == JDBC_DRIVER) ? withR2dbc(runner, "r2dbc:h2:mem:///driverless") : withMongo(runner);
 		}
 
 		String advice() {

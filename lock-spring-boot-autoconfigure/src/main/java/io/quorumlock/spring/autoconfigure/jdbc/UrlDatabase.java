@@ -8,7 +8,6 @@ import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.MissingStore;
-import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
 import org.jspecify.annotations.Nullable;
 
@@ -26,29 +25,15 @@ final class UrlDatabase implements DatabaseNode {
 
 	private final JdbcNodeSettings settings;
 
-	private UrlDatabase(DriverDataSource dataSource, JdbcLockProperties properties, LockSettings settings) {
-		this.dataSource = dataSource;
-		this.settings = DatabaseSettings.of(properties, settings,
-				() -> DatabaseAddress.isInMemory(dataSource.target().url()));
-	}
-
-	/**
-	 * Returns the database of a URL, or a {@link NoStore} if the URL stems from R2DBC and
-	 * its JDBC driver is missing.
-	 * @throws InvalidLockPropertyException if the URL is malformed, or if no driver
-	 * accepts {@code lock.jdbc.url}
-	 */
-	static DatabaseNode of(JdbcUrl target, @Nullable ClassLoader classLoader, JdbcLockProperties properties,
+	UrlDatabase(JdbcUrl target, @Nullable ClassLoader classLoader, JdbcLockProperties properties,
 			LockSettings settings) {
 		DriverDataSource found = DriverDataSource.find(target, classLoader);
-		if (found != null) {
-			return new UrlDatabase(found, properties, settings);
+		if (found == null) {
+			requireWellFormed(target, classLoader);
+			throw withoutDriver(target, JdbcUrl.of(properties) != null);
 		}
-		requireWellFormed(target, classLoader);
-		if (JdbcUrl.of(properties) != null) {
-			throw withoutDriver(target, true);
-		}
-		return new WithoutDriver(target);
+		this.dataSource = found;
+		this.settings = DatabaseSettings.of(properties, settings, () -> DatabaseAddress.isInMemory(target.url()));
 	}
 
 	/**
@@ -94,15 +79,6 @@ final class UrlDatabase implements DatabaseNode {
 				context.guard(), context.ticker(), context.timers());
 		node.start().toCompletableFuture().join();
 		return new Connection(List.of(node), "", node::close);
-	}
-
-	/** Takes the place of an R2DBC database whose JDBC driver is missing. */
-	private static final class WithoutDriver extends NoStore implements DatabaseNode {
-
-		WithoutDriver(JdbcUrl target) {
-			super(() -> withoutDriver(target, false));
-		}
-
 	}
 
 }

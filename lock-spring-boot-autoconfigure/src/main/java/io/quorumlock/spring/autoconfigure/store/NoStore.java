@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 
 /**
- * Takes the place of the store in an application that has none, or that lacks the driver
- * for its store. The lock manager then exists, but refuses every request. If it did not
- * exist, code that looks it up on demand might run without locks.
+ * Takes the place of the store in an application that has none, or that cannot use the
+ * one that the library has detected. The lock manager then exists, but refuses every
+ * request. If it did not exist, code that looks it up on demand might run without locks.
  *
  * @see NoStoreCheck
  */
