@@ -92,10 +92,12 @@
  * MariaDB says so, which takes one more statement. It also does if Hibernate releases its
  * connection after each transaction, and gets the next one from an
  * {@code AbstractRoutingDataSource}.
- * <li>For a method without a transaction, such a router is asked as if a transaction were
- * active, so that the refresh reads from the primary. If it still returns a replica, the
- * refresh waits for the method's first writing transaction. If it then finds a change,
- * that transaction fails, because the method may already have read the former value.
+ * <li>If such a router sends a method without a transaction to a replica, the library
+ * asks it again as if a transaction were active, and refreshes from the primary. If the
+ * router still returns a replica, the refresh waits for the method's first writing
+ * transaction. If it then finds a change, all writing transactions of that call fail,
+ * because the method may already have read the former value. That includes a change that
+ * the request itself has written past its persistence context.
  * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
  * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and

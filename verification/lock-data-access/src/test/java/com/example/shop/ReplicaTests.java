@@ -19,9 +19,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A replica can be older than the persistence context, so a lock never refreshes from
@@ -64,6 +66,23 @@ class ReplicaTests {
 				});
 	}
 
+	@Test
+	void routerThatNeedsARealTransactionDoesNotFailTheCall() {
+		BooleanSupplier usesStandby = () -> {
+			boolean active = TransactionSynchronizationManager.isActualTransactionActive();
+			if (active) {
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+				});
+			}
+			return !active;
+		};
+		withStandby(usesStandby, (routed) -> router(routed, routed), (shop, server) -> {
+			Consumer<Stock> sale = (stock) -> readAndThenSell(shop, stock);
+			assertThat(sellAfterAnotherHolder(shop, server, 0, Call.NO_TRANSACTION, sale).failure()).isNull();
+			assertThat(sellAfterAnotherHolder(shop, server, 5, Call.NO_TRANSACTION, sale).isRefused()).isTrue();
+		});
+	}
+
 	/** The router decides by something that the library does not know. */
 	@Test
 	void methodThatCouldNotBeRefreshedBeforeItsTransactionLosesNoUpdate() {
@@ -74,7 +93,16 @@ class ReplicaTests {
 						stock.sell();
 						shop.call(Call.TRANSACTION, shop.entities()::flush);
 					};
-					for (Consumer<Stock> sale : List.of(readFirst, sellFirst)) {
+					Consumer<Stock> afterIgnoredFailure = (stock) -> {
+						int sold = stock.sold;
+						catchThrowable(() -> shop.call(Call.TRANSACTION, shop.entities()::flush));
+						shop.call(Call.TRANSACTION, () -> stock(shop).sold = sold + 1);
+					};
+					Consumer<Stock> underAnotherLock = (stock) -> {
+						int sold = stock.sold;
+						shop.callLocked(Call.TRANSACTION, List.of(2L), () -> stock.sold = sold + 1);
+					};
+					for (Consumer<Stock> sale : List.of(readFirst, sellFirst, afterIgnoredFailure, underAnotherLock)) {
 						Outcome outcome = sellAfterAnotherHolder(shop, server, 5, Call.NO_TRANSACTION, sale);
 						assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
 						assertThat(outcome.failure()).hasMessageContaining("Make the method @Transactional");

@@ -33,14 +33,12 @@ import org.springframework.orm.ObjectOptimisticLockingFailureException;
  *
  * @param changes what other holders have changed of each entity, as far as it is known
  * @param hidden the entities whose rows a restriction hides from every query
- * @param refusedAsLate whether {@link #refuseIfLate} has taken effect, which it does once
  */
 record Refresh(SessionImplementor session, SessionHistory history, Rows rows, SessionCache.Findings findings,
-		Map<EntityKey, Part> changes, Set<EntityKey> hidden, AtomicBoolean refusedAsLate) {
+		Map<EntityKey, Part> changes, Set<EntityKey> hidden) {
 
 	Refresh(SessionImplementor session, Rows rows, SessionCache.Findings findings) {
-		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>(),
-				new AtomicBoolean());
+		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>());
 	}
 
 	PersistenceContext context() {
@@ -97,18 +95,15 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 	}
 
 	/**
-	 * Fails the next write if the method has begun before its refresh, and so may have
-	 * missed a change of another holder.
-	 * @return whether the refresh is late
+	 * Fails the writes of a method that has begun before its refresh.
+	 * @return whether the refresh is that late
 	 */
 	boolean refuseIfLate(String name, Object id) {
-		if (this.findings.isLate() && !this.refusedAsLate.getAndSet(true)) {
-			failWrite(() -> true, name, id,
-					"The transaction cannot commit, because the locked method may have read " + "an outdated " + name
-							+ ". The method has begun on a connection that may lead to a replica, "
-							+ "where nothing is refreshed. Make the method @Transactional, without readOnly");
-		}
-		return this.findings.isLate();
+		return this.findings.refuseIfLate(() -> new ObjectOptimisticLockingFailureException(name, id,
+				"The transaction cannot commit, because the locked method may have read an outdated " + name
+						+ ". The method has begun on a connection that may lead to a replica, where nothing is "
+						+ "refreshed. Make the method @Transactional, without readOnly",
+				null));
 	}
 
 	/** Returns whether an attribute of an entity changes from now on. */
@@ -140,18 +135,14 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 		}
 	}
 
-	/** Refuses a change that Hibernate would not save. */
-	void refuse(BooleanSupplier changed, String name, Object id) {
-		failWrite(changed, name, id, "A change to " + name + " cannot be saved, because the object was outdated when "
-				+ "the lock was taken. Read it again in the locked method");
-	}
-
 	/**
-	 * Fails the first flush or commit at which a condition holds, in whichever
-	 * transaction that happens. It fails only once, so that the application can read the
-	 * data again and retry.
+	 * Fails the first flush or commit after a change that Hibernate would not save, in
+	 * whichever transaction that happens. It fails only once, so that the application can
+	 * read the data again and retry.
 	 */
-	private void failWrite(BooleanSupplier changed, String name, Object id, String message) {
+	void refuse(BooleanSupplier changed, String name, Object id) {
+		String message = "A change to " + name + " cannot be saved, because the object was outdated when the lock was "
+				+ "taken. Read it again in the locked method";
 		AtomicBoolean failed = new AtomicBoolean();
 		BooleanSupplier fails = () -> !failed.get() && changed.getAsBoolean() && !failed.getAndSet(true);
 		// Hibernate does not flush a session that has become empty

@@ -29,35 +29,37 @@ final class Replicas {
 	}
 
 	/**
-	 * Runs a refresh, unless it might read from a replica.
-	 * @return whether the refresh has run
+	 * Returns whether a session can read from the primary now, and connects it if need
+	 * be.
 	 */
-	static boolean runOnPrimary(SessionImplementor session, Runnable refresh) {
+	static boolean reachPrimary(SessionImplementor session) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			// A driver or a proxy in front of the database can route too
-			return !isRouted(session) && runUnlessReplica(session, refresh);
+			return !isRouted(session) && !session.doReturningWork(Replicas::isReplica);
 		}
 		if (session.isTransactionInProgress() || !isRouted(session)) {
-			refresh.run();
 			return true;
 		}
-		// A router may reserve the primary for transactions, so let it see one
+		boolean connected = session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+		return !session.doReturningWork(Replicas::isReplica) || (!connected && connectAsTransaction(session));
+	}
+
+	/** A router may reserve the primary for transactions, so this lets it see one. */
+	private static boolean connectAsTransaction(SessionImplementor session) {
+		session.afterOperation(true);
 		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
 		TransactionSynchronizationManager.setActualTransactionActive(true);
 		try {
-			return runUnlessReplica(session, refresh);
+			return !session.doReturningWork(Replicas::isReplica)
+					&& session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The router gives no connection to the primary without a real transaction", ex);
+			return false;
 		}
 		finally {
 			TransactionSynchronizationManager.setActualTransactionActive(active);
 		}
-	}
-
-	private static boolean runUnlessReplica(SessionImplementor session, Runnable refresh) {
-		if (session.doReturningWork(Replicas::isReplica)) {
-			return false;
-		}
-		refresh.run();
-		return true;
 	}
 
 	/**
