@@ -31,6 +31,7 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypesScanner;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.StringUtils;
 
 /**
  * The application in which the programs run. It uses H2, or PostgreSQL with
@@ -115,12 +116,13 @@ public final class Shop implements AutoCloseable {
 	}
 
 	/** Starts a shop that has only the given entities. */
-	static Shop of(List<Class<?>> entities, String url, String property) {
+	static Shop of(List<Class<?>> entities, String url, String... properties) {
 		String[] names = entities.stream().map(Class::getName).toArray(String[]::new);
+		String[] common = { "spring.datasource.url=" + url, HIBERNATE + "cache.use_second_level_cache=false" };
 		return new Shop(
 				(context) -> context.registerBean(PersistenceManagedTypes.class,
 						() -> PersistenceManagedTypes.of(names)),
-				"spring.datasource.url=" + url, HIBERNATE + "cache.use_second_level_cache=false", property);
+				StringUtils.concatenateStringArrays(common, properties));
 	}
 
 	/** Returns the URL of an empty database. */

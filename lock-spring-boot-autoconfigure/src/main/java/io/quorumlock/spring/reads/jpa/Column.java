@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
+import java.util.Calendar;
 import java.util.Date;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,8 @@ record Column(Kind kind, int scale) {
 
 	/** Returns whether any kind of column changes values of this class. */
 	static boolean mayChange(@Nullable Object value) {
-		return value instanceof Date || value instanceof Temporal || value instanceof String || isFraction(value);
+		return value instanceof Date || value instanceof Calendar || value instanceof Temporal
+				|| value instanceof String || isFraction(value);
 	}
 
 	private static boolean isFraction(@Nullable Object value) {
@@ -74,6 +76,9 @@ record Column(Kind kind, int scale) {
 	boolean turns(@Nullable Object written, @Nullable Object read) {
 		if (written instanceof Date exact && read instanceof Date stored) {
 			return turnsTime(instant(exact), instant(stored));
+		}
+		if (written instanceof Calendar exact && read instanceof Calendar stored) {
+			return turnsTime(exact.toInstant(), stored.toInstant());
 		}
 		if (written instanceof Temporal exact && read instanceof Temporal stored) {
 			return exact.getClass() == stored.getClass() && stored.isSupported(ChronoField.NANO_OF_SECOND)

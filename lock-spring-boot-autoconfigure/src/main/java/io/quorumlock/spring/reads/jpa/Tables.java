@@ -9,13 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import org.hibernate.JDBCException;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.exception.GenericJDBCException;
 import org.hibernate.exception.SQLGrammarException;
+import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.persister.entity.UnionSubclassEntityPersister;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,24 +38,32 @@ final class Tables {
 	Column describe(SessionImplementor session, SelectableMapping column) {
 		Column known = this.columns.get(column);
 		if (known == null) {
-			Column found = isPlain(column) ? ask(session, column.getContainingTableExpression(), List.of(column))
-					: null;
+			Column found = isPlain(column) ? ask(session, table(column), List.of(column)) : null;
 			known = (found != null) ? found : Column.OTHER;
 			this.columns.put(column, known);
 		}
 		return known;
 	}
 
-	/**
-	 * Returns whether the main table of an entity exists, with the columns that it maps.
-	 */
-	boolean fits(SessionImplementor session, EntityPersister type) {
+	/** Returns whether the tables of an entity exist, with the columns that it maps. */
+	boolean fit(SessionImplementor session, EntityPersister type) {
 		List<SelectableMapping> mapped = new ArrayList<>();
 		type.getIdentifierMapping().forEachSelectable((i, column) -> mapped.add(column));
 		type.forEachAttributeMapping((attribute) -> attribute.forEachSelectable((i, column) -> mapped.add(column)));
-		String table = mapped.get(0).getContainingTableExpression();
-		mapped.removeIf((each) -> !isPlain(each) || !table.equals(each.getContainingTableExpression()));
-		return mapped.isEmpty() || ask(session, table, mapped) != null;
+		return mapped.stream()
+			.filter(Tables::isPlain)
+			.collect(Collectors.groupingBy(Tables::table))
+			.entrySet()
+			.stream()
+			.allMatch((each) -> ask(session, each.getKey(), each.getValue()) != null);
+	}
+
+	/** An abstract class has no table of its own if each of its subclasses has one. */
+	private static String table(SelectableMapping column) {
+		String table = column.getContainingTableExpression();
+		return (column instanceof ModelPart part
+				&& part.findContainingEntityMapping() instanceof UnionSubclassEntityPersister union
+				&& union.isAbstract() && union.containsTableReference(table)) ? union.getTableName() : table;
 	}
 
 	/** Returns {@code false} for an expression, such as a part of a JSON document. */
