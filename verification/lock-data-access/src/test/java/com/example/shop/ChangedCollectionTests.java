@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import com.example.shop.model.Animal;
 import com.example.shop.model.Article;
 import com.example.shop.model.Cart;
+import com.example.shop.model.Category;
 import com.example.shop.model.Course;
 import com.example.shop.model.Keeper;
 import com.example.shop.model.Label;
@@ -56,6 +57,20 @@ class ChangedCollectionTests extends ShopCase {
 	void repeatedLinkOfAnInverseManyToMany() {
 		assertSize(3, () -> find(Label.class, 1).categories,
 				"insert into category_labels (categories_id, labels_id) values (2, 1)");
+	}
+
+	@Test
+	void linkThatBothTheRequestAndAnotherHolderHaveRepeated() {
+		assertThat(assertRefreshed(() -> {
+			Label label = find(Label.class, 1);
+			Hibernate.initialize(label.categories);
+			transaction(() -> {
+				find(Category.class, 2).labels.add(label);
+				label.categories.add(find(Category.class, 2));
+			});
+			otherHolder("insert into category_labels (categories_id, labels_id) values (2, 1)");
+			locked(() -> see(label.categories.size()));
+		})).containsExactly("4");
 	}
 
 	@Test

@@ -85,6 +85,14 @@ record Elements(StoredValues values, CollectionPersister role, PersistentCollect
 		return keys;
 	}
 
+	/** Returns how often each entity is among the elements. */
+	Map<EntityKey, Integer> frequencies(List<Element> elements) {
+		Map<EntityKey, Integer> times = new HashMap<>();
+		elements.forEach((each) -> Stream.ofNullable(this.values.keyOf(each.value()))
+			.forEach((key) -> times.merge(key, 1, Integer::sum)));
+		return times;
+	}
+
 	static Set<EntityKey> inOnlyOne(Set<EntityKey> first, Set<EntityKey> second) {
 		Set<EntityKey> keys = new HashSet<>(first);
 		keys.addAll(second);

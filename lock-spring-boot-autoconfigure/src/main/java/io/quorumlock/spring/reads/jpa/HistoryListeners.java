@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import io.quorumlock.spring.reads.jpa.SessionHistory.KeyColumn;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Link;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Repetition;
 import io.quorumlock.spring.reads.jpa.SessionHistory.UnsavedAttribute;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
@@ -210,6 +212,11 @@ final class HistoryListeners {
 		Object snapshot = collection.getStoredSnapshot();
 		Set<EntityKey> had = (before && snapshot != null) ? elements.keys(elements.of(snapshot)) : Set.of();
 		Set<EntityKey> has = after ? elements.keys(elements.current()) : Set.of();
+		if (after && role.isManyToMany() && collection instanceof List) {
+			elements.frequencies(elements.current())
+				.forEach(
+						(element, times) -> history.wrote(owner, new Repetition(new Link(role, element, true), times)));
+		}
 		for (EntityKey element : Elements.inOnlyOne(had, has)) {
 			if (role.isOneToMany()) {
 				history.wrote(element, Part.ROW);
