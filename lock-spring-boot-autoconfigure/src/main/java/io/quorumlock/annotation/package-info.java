@@ -98,6 +98,10 @@
  * transaction. If it then finds a change, all writing transactions of that call fail,
  * because the method may already have read the former value. That includes a change that
  * the request itself has written past its persistence context.
+ * <li>Such a router can also send one persistence context to several tenants or shards.
+ * An entity is then refreshed only in a database that has the same name as the one from
+ * which it was read. If their databases have the same name, clear the
+ * {@code EntityManager} when you switch between them.
  * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
  * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and

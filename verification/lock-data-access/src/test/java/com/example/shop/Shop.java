@@ -106,13 +106,14 @@ public final class Shop implements AutoCloseable {
 	 * Starts a shop that has only stocks, and that gets a new connection for each
 	 * transaction.
 	 */
-	static Shop ofStocks(DataSource dataSource) {
+	static Shop ofStocks(DataSource dataSource, String... properties) {
+		String[] common = { HIBERNATE + "connection.handling_mode=DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION",
+				HIBERNATE + "cache.use_second_level_cache=false" };
 		return new Shop((context) -> {
 			context.registerBean(DataSource.class, () -> dataSource);
 			context.registerBean(PersistenceManagedTypes.class,
 					() -> PersistenceManagedTypes.of(Stock.class.getName()));
-		}, HIBERNATE + "connection.handling_mode=DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION",
-				HIBERNATE + "cache.use_second_level_cache=false");
+		}, StringUtils.concatenateStringArrays(common, properties));
 	}
 
 	/** Starts a shop that has only the given entities. */

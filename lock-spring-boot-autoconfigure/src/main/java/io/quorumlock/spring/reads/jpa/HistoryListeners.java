@@ -113,6 +113,10 @@ final class HistoryListeners {
 	private static void loaded(PostLoadEvent event) {
 		EntityPersister type = event.getPersister();
 		SessionImplementor session = event.getSession();
+		if (Routing.releasesConnection(session)) {
+			SessionHistory.of(session)
+				.noteDatabase(session.getPersistenceContextInternal().getEntry(event.getEntity()));
+		}
 		if (type.hasCollections() && SessionHistory.of(session).isLoading()) {
 			// The getters of the entity may rely on a callback that has not run yet
 			EntityEntry entry = session.getPersistenceContextInternal().getEntry(event.getEntity());
@@ -146,6 +150,7 @@ final class HistoryListeners {
 		EntityPersister type = entry.getPersister();
 		Type[] types = type.getPropertyTypes();
 		history.wrote(key, Part.ROW);
+		history.noteDatabase(entry);
 		if (deleted) {
 			history.wrote(key, Part.DELETION);
 		}

@@ -4,6 +4,7 @@ import java.sql.Blob;
 import java.sql.Clob;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -259,6 +260,23 @@ final class LoadedEntity {
 			.getListenerRegistry()
 			.getEventListenerGroup(EventType.POST_LOAD)
 			.fireEventOnEachListener(event, PostLoadEventListener::onPostLoad);
+	}
+
+	/**
+	 * Returns whether the entity comes from another database than the given one, and
+	 * warns if the locked call then saves it to the given one.
+	 */
+	boolean skipIfForeign(@Nullable String database) {
+		if (!this.refresh.history().isForeign(this.entry, database)) {
+			return false;
+		}
+		BooleanSupplier changed = this.refresh.watch(this.entity, this.type);
+		this.refresh.findings()
+			.outdatedIf(
+					() -> changed.getAsBoolean() && Objects.equals(database, Routing.database(this.refresh.session())),
+					"it changes a " + this.type.getEntityName() + " that was read from a database with another name",
+					PersistenceContexts.READ_UNDER_LOCK);
+		return true;
 	}
 
 	/** Warns if the locked call changes this entity, which could not be compared. */

@@ -5,15 +5,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-import javax.sql.DataSource;
-
-import org.hibernate.ConnectionReleaseMode;
-import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -35,9 +30,9 @@ final class Replicas {
 	static boolean reachPrimary(SessionImplementor session) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			// A driver or a proxy in front of the database can route too
-			return !isRouted(session) && !session.doReturningWork(Replicas::isReplica);
+			return !Routing.isPossible(session) && !session.doReturningWork(Replicas::isReplica);
 		}
-		if (session.isTransactionInProgress() || !isRouted(session)) {
+		if (session.isTransactionInProgress() || !Routing.isPossible(session)) {
 			return true;
 		}
 		boolean connected = session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
@@ -59,29 +54,6 @@ final class Replicas {
 		}
 		finally {
 			TransactionSynchronizationManager.setActualTransactionActive(active);
-		}
-	}
-
-	/**
-	 * Returns whether Spring may give the session another server than before. The
-	 * {@code readOnlyDataSource} of a lazy proxy does not count, because Spring marks a
-	 * connection as read-only only if the session keeps that connection.
-	 */
-	private static boolean isRouted(SessionImplementor session) {
-		ConnectionProvider provider = session.getFactory().getServiceRegistry().getService(ConnectionProvider.class);
-		if (provider == null || !provider.isUnwrappableAs(DataSource.class)
-				|| session.getJdbcCoordinator()
-					.getLogicalConnection()
-					.getConnectionHandlingMode()
-					.getReleaseMode() == ConnectionReleaseMode.ON_CLOSE) {
-			return false;
-		}
-		try {
-			return provider.unwrap(DataSource.class).isWrapperFor(AbstractRoutingDataSource.class);
-		}
-		catch (SQLException ex) {
-			logger.debug("Could not unwrap the DataSource, so it may route to a replica", ex);
-			return true;
 		}
 	}
 

@@ -1,0 +1,115 @@
+package com.example.shop;
+
+import java.util.List;
+import java.util.Map;
+
+import javax.sql.DataSource;
+
+import com.example.shop.model.Stock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** One request works with two databases, whose rows have the same IDs. */
+@Tag("gate")
+class TenantRouterTests {
+
+	private static final List<Long> KEY = List.of(1L);
+
+	private final DataSource home = new DriverManagerDataSource(Shop.createDatabase());
+
+	private final DataSource away = new DriverManagerDataSource(Shop.createDatabase());
+
+	private final ThreadLocal<Boolean> isAway = ThreadLocal.withInitial(() -> false);
+
+	private Shop shop;
+
+	@BeforeEach
+	void start() {
+		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return TenantRouterTests.this.isAway.get();
+			}
+
+		};
+		router.setTargetDataSources(Map.of(false, this.home, true, this.away));
+		router.afterPropertiesSet();
+		new JdbcTemplate(this.away).batchUpdate("create table stock (id bigint, sold int, name varchar(255))",
+				"insert into stock (id, sold) values (1, 500)");
+		this.shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(router), "lock.fence-transactions=false");
+		this.shop.jdbc().update("insert into stock (id, sold) values (1, 10)");
+	}
+
+	@AfterEach
+	void stop() {
+		this.shop.close();
+	}
+
+	@Test
+	void entityIsNotComparedWithTheRowOfAnotherTenant() {
+		assertSold(List.of(1, 11), () -> {
+			Stock loaded = stock();
+			Stock saved = new Stock();
+			saved.id = 0;
+			this.shop.call(Call.TRANSACTION, () -> this.shop.entities().persist(saved));
+			runAs(true, () -> this.shop.callLocked(Call.TRANSACTION, KEY, () -> this.shop.see("away")));
+			this.shop.call(Call.TRANSACTION, () -> List.of(loaded, saved).forEach(Stock::sell));
+		});
+	}
+
+	@Test
+	void entityIsRefreshedOnceTheMethodReturnsToItsTenant() {
+		assertSold(List.of(21), () -> {
+			Stock stock = stock();
+			this.shop.jdbc().update("update stock set sold = 20");
+			runAs(true, () -> this.shop.callLocked(Call.NO_TRANSACTION, KEY,
+					() -> runAs(false, () -> this.shop.call(Call.TRANSACTION, stock::sell))));
+		});
+	}
+
+	@Test
+	void savingAnEntityToAnotherTenantIsWarnedOf() {
+		Outcome outcome = run(() -> {
+			Stock stock = stock();
+			runAs(true, () -> this.shop.callLocked(Call.TRANSACTION, KEY, stock::sell));
+		});
+		assertThat(outcome.warnings()).singleElement().asString().contains("a database with another name");
+	}
+
+	private void assertSold(List<Integer> expected, Runnable program) {
+		assertThat(run(program).warnings()).isEmpty();
+		assertThat(this.shop.jdbc().queryForList("select sold from stock order by id", Integer.class))
+			.isEqualTo(expected);
+	}
+
+	private Outcome run(Runnable program) {
+		Outcome outcome = this.shop.run(List.of(), true, () -> this.shop.inRequest(program));
+		assertThat(outcome.failure()).isNull();
+		return outcome;
+	}
+
+	private void runAs(boolean away, Runnable work) {
+		this.isAway.set(away);
+		try {
+			work.run();
+		}
+		finally {
+			this.isAway.set(!away);
+		}
+	}
+
+	private Stock stock() {
+		return this.shop.entities().find(Stock.class, 1L);
+	}
+
+}
