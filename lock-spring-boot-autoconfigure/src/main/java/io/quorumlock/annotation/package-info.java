@@ -99,9 +99,10 @@
  * because the method may already have read the former value. That includes a change that
  * the request itself has written past its persistence context.
  * <li>Such a router can also send one persistence context to several tenants or shards.
- * An entity is then refreshed only in a database that has the same name as the one from
- * which it was read. If their databases have the same name, clear the
- * {@code EntityManager} when you switch between them.
+ * Clear the {@code EntityManager} when you switch between them, because an entity could
+ * otherwise take over the row of another tenant. The library prevents that only if the
+ * entity comes from a database with another name, to which this instance has written. The
+ * refresh of that entity then waits, as it does on a replica.
  * <li>If Hibernate cannot select the columns of a type, the library loads copies of the
  * entities instead, one by one, and those copies get their {@code @PostLoad} callbacks.
  * <li>The library adds listeners to Hibernate, which record what each session loads and

@@ -47,7 +47,8 @@ class TenantRouterTests {
 		new JdbcTemplate(this.away).batchUpdate("create table stock (id bigint, sold int, name varchar(255))",
 				"insert into stock (id, sold) values (1, 500)");
 		this.shop = Shop.ofStocks(new LazyConnectionDataSourceProxy(router), "lock.fence-transactions=false");
-		this.shop.jdbc().update("insert into stock (id, sold) values (1, 10)");
+		this.shop.jdbc().update("insert into stock (id, sold) values (1, 0)");
+		this.shop.call(Call.TRANSACTION, () -> stock().sold = 10);
 	}
 
 	@AfterEach
@@ -68,34 +69,34 @@ class TenantRouterTests {
 	}
 
 	@Test
-	void entityIsRefreshedOnceTheMethodReturnsToItsTenant() {
-		assertSold(List.of(21), () -> {
+	void methodThatReturnsToTheTenantOfItsEntityLosesNoUpdate() {
+		Runnable sale = () -> {
 			Stock stock = stock();
 			this.shop.jdbc().update("update stock set sold = 20");
-			runAs(true, () -> this.shop.callLocked(Call.NO_TRANSACTION, KEY,
-					() -> runAs(false, () -> this.shop.call(Call.TRANSACTION, stock::sell))));
-		});
+			runAs(true, () -> this.shop.callLocked(Call.NO_TRANSACTION, KEY, () -> runAs(false, () -> {
+				int sold = stock.sold;
+				this.shop.call(Call.TRANSACTION, () -> stock.sold = sold + 1);
+			})));
+		};
+		assertThat(this.shop.run(List.of(), true, () -> this.shop.inRequest(sale)).isRefused()).isTrue();
+		// This time, the row does not change
+		assertSold(List.of(21), sale);
 	}
 
 	@Test
-	void savingAnEntityToAnotherTenantIsWarnedOf() {
-		Outcome outcome = run(() -> {
-			Stock stock = stock();
-			runAs(true, () -> this.shop.callLocked(Call.TRANSACTION, KEY, stock::sell));
+	void databaseThatIsOnlyReadMayBeAReplicaWithAnotherName() {
+		assertSold(List.of(11), () -> {
+			runAs(true, this::stock);
+			this.shop.callLocked(Call.TRANSACTION, KEY, () -> stock().sell());
 		});
-		assertThat(outcome.warnings()).singleElement().asString().contains("a database with another name");
 	}
 
 	private void assertSold(List<Integer> expected, Runnable program) {
-		assertThat(run(program).warnings()).isEmpty();
-		assertThat(this.shop.jdbc().queryForList("select sold from stock order by id", Integer.class))
-			.isEqualTo(expected);
-	}
-
-	private Outcome run(Runnable program) {
 		Outcome outcome = this.shop.run(List.of(), true, () -> this.shop.inRequest(program));
 		assertThat(outcome.failure()).isNull();
-		return outcome;
+		assertThat(outcome.warnings()).isEmpty();
+		assertThat(this.shop.jdbc().queryForList("select sold from stock order by id", Integer.class))
+			.isEqualTo(expected);
 	}
 
 	private void runAs(boolean away, Runnable work) {

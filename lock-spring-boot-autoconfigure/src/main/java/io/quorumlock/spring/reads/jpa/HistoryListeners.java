@@ -115,7 +115,7 @@ final class HistoryListeners {
 		SessionImplementor session = event.getSession();
 		if (Routing.releasesConnection(session)) {
 			SessionHistory.of(session)
-				.noteDatabase(session.getPersistenceContextInternal().getEntry(event.getEntity()));
+				.noteDatabase(session.getPersistenceContextInternal().getEntry(event.getEntity()), false);
 		}
 		if (type.hasCollections() && SessionHistory.of(session).isLoading()) {
 			// The getters of the entity may rely on a callback that has not run yet
@@ -150,7 +150,7 @@ final class HistoryListeners {
 		EntityPersister type = entry.getPersister();
 		Type[] types = type.getPropertyTypes();
 		history.wrote(key, Part.ROW);
-		history.noteDatabase(entry);
+		history.noteDatabase(entry, true);
 		if (deleted) {
 			history.wrote(key, Part.DELETION);
 		}

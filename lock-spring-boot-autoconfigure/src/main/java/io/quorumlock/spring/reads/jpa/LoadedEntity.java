@@ -4,7 +4,6 @@ import java.sql.Blob;
 import java.sql.Clob;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -262,21 +261,8 @@ final class LoadedEntity {
 			.fireEventOnEachListener(event, PostLoadEventListener::onPostLoad);
 	}
 
-	/**
-	 * Returns whether the entity comes from another database than the given one, and
-	 * warns if the locked call then saves it to the given one.
-	 */
-	boolean skipIfForeign(@Nullable String database) {
-		if (!this.refresh.history().isForeign(this.entry, database)) {
-			return false;
-		}
-		BooleanSupplier changed = this.refresh.watch(this.entity, this.type);
-		this.refresh.findings()
-			.outdatedIf(
-					() -> changed.getAsBoolean() && Objects.equals(database, Routing.database(this.refresh.session())),
-					"it changes a " + this.type.getEntityName() + " that was read from a database with another name",
-					PersistenceContexts.READ_UNDER_LOCK);
-		return true;
+	Object entity() {
+		return this.entity;
 	}
 
 	/** Warns if the locked call changes this entity, which could not be compared. */

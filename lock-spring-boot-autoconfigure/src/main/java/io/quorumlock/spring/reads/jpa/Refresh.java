@@ -101,8 +101,9 @@ record Refresh(SessionImplementor session, SessionHistory history, Rows rows, Se
 	boolean refuseIfLate(String name, Object id) {
 		return this.findings.refuseIfLate(() -> new ObjectOptimisticLockingFailureException(name, id,
 				"The transaction cannot commit, because the locked method may have read an outdated " + name
-						+ ". The method has begun on a connection that may lead to a replica, where nothing is "
-						+ "refreshed. Make the method @Transactional, without readOnly",
+						+ ". The method has begun on a connection to a replica or to another database, from which "
+						+ "nothing is refreshed. Make the method @Transactional, without readOnly, and choose its "
+						+ "database before the call",
 				null));
 	}
 

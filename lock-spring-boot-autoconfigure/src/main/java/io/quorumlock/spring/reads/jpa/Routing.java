@@ -2,6 +2,8 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import javax.sql.DataSource;
 
@@ -18,13 +20,28 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 /**
  * Tells where a router sends a session. One session can then hold entities of several
  * tenants or shards, and an entity must not be compared with the row of another database.
- * Databases are told apart by their names, which a replica shares with its primary.
+ * Databases are told apart by their names. A replica usually has the name of its primary,
+ * and in any case nothing is written to it.
  */
 final class Routing {
 
 	private static final Logger logger = LoggerFactory.getLogger(Routing.class);
 
+	/** The names of the routed databases to which a session of this JVM has written. */
+	private static final Set<String> WRITTEN = ConcurrentHashMap.newKeySet();
+
 	private Routing() {
+	}
+
+	static void noteWrite(String database) {
+		WRITTEN.add(database);
+	}
+
+	/**
+	 * Returns whether one database is known to be neither the other one nor its replica.
+	 */
+	static boolean isSeparate(@Nullable String database, @Nullable String other) {
+		return database != null && other != null && !database.equals(other) && WRITTEN.contains(database);
 	}
 
 	/**
