@@ -95,7 +95,7 @@ class ReplicaTests {
 					};
 					Consumer<Stock> afterIgnoredFailure = (stock) -> {
 						int sold = stock.sold;
-						catchThrowable(() -> shop.call(Call.TRANSACTION, shop.entities()::flush));
+						shop.see(catchThrowable(() -> shop.call(Call.TRANSACTION, shop.entities()::flush)));
 						shop.call(Call.TRANSACTION, () -> stock(shop).sold = sold + 1);
 					};
 					Consumer<Stock> underAnotherLock = (stock) -> {
