@@ -83,6 +83,9 @@ class ColumnTypeTests {
 	private void checkTimes(boolean rounds) {
 		checkAttribute("fine", time("00.5"), time("00"));
 		checkAttribute("fine", time("00.123456789"), time("00.123"));
+		checkAttribute("fine", time("00.000002400"), time("00.000003"));
+		checkAttribute("fine", time("00.000002500"), time(rounds ? "00.000002" : "00.000003"));
+		checkAttribute("clock", LocalTime.parse("10:00:00.1236"), LocalTime.parse("10:00:00.123"));
 		checkAttribute("coarse", time("00.5"), time(rounds ? "00" : "01"));
 		checkAttribute("coarse", time("00.4"), time("01"));
 		checkAttribute("taken", Instant.parse("2030-01-01T10:00:00.123456789Z"),

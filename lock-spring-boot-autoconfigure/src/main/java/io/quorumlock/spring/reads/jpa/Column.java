@@ -8,6 +8,8 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.OffsetTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
@@ -97,24 +99,24 @@ record Column(Kind kind, int scale) {
 	}
 
 	private boolean turnsTime(Temporal exact, Temporal stored) {
-		Duration difference = Duration.between(stored, exact);
-		if (difference.abs().toSeconds() > 0) {
-			return false;
+		Duration difference = Duration.between(exact, stored);
+		// Whether Hibernate sends the fraction of an OffsetTime depends on its version
+		if (difference.isZero() || exact instanceof OffsetTime) {
+			return difference.isZero();
 		}
-		long lost = difference.toNanos();
+		boolean rounds = this.kind != Kind.TRUNCATED_TIME;
 		boolean known = this.kind == Kind.ROUNDED_TIME || this.kind == Kind.TRUNCATED_TIME;
 		long unit = known ? (long) Math.pow(10, 9 - Math.min(this.scale, 9)) : MICROSECOND;
-		// Before that, Hibernate rounds a time of day, and most drivers any other time
-		long sent = exact.isSupported(ChronoField.YEAR) || exact instanceof Instant ? Math.min(unit, MICROSECOND)
-				: MILLISECOND;
-		if (lost != 0 && stored.get(ChronoField.NANO_OF_SECOND) % Math.max(unit, sent) != 0) {
-			return false;
-		}
-		if (unit <= sent) {
-			return Math.abs(lost) < sent;
-		}
-		long least = (this.kind == Kind.ROUNDED_TIME) ? -unit / 2 : 0;
-		return lost >= least - sent / 2 && lost < least + unit;
+		long nanos = exact.get(ChronoField.NANO_OF_SECOND);
+		// Hibernate sends a time of day in milliseconds, and a driver other times in
+		// microseconds
+		long sent = (exact instanceof LocalTime) ? shorten(nanos, MILLISECOND, true)
+				: shorten(nanos, Math.min(unit, MICROSECOND), rounds);
+		return difference.equals(Duration.ofNanos(shorten(sent, unit, rounds) - nanos));
+	}
+
+	private static long shorten(long nanos, long unit, boolean rounds) {
+		return (nanos + (rounds ? unit / 2 : 0)) / unit * unit;
 	}
 
 	private boolean turnsNumber(BigDecimal exact, BigDecimal stored) {

@@ -52,7 +52,9 @@ class ColumnTests {
 	@ParameterizedTest
 	@CsvSource(textBlock = """
 			ROUNDED_TIME,   6, 01.123456789, 01.123457, true
-			ROUNDED_TIME,   6, 01.123456789, 01.123456, true
+			ROUNDED_TIME,   6, 01.123456789, 01.123456, false
+			TRUNCATED_TIME, 6, 01.123456789, 01.123456, true
+			TRUNCATED_TIME, 6, 01.123456789, 01.123457, false
 			ROUNDED_TIME,   6, 01.999999999, 02,        true
 			ROUNDED_TIME,   6, 01.123456789, 01.123458, false
 			ROUNDED_TIME,   6, 01.123456789, 01.123,    false
@@ -79,8 +81,8 @@ class ColumnTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "6, 01.123456789, 01.123, true", "6, 01.123, 01.124, false", "6, 01.5, 01, false",
-			"0, 01.4996, 02, true", "0, 01.499, 02, false" })
+	@CsvSource({ "6, 01.123456789, 01.123, true", "6, 01.123, 01.124, false", "6, 01.1234, 01.124, false",
+			"6, 01.5, 01, false", "0, 01.4996, 02, true", "0, 01.499, 02, false" })
 	void timeOfDayIsSentInMilliseconds(int scale, String written, String read, boolean expected) {
 		assertThat(new Column(Kind.ROUNDED_TIME, scale).turns(LocalTime.parse("08:00:" + written),
 				LocalTime.parse("08:00:" + read)))
