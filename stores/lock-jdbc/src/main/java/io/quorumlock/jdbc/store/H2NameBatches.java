@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.BatchUpdateException;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,17 +23,17 @@ final class H2NameBatches extends NameBatches {
 	}
 
 	@Override
-	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
+	SqlCall prepareRead(List<String> names, @Nullable String session) throws SQLException {
 		return this.runner.prepare(this.read, names.toArray(String[]::new), session);
 	}
 
 	@Override
 	void add(List<String> names) throws SQLException {
 		for (String name : names) {
-			this.runner.prepare(this.sql.addName, name).addBatch();
+			this.runner.prepare(this.sql.addName, name).statement().addBatch();
 		}
 		try {
-			this.runner.prepare(this.sql.addName).executeBatch();
+			this.runner.prepare(this.sql.addName).statement().executeBatch();
 		}
 		catch (BatchUpdateException ex) {
 			// H2 carries on after a row that another instance has just added
@@ -68,9 +67,9 @@ final class H2NameBatches extends NameBatches {
 		for (Map.Entry<String, List<NameChange>> each : byStatement.entrySet()) {
 			for (NameChange change : each.getValue()) {
 				List<@Nullable Object> values = values(change, change.needsAsker() ? asker : null);
-				this.runner.prepare(each.getKey(), values.toArray()).addBatch();
+				this.runner.prepare(each.getKey(), values.toArray()).statement().addBatch();
 			}
-			int[] counts = this.runner.prepare(each.getKey()).executeBatch();
+			int[] counts = this.runner.prepare(each.getKey()).statement().executeBatch();
 			for (int i = 0; i < counts.length; i++) {
 				if (counts[i] > 0) {
 					stored.add(each.getValue().get(i));

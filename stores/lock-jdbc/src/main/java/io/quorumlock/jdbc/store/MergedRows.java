@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
@@ -58,7 +57,7 @@ final class MergedRows {
 	 * Returns the requests whose rows do not show that they took effect.
 	 * @param read a {@link #READ} of all names
 	 */
-	List<Operation> notDone(PreparedStatement read) throws SQLException {
+	List<Operation> notDone(SqlCall read) throws SQLException {
 		Map<String, Integer> places = new HashMap<>();
 		for (int i = 0; i < this.names.length; i++) {
 			places.putIfAbsent(this.names[i], i);

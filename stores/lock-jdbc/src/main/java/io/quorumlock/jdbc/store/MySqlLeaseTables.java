@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -179,7 +178,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 						+ " union all select ?, ?, ?, ?, ?".repeat(size - 1));
 	}
 
-	private PreparedStatement prepareFor(int size, String statement, Object[] values) throws SQLException {
+	private SqlCall prepareFor(int size, String statement, Object[] values) throws SQLException {
 		return (size <= MAX_KEPT) ? this.runner.prepare(statement, values) : this.runner.prepareOnce(statement, values);
 	}
 

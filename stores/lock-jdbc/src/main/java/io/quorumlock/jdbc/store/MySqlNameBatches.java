@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ final class MySqlNameBatches extends NameBatches {
 	}
 
 	@Override
-	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
+	SqlCall prepareRead(List<String> names, @Nullable String session) throws SQLException {
 		List<@Nullable Object> values = new ArrayList<>(names);
 		values.add(session);
 		return this.runner.prepareOnce(this.sql.readAll(table(names)), values.toArray());

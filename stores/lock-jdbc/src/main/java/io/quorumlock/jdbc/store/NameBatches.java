@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -56,7 +55,7 @@ abstract class NameBatches {
 	}
 
 	/** Prepares a statement of {@link Statements#readAll}. */
-	abstract PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException;
+	abstract SqlCall prepareRead(List<String> names, @Nullable String session) throws SQLException;
 
 	/** See {@link LeaseTables#addAll}. */
 	abstract void add(List<String> names) throws SQLException;

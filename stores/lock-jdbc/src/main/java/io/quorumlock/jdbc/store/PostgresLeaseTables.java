@@ -198,13 +198,13 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	/**
-	 * Limits the waits for locks. Behind a pooler, it uses a query timeout, because a
-	 * setting would stay on a connection that other clients use next.
+	 * Limits the waits for locks. Behind a pooler, a setting would stay on a connection
+	 * that other clients use next, so each statement brings its own limit.
 	 */
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (this.pooled) {
-			this.runner.limitStatements(LockedRows.WAIT_SECONDS);
+			this.runner.limitEachStatement(LockedRows.WAIT_MILLIS);
 		}
 		else {
 			try (Statement statement = this.runner.connection.createStatement()) {
@@ -243,7 +243,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	boolean changeAndPublish(PreparedStatement statement, int parameter, List<Decision.Message> messages)
+	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages)
 			throws SQLException {
 		setMessages(statement, parameter, messages);
 		try (ResultSet published = statement.executeQuery()) {
@@ -253,14 +253,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public void publish(List<Decision.Message> messages) throws SQLException {
-		PreparedStatement statement = this.runner
+		SqlCall statement = this.runner
 			.prepare("select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
 		setMessages(statement, 1, messages);
 		statement.execute();
 	}
 
-	private void setMessages(PreparedStatement statement, int parameter, List<Decision.Message> messages)
-			throws SQLException {
+	private void setMessages(SqlCall call, int parameter, List<Decision.Message> messages) throws SQLException {
+		PreparedStatement statement = call.statement();
 		statement.setObject(parameter,
 				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
 		String[] texts = new String[messages.size()];
@@ -293,9 +293,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		List<Object> values = values(rows, connection);
 		values.add((acquires.size() == 1) ? rows.names[0] : rows.names);
 		values.add(rows.session);
-		PreparedStatement statement = this.runner
-			.prepare(this.acquireAndRead.get(Math.min(acquires.size(), ROWS.size()) - 1), values.toArray());
-		statement.execute();
+		SqlCall call = this.runner.prepare(this.acquireAndRead.get(Math.min(acquires.size(), ROWS.size()) - 1),
+				values.toArray());
+		call.execute();
+		Statement statement = call.statement();
 		List<StoredState> states = new ArrayList<>();
 		if (statement.getUpdateCount() < acquires.size()) {
 			statement.getMoreResults();

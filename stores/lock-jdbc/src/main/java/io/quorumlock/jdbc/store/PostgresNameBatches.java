@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ final class PostgresNameBatches extends NameBatches {
 	}
 
 	@Override
-	PreparedStatement prepareRead(List<String> names, @Nullable String session) throws SQLException {
+	SqlCall prepareRead(List<String> names, @Nullable String session) throws SQLException {
 		return this.runner.prepare(this.read, names.toArray(String[]::new), session);
 	}
 

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -168,9 +167,10 @@ final class PostgresRollTables extends SqlStatusTables {
 	}
 
 	/** Runs the statements, and returns the rows of the last one. */
-	private ResultSet execute(PreparedStatement statements) throws SQLException {
+	private ResultSet execute(SqlCall call) throws SQLException {
 		try {
-			boolean hasRows = statements.execute();
+			Statement statements = call.statement();
+			boolean hasRows = call.execute();
 			while (!hasRows && statements.getUpdateCount() >= 0) {
 				hasRows = statements.getMoreResults();
 			}

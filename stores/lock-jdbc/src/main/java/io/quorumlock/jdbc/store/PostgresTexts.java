@@ -1,8 +1,8 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -117,14 +117,16 @@ final class PostgresTexts {
 
 	/**
 	 * The limit is a timeout of the driver, because no timeout of the server ends the
-	 * wait for a standby.
+	 * wait for a standby. If a proxy loses the driver's request to cancel, the wait ends
+	 * when the connection is given up.
 	 */
 	private ResultSet commit(String sql, Object[] values) throws SQLException {
-		PreparedStatement statement = this.runner.prepare(sql, values);
+		SqlCall call = this.runner.prepare(sql, values);
+		Statement statement = call.statement();
 		if (this.table.isUsable() && statement.getQueryTimeout() == 0) {
 			statement.setQueryTimeout(this.commitSeconds);
 		}
-		ResultSet rows = statement.executeQuery();
+		ResultSet rows = call.executeQuery();
 		UnconfirmedCommitException.throwIfWarned(statement);
 		return rows;
 	}

@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -142,7 +141,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	private StoredState read(String sql, @Nullable String name, @Nullable SessionId session) throws SQLException {
-		PreparedStatement statement = this.runner.prepare(sql, (name != null) ? this.runner.column(name) : null,
+		SqlCall statement = this.runner.prepare(sql, (name != null) ? this.runner.column(name) : null,
 				(session != null) ? session.reveal() : null);
 		try (ResultSet row = statement.executeQuery()) {
 			row.next();
@@ -373,7 +372,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return statement;
 	}
 
-	boolean changeAndPublish(PreparedStatement statement, int parameter, List<Decision.Message> messages)
+	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages)
 			throws SQLException {
 		boolean changed = statement.executeUpdate() > 0;
 		if (changed) {

@@ -25,9 +25,12 @@ final class SqlRunner {
 
 	private final String prefix;
 
-	private final Map<String, PreparedStatement> prepared = new HashMap<>();
+	private final Map<String, SqlCall> prepared = new HashMap<>();
 
-	private @Nullable PreparedStatement preparedOnce;
+	private @Nullable SqlCall preparedOnce;
+
+	/** The query to send before each statement, if any. */
+	private String preamble = "";
 
 	private int timeoutSeconds;
 
@@ -39,9 +42,16 @@ final class SqlRunner {
 		this.prefix = prefix;
 	}
 
-	/** Sets the query timeout of the statements that are prepared from now on. */
-	void limitStatements(int seconds) {
-		this.timeoutSeconds = seconds;
+	/**
+	 * Limits the lock waits of the PostgreSQL statements that are prepared from now on,
+	 * without a setting that outlasts them. The server enforces the limit, because some
+	 * proxies lose the request with which the driver ends a statement. The driver's
+	 * timeout remains for {@code preferQueryMode=simple}, which sends the setting in a
+	 * transaction of its own.
+	 */
+	void limitEachStatement(int millis) {
+		this.preamble = "select set_config('lock_timeout', '" + millis + "', true); ";
+		this.timeoutSeconds = millis / 1000 + 1;
 	}
 
 	/**
@@ -112,8 +122,8 @@ final class SqlRunner {
 	}
 
 	/** Prepares a statement, or takes the one that was prepared before. */
-	PreparedStatement prepare(String statement, @Nullable Object... values) throws SQLException {
-		PreparedStatement known = this.prepared.get(statement);
+	SqlCall prepare(String statement, @Nullable Object... values) throws SQLException {
+		SqlCall known = this.prepared.get(statement);
 		if (known == null) {
 			known = create(statement);
 			this.prepared.put(statement, known);
@@ -125,29 +135,29 @@ final class SqlRunner {
 	 * Prepares a statement that stays open only until the next call of this method. The
 	 * texts that depend on the number of names are too many and too large to cache.
 	 */
-	PreparedStatement prepareOnce(String statement, @Nullable Object... values) throws SQLException {
+	SqlCall prepareOnce(String statement, @Nullable Object... values) throws SQLException {
 		if (this.preparedOnce != null) {
-			this.preparedOnce.close();
+			this.preparedOnce.statement().close();
 		}
 		this.preparedOnce = create(statement);
 		return bind(this.preparedOnce, values);
 	}
 
-	private PreparedStatement create(String statement) throws SQLException {
-		PreparedStatement created = this.connection.prepareStatement(sql(statement));
+	private SqlCall create(String statement) throws SQLException {
+		PreparedStatement created = this.connection.prepareStatement(this.preamble + sql(statement));
 		// A driver may have a limit for all its statements
 		created.setMaxRows(0);
 		if (this.timeoutSeconds > 0) {
 			created.setQueryTimeout(this.timeoutSeconds);
 		}
-		return created;
+		return new SqlCall(created, !this.preamble.isEmpty());
 	}
 
-	private static PreparedStatement bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
+	private static SqlCall bind(SqlCall call, @Nullable Object[] values) throws SQLException {
 		for (int i = 0; i < values.length; i++) {
-			statement.setObject(i + 1, values[i]);
+			call.statement().setObject(i + 1, values[i]);
 		}
-		return statement;
+		return call;
 	}
 
 	/** The statements of a transaction. */
