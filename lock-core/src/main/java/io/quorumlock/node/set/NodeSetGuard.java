@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * of {@code lock.nodes}.
  * <p>
  * Each instance registers its {@link PeerNodeSet} on every node that it uses, and reads
- * the sets of the other instances there. A node is in one of three states:
+ * the sets of the other instances there. A node is in one of four states:
  * <ul>
  * <li><em>Not in use.</em> {@link #use} checks for conflicts, registers the enlarged set,
  * and checks again. Of two instances that add conflicting nodes at the same moment, at
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * tried again later, like a node that is down.</li>
  * <li><em>In use.</em> The guard repeats the registration on a timer, and warns if a
  * conflict appears.</li>
+ * <li><em>Blocked.</em> The node stays in use, also after a reconnect, and the guard
+ * tries to register every second. Once its entry may have expired, this instance counts
+ * as the newcomer.</li>
  * <li><em>Lost.</em> The connection has ended, but the node stays in the registered set
  * for the lifetime of an entry, because leases may still rely on its grants.</li>
  * </ul>
@@ -56,6 +60,8 @@ public final class NodeSetGuard {
 	private static final int MIN_TICKS = 3;
 
 	private static final int MAX_WARNINGS = 100;
+
+	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
 	private final NodeSetGuardSettings settings;
 
@@ -176,9 +182,51 @@ public final class NodeSetGuard {
 				registry.withdraw();
 				throw ex;
 			}
-			this.nodes.put(node, new UsedNode(peers.identity(), registry));
-			register(added ? node : null);
-		});
+			this.nodes.put(node, new UsedNode(peers.identity(), registry, this.ticks));
+			register((added || (former != null && hasLapsed(former))) ? node : null);
+		}).exceptionallyCompose((failure) -> resume(node, registry, failure));
+	}
+
+	/** Continues to use a node whose registry is blocked, but does not start to. */
+	private CompletionStage<Void> resume(String node, NodeSetRegistry registry, Throwable failure) {
+		String reason = blockedBy(failure);
+		if (reason == null) {
+			return CompletableFuture.failedStage(failure);
+		}
+		UsedNode used = this.nodes.get(node);
+		if (used == null) {
+			throw new UnfitServerException(Kind.REFUSED, reason);
+		}
+		used.registry = registry;
+		blocked(node, used, reason);
+		return CompletableFuture.allOf();
+	}
+
+	private static @Nullable String blockedBy(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		return (cause instanceof BlockedRegistryException) ? cause.getMessage() : null;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void blocked(String node, UsedNode used, String reason) {
+		if (used.blocked(this.ticks)) {
+			logger.atWarn().addKeyValue("node", node).log("This instance keeps its locks, but {}", reason);
+		}
+		if (hasLapsed(used) && used.registry != null) {
+			// Reading may still work, and so may the registration of other instances
+			used.registry.peers(used.identity).thenAccept((peers) -> registered(node, used, peers, node));
+		}
+		if (!used.isRetrying) {
+			used.isRetrying = true;
+			this.timers.schedule(RETRY_PAUSE.toNanos(), () -> {
+				used.isRetrying = false;
+				register(node, used, self(), null);
+			});
+		}
+	}
+
+	private boolean hasLapsed(UsedNode used) {
+		return used.hasLapsed(this.ticks, this.ticksPerLifetime);
 	}
 
 	/**
@@ -297,14 +345,26 @@ public final class NodeSetGuard {
 	 * @param newest the node that was just added, or {@code null} if none was. It is
 	 * dropped again if another instance has added a conflicting node at the same moment
 	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
 	private void register(@Nullable String newest) {
 		PeerNodeSet self = self();
 		this.registered = self;
-		Map.copyOf(this.nodes).forEach((node, used) -> {
-			if (used.registry != null && this.nodes.get(node) == used) {
-				used.registry.register(used.identity, self)
-					.thenAccept((peers) -> registered(node, used, peers, newest));
+		Map.copyOf(this.nodes).forEach((node, used) -> register(node, used, self, newest));
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void register(String node, UsedNode used, PeerNodeSet self, @Nullable String newest) {
+		if (used.registry == null || this.nodes.get(node) != used) {
+			return;
+		}
+		used.registry.register(used.identity, self).whenComplete((peers, failure) -> {
+			String reason = (failure != null) ? blockedBy(failure) : null;
+			if (failure == null) {
+				String newcomer = hasLapsed(used) ? node : newest;
+				used.registered(this.ticks);
+				registered(node, used, peers, newcomer);
+			}
+			else if (reason != null) {
+				blocked(node, used, reason);
 			}
 		});
 	}
@@ -315,7 +375,7 @@ public final class NodeSetGuard {
 		}
 		record(node, peers);
 		if (!used.identity.equals(peers.identity())) {
-			this.nodes.put(node, new UsedNode(peers.identity(), used.registry));
+			this.nodes.put(node, new UsedNode(peers.identity(), used.registry, this.ticks));
 		}
 		PeerNodeSet self = self();
 		PeerNodeSet other = conflictOf(self);
@@ -404,25 +464,6 @@ public final class NodeSetGuard {
 			this.timer.cancel();
 			this.timer = null;
 		}
-	}
-
-	/**
-	 * A node in this instance's set. Its registry is {@code null} while the connection is
-	 * lost.
-	 */
-	private static final class UsedNode {
-
-		private final String identity;
-
-		private @Nullable NodeSetRegistry registry;
-
-		private long lostAt;
-
-		UsedNode(String identity, NodeSetRegistry registry) {
-			this.identity = identity;
-			this.registry = registry;
-		}
-
 	}
 
 	/** The sets that one node has reported, and the tick at which it did so. */

@@ -40,6 +40,8 @@ public interface WorkerConnection {
 	 * Reads the node sets of the other instances.
 	 * @param identity the identity that the store gets if it has none
 	 * @param own the node set to register first, or {@code null} to register nothing
+	 * @throws io.quorumlock.node.set.BlockedRegistryException if the request would hold
+	 * up lock operations, and the connection remains usable
 	 */
 	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws Exception;
 

@@ -18,6 +18,7 @@ import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.set.BlockedRegistryException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
@@ -217,6 +218,9 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 			}
 			try {
 				result.complete(question.ask(alive(current)));
+			}
+			catch (BlockedRegistryException ex) {
+				result.completeExceptionally(ex);
 			}
 			catch (Exception ex) {
 				lost(COMPARING, ex);

@@ -2,9 +2,11 @@ package io.quorumlock.node.set;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,12 @@ final class FakeNodeSetRegistry {
 	/** Happens once, after the next instance has said what it is. */
 	Runnable afterRegister = () -> {
 	};
+
+	/** The instances that cannot register for now. */
+	final Set<NodeSetGuard> blocked = new HashSet<>();
+
+	/** Whether these instances cannot read either. */
+	boolean blocksReads = true;
 
 	FakeNodeSetRegistry(String run) {
 		this.run = run;
@@ -78,11 +86,17 @@ final class FakeNodeSetRegistry {
 
 		@Override
 		public CompletionStage<RegisteredPeers> peers(String known) {
+			if (FakeNodeSetRegistry.this.blocksReads && FakeNodeSetRegistry.this.blocked.contains(this.guard)) {
+				return CompletableFuture.failedStage(new BlockedRegistryException("the table is locked"));
+			}
 			return answer(known.isEmpty() ? FakeNodeSetRegistry.this.run : known);
 		}
 
 		@Override
 		public CompletionStage<RegisteredPeers> register(String known, PeerNodeSet self) {
+			if (FakeNodeSetRegistry.this.blocked.contains(this.guard)) {
+				return CompletableFuture.failedStage(new BlockedRegistryException("the table is locked"));
+			}
 			FakeNodeSetRegistry.this.entries.put(this.guard.member().id(), self.text());
 			CompletionStage<RegisteredPeers> answer = answer(known);
 			Runnable next = FakeNodeSetRegistry.this.afterRegister;

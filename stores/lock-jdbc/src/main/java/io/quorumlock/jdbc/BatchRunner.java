@@ -77,6 +77,7 @@ final class BatchRunner {
 		boolean timedOut = false;
 		while (true) {
 			try {
+				this.connection.refuseBlockedTexts(requests, timedOut);
 				if (timedOut) {
 					this.lockedRows.refuseLocked(requests);
 				}
@@ -94,7 +95,7 @@ final class BatchRunner {
 				if (LockedRows.isTimeout(ex)) {
 					timedOut = true;
 					if (++this.timeouts >= MIN_TIMEOUTS && this.ticker.nanos() - this.giveUpAt >= 0) {
-						refuse(requests, LockedRows.REFUSAL, ex);
+						refuse(requests, new Answer.Failed(this.connection.noteLockedTables()));
 						return;
 					}
 				}
@@ -113,7 +114,8 @@ final class BatchRunner {
 	private void split(List<Request> requests, SQLException failure) throws SQLException {
 		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || DatabaseFailure.isForbidden(failure)
 				|| failure instanceof ReadWriteSplittingException || failure instanceof UnkeptMarksException
-				|| DatabaseFailure.isOutage(failure) || !this.connection.isValid()) {
+				|| DatabaseFailure.lacksKeys(failure) || DatabaseFailure.isOutage(failure)
+				|| !this.connection.isValid()) {
 			// The next connection may reach another server or log in as another user,
 			// and it creates missing tables. It also notices a restart, which a driver
 			// that has reconnected by itself would hide
@@ -121,16 +123,16 @@ final class BatchRunner {
 		}
 		List<Request> open = requests.stream().filter(Request::isOpen).toList();
 		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
+			this.failures.failed(Level.WARN, "running lock operations", failure);
 			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessage.of(failure)
-					+ ". Look up that state in the manual of the database, and read its log"), failure);
+					+ ". Look up that state in the manual of the database, and read its log"));
 			return;
 		}
 		answer(open.subList(0, open.size() / 2));
 		answer(open.subList(open.size() / 2, open.size()));
 	}
 
-	private void refuse(List<Request> requests, Answer answer, SQLException failure) {
-		this.failures.failed(Level.WARN, "running lock operations", failure);
+	private static void refuse(List<Request> requests, Answer answer) {
 		requests.stream().filter(Request::isOpen).forEach((request) -> request.answer(answer));
 	}
 

@@ -9,7 +9,10 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.quorumlock.jdbc.store.AmbiguousTablesException;
+import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.UnkeptMarksException;
@@ -70,6 +73,9 @@ final class DatabaseFailure {
 		if (failure instanceof AmbiguousTablesException || failure instanceof ForeignTableException
 				|| failure instanceof UnkeptMarksException) {
 			return new NodeProblem(Kind.REFUSED, String.valueOf(failure.getMessage()));
+		}
+		if (lacksKeys(failure)) {
+			return new NodeProblem(Kind.REFUSED, MissingKeysException.REASON);
 		}
 		if (failure instanceof UnknownFormatException) {
 			return new NodeProblem(Kind.NODE_SET, String.valueOf(failure.getMessage()));
@@ -165,6 +171,28 @@ final class DatabaseFailure {
 	 */
 	static boolean isRolledBack(SQLException failure) {
 		return String.valueOf(failure.getSQLState()).startsWith("40");
+	}
+
+	/** Whether a statement has given up waiting for a lock, and can be repeated. */
+	static boolean isLocked(SQLException failure) {
+		return LockedRows.isTimeout(failure) && !isOutage(failure);
+	}
+
+	/** Names the usual reasons for a locked table, in a sentence without a period. */
+	static String whoLocksTables(Dialect dialect) {
+		return switch (dialect) {
+			case POSTGRESQL -> "Look in pg_locks for an open transaction, or for a command such as VACUUM FULL that "
+					+ "holds or awaits a table lock";
+			case MYSQL, MARIADB -> "Look in the process list for a backup or an open transaction that holds a table "
+					+ "lock. Run mysqldump and mariadb-dump with --single-transaction, because they otherwise lock "
+					+ "all tables";
+			case H2 -> "Look for an open transaction";
+		};
+	}
+
+	/** Whether a table lacks its primary key, as it does during a restore. */
+	static boolean lacksKeys(SQLException failure) {
+		return MissingKeysException.STATE.equals(failure.getSQLState());
 	}
 
 	/** Whether the database refuses writes, for example as it has become a replica. */

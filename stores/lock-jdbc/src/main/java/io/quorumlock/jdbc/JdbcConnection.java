@@ -22,6 +22,7 @@ import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.jdbc.store.TableLocation;
+import io.quorumlock.jdbc.store.TableLock;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
@@ -44,12 +45,6 @@ import org.slf4j.event.Level;
 final class JdbcConnection implements WorkerConnection {
 
 	private static final Logger logger = LoggerFactory.getLogger(JdbcConnection.class);
-
-	/**
-	 * How often a question is tried. On PostgreSQL and H2, this many waits for a row lock
-	 * take five seconds.
-	 */
-	private static final int MAX_TRIES = 20;
 
 	/**
 	 * The idle time after which a connection is tested before use, because servers and
@@ -82,7 +77,9 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final LockedRows lockedRows;
 
-	private final Instances instances;
+	private final Repeater repeater;
+
+	private final InstanceRegistry registry;
 
 	private final InstanceListing listing;
 
@@ -91,6 +88,8 @@ final class JdbcConnection implements WorkerConnection {
 	private final Duration silence;
 
 	private final FailureLog failures;
+
+	private final NodeHistory history;
 
 	private final TextTableLog textTableLog;
 
@@ -105,7 +104,7 @@ final class JdbcConnection implements WorkerConnection {
 	private @Nullable TableLocation location;
 
 	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures, TextTableLog textTableLog) throws SQLException {
+			Ticker ticker, FailureLog failures, NodeHistory history) throws SQLException {
 		this.connection = connection;
 		this.number = number;
 		this.dialect = SupportedDatabases.require(connection);
@@ -115,12 +114,15 @@ final class JdbcConnection implements WorkerConnection {
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
 		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
-		this.instances = new Instances(connection, this.dialect, settings.tablePrefix());
-		this.listing = new InstanceListing(this.instances, ticker, failures);
+		this.repeater = new Repeater(ticker, settings.silence());
+		this.registry = new InstanceRegistry(this.tables.instances(), this.dialect, settings.tablePrefix(),
+				this.repeater, ticker);
+		this.listing = new InstanceListing(this.tables.instances(), ticker, failures);
 		this.ticker = ticker;
 		this.silence = settings.silence();
 		this.failures = failures;
-		this.textTableLog = textTableLog;
+		this.history = history;
+		this.textTableLog = history.textTableLog();
 		this.saveBackoff = new SaveBackoff(ticker, this.silence.dividedBy(2));
 		if (this.tables instanceof PostgresLeaseTables postgres) {
 			postgres.limitCommits(this.silence.dividedBy(5));
@@ -139,11 +141,11 @@ final class JdbcConnection implements WorkerConnection {
 	 * not know
 	 */
 	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures, TextTableLog textTableLog) throws SQLException {
+			Ticker ticker, FailureLog failures, NodeHistory history) throws SQLException {
 		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
 		JdbcConnection result = null;
 		try {
-			result = new JdbcConnection(opened, number, settings, participant, ticker, failures, textTableLog);
+			result = new JdbcConnection(opened, number, settings, participant, ticker, failures, history);
 			result.setUp(settings);
 			return result;
 		}
@@ -159,23 +161,19 @@ final class JdbcConnection implements WorkerConnection {
 	}
 
 	private void setUp(JdbcNodeSettings settings) throws SQLException {
-		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, this.instances, settings);
-		StoredState state = setup.requireTables();
+		this.tables.limitWaits(true);
+		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings);
+		try {
+			this.repeater.patiently(() -> join(setup));
+		}
+		catch (SQLException ex) {
+			throw DatabaseFailure.isLocked(ex) ? UnusableTablesException.forNow(lockedTables(), ex) : ex;
+		}
 		if (this.number == 1) {
 			setup.warnOfForeignTables();
 			this.session.narrowCharacterSet().ifPresent(JdbcConnection::warnOfCharacterSet);
 		}
-		if (this.dialect == Dialect.POSTGRESQL && this.connection.isReadOnly()) {
-			// By default, the driver applies the option 'readOnly' to transactions only
-			this.tables.requireWriter(state.process());
-		}
-		if (!setup.hasCreatedTables()) {
-			// Refuses a connection that reads from a replica, before it changes anything.
-			// With new tables, the first operation makes the same test
-			this.store.remembersAll(state);
-		}
-		this.tables.join(this.number > 1);
-		this.hasInstances = setup.findInstances(this.number == 1, this.failures);
+		this.hasInstances = this.registry.prepare(() -> setup.findInstances(this.number == 1, this.failures), true);
 		if (this.hasInstances) {
 			this.tables.useInstances();
 		}
@@ -184,9 +182,45 @@ final class JdbcConnection implements WorkerConnection {
 			this.textTableLog.found(this.loggedTexts.table().state());
 		}
 		this.location = setup.finish();
-		this.tables.limitWaits(true);
+		this.history.restoreWatch().connected(this.connection, this.dialect);
 		reconcileFirstTexts();
 		this.usedAt = this.ticker.nanos();
+	}
+
+	/** Makes sure that the tables without which no lock works can be used. */
+	private StoredState join(TableSetup setup) throws SQLException {
+		this.history.restoreWatch().requireNoRestore(this.connection, this.dialect, this.tables.keys());
+		StoredState state = setup.requireTables();
+		if (this.dialect == Dialect.POSTGRESQL && this.connection.isReadOnly()) {
+			// By default, the driver applies the option 'readOnly' to transactions only
+			this.tables.requireWriter(state.process());
+		}
+		// Refuses a connection that reads from a replica, before it changes anything.
+		// With new tables, the first operation makes the same test
+		boolean isIntact = !setup.hasCreatedTables() && this.store.remembersAll(state);
+		if (isIntact && this.history.hasRegisteredIn(this.tables.lastIncarnation())) {
+			this.registry.resume();
+		}
+		this.tables.join(this.number > 1);
+		return state;
+	}
+
+	private String lockedTables() {
+		return "a table for locks, or a row that all locks need, is locked. "
+				+ DatabaseFailure.whoLocksTables(this.dialect);
+	}
+
+	/** Logs that a batch has given up waiting, and returns the reason for its callers. */
+	String noteLockedTables() {
+		this.history.tablesAreLocked(this.dialect);
+		return lockedTables();
+	}
+
+	/** Refuses the requests for texts that would have to wait for the logged copy. */
+	void refuseBlockedTexts(List<Request> requests, boolean hasTimedOut) throws SQLException {
+		if (this.tables instanceof PostgresLeaseTables postgres) {
+			postgres.lockedTexts().refuseBlocked(requests, hasTimedOut);
+		}
 	}
 
 	private static void warnOfCharacterSet(String name) {
@@ -219,13 +253,18 @@ final class JdbcConnection implements WorkerConnection {
 		if (this.loggedTexts == null || !hasLoggedTexts()) {
 			return null;
 		}
+		TableLock lock = this.loggedTexts.table().lock();
 		try {
-			return this.loggedTexts.reconcile(after);
+			return lock.blocksWrites() ? null : this.loggedTexts.reconcile(after);
 		}
 		catch (SQLException ex) {
+			if (DatabaseFailure.isLocked(ex)) {
+				lock.suspect();
+			}
 			// The table may be gone, and this fails too if the connection is lost
 			this.textTableLog.found(this.loggedTexts.table().look());
-			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex);
+			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex)
+					|| DatabaseFailure.lacksKeys(ex);
 			this.failures.failed(passes ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
 			return null;
 		}
@@ -323,6 +362,13 @@ final class JdbcConnection implements WorkerConnection {
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
 		this.usedAt = this.ticker.nanos();
+		noteRegistration();
+	}
+
+	private void noteRegistration() {
+		if (this.registry.hasRegistered()) {
+			this.history.registeredIn(this.tables.lastIncarnation());
+		}
 	}
 
 	/**
@@ -333,13 +379,9 @@ final class JdbcConnection implements WorkerConnection {
 		if (!this.hasInstances) {
 			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
 		}
-		return answer(() -> {
-			String stored = this.instances.identify(identity);
-			if (own != null) {
-				this.instances.register(self, own);
-			}
-			return new RegisteredPeers(stored, this.instances.representatives(self, stored));
-		});
+		RegisteredPeers peers = this.registry.meet(self, identity, own);
+		noteRegistration();
+		return peers;
 	}
 
 	@Override
@@ -350,24 +392,7 @@ final class JdbcConnection implements WorkerConnection {
 	@Override
 	public void withdraw(Member self) throws SQLException {
 		if (this.hasInstances) {
-			this.instances.remove(self);
-		}
-	}
-
-	/**
-	 * Runs statements that are not lock operations, and repeats them after a deadlock or
-	 * a lock timeout.
-	 */
-	private <T> T answer(Question<T> question) throws SQLException {
-		for (int tries = 1;; tries++) {
-			try {
-				return question.ask();
-			}
-			catch (SQLException ex) {
-				if (tries == MAX_TRIES || !(DatabaseFailure.isRolledBack(ex) || LockedRows.isTimeout(ex))) {
-					throw ex;
-				}
-			}
+			this.tables.instances().remove(self);
 		}
 	}
 
@@ -430,13 +455,6 @@ final class JdbcConnection implements WorkerConnection {
 		catch (SQLException ex) {
 			// The connection was already lost
 		}
-	}
-
-	/** Statements that can be repeated. */
-	private interface Question<T> {
-
-		T ask() throws SQLException;
-
 	}
 
 }

@@ -41,7 +41,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	private final Participant participant;
 
-	private final TextTableLog textTableLog;
+	private final NodeHistory history;
 
 	private volatile @Nullable TableLocation location;
 
@@ -66,7 +66,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		this.notifications = new Notifications(dataSource, settings.silence(), timers, failures(),
 				this::testConnection);
 		this.participant = new Participant(guard.member(), settings.rollCall());
-		this.textTableLog = new TextTableLog(settings.tablePrefix());
+		this.history = new NodeHistory(settings.tablePrefix(), ticker);
 		failures().leaveToStatus((failure) -> failure instanceof SQLException sql && DatabaseFailure.isOutage(sql));
 	}
 
@@ -142,7 +142,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	@Override
 	protected JdbcConnection open() throws SQLException {
 		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings,
-				this.participant, this.ticker, failures(), this.textTableLog);
+				this.participant, this.ticker, failures(), this.history);
 		if (problem().map(NodeProblem::reason).filter(UnkeptMarksException.REASON::equals).isPresent()) {
 			requireIncarnation(opened);
 		}

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.ForeignTables;
 import io.quorumlock.jdbc.store.Instances;
@@ -31,7 +30,7 @@ final class TableSetup {
 	private static final Logger logger = LoggerFactory.getLogger(TableSetup.class);
 
 	/** The tables without which no lock works. */
-	private static final List<String> ESSENTIAL = List.of("name", "session", "node", "usage");
+	static final List<String> ESSENTIAL = List.of("name", "session", "node", "usage");
 
 	private final Connection connection;
 
@@ -48,12 +47,11 @@ final class TableSetup {
 	/** The tables that belong to somebody else, without their prefix. */
 	private List<String> foreign = List.of();
 
-	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, Instances instances,
-			JdbcNodeSettings settings) {
+	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, JdbcNodeSettings settings) {
 		this.connection = connection;
 		this.dialect = dialect;
 		this.tables = tables;
-		this.instances = instances;
+		this.instances = tables.instances();
 		this.settings = settings;
 	}
 
@@ -134,13 +132,21 @@ final class TableSetup {
 
 	private StoredState lookAtTables() throws SQLException {
 		StoredState state = this.tables.read(null, null);
-		Long longestLease = this.tables.longestLeaseMillis();
-		if (longestLease != null) {
-			// Changes nothing, but fails if the database takes no writes
-			this.tables.keepLongestLease(longestLease);
+		try {
+			Long longestLease = this.tables.longestLeaseMillis();
+			if (longestLease != null) {
+				// Changes nothing, but fails if the database takes no writes
+				this.tables.keepLongestLease(longestLease);
+			}
+			if (!this.foreign.contains("fence")) {
+				this.tables.requireFence();
+			}
 		}
-		if (!this.foreign.contains("fence")) {
-			new Fence(this.settings.tablePrefix()).requireTable(this.connection);
+		catch (SQLException ex) {
+			// A locked table exists, and held locks can be renewed without these two
+			if (!DatabaseFailure.isLocked(ex)) {
+				throw ex;
+			}
 		}
 		return state;
 	}
@@ -157,8 +163,8 @@ final class TableSetup {
 			this.created.addAll(absent);
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isReadOnly(ex) || DatabaseFailure.isOutage(ex)) {
-				// No script helps on a replica, or in an outage
+			if (DatabaseFailure.isReadOnly(ex) || DatabaseFailure.isOutage(ex) || DatabaseFailure.isLocked(ex)) {
+				// No script helps on a replica, in an outage, or against a table lock
 				throw ex;
 			}
 			try {
@@ -204,7 +210,8 @@ final class TableSetup {
 			throw ex;
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isOutage(ex)) {
+			// A table that is only locked must not switch off the comparison of stores
+			if (DatabaseFailure.isOutage(ex) || DatabaseFailure.isLocked(ex)) {
 				throw ex;
 			}
 			failures.failed(Level.DEBUG, "looking for the table of instances", ex);

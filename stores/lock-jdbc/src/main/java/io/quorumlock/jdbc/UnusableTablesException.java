@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import io.quorumlock.node.NodeProblem;
 
 /**
- * Thrown if an administrator has to create the tables, or grant privileges on them,
- * before the application can use them.
+ * Thrown if the application cannot use the tables until an administrator has created
+ * them, has granted privileges on them, or has finished other work on them.
  */
 final class UnusableTablesException extends SQLException {
 
@@ -33,6 +33,11 @@ final class UnusableTablesException extends SQLException {
 				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks. Let their owner "
 						+ "grant select, insert, update and delete on them", grants),
 				cause);
+	}
+
+	/** Returns a failure that ends by itself, and so does not stop the startup. */
+	static UnusableTablesException forNow(String reason, SQLException cause) {
+		return new UnusableTablesException(new NodeProblem(NodeProblem.Kind.REFUSED, reason), cause);
 	}
 
 	NodeProblem problem() {

@@ -48,7 +48,9 @@ class LockedRowTests {
 	void pgBouncer() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create();
 				InstalledServer pooler = InstalledServer.pgBouncer(database)) {
-			onlyThatNameFails(PgBouncerTests.withTables(database, pooler));
+			RecordedStatements network = new RecordedStatements();
+			network.loseCancelRequests();
+			onlyThatNameFails(network.of(PgBouncerTests.withTables(database, pooler)));
 		}
 	}
 

@@ -1,6 +1,8 @@
 package io.quorumlock.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
@@ -217,6 +219,25 @@ class PostgresSealTests extends TimedPostgres {
 		assertThat(beat(this.tables, "ann").offer()).isEqualTo(offer);
 		database.advance(Duration.ofMillis(1));
 		assertThat(beat(this.tables, "ann").offer()).isEqualTo(Answer.Offer.ROLL);
+	}
+
+	/** An instance that is not on the roll may be registered in the locked table. */
+	@Test
+	void sealWaitsWhileTheInstancesAreLocked() throws SQLException {
+		this.tables.limitWaits(true);
+		try (Connection operator = server.dataSource().getConnection();
+				Statement statement = operator.createStatement()) {
+			operator.setAutoCommit(false);
+			statement.execute("lock table lock_instance");
+			beat(this.tables, "ann");
+			beat(this.tables, "ann");
+			assertThat(incarnation().seal()).isEqualTo(Seal.NONE);
+			operator.rollback();
+		}
+		finally {
+			this.tables.limitWaits(false);
+		}
+		seal(Seal.SEALED);
 	}
 
 	/** An instance without a restart guard opens such a session. */

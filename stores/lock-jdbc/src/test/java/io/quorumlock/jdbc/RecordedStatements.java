@@ -25,6 +25,13 @@ final class RecordedStatements {
 
 	private volatile Fault fault;
 
+	private volatile boolean losesCancelRequests;
+
+	/** Lets query timeouts have no effect, as behind several poolers with one address. */
+	void loseCancelRequests() {
+		this.losesCancelRequests = true;
+	}
+
 	/** Lets the next statement that contains a text fail. */
 	void failNext(String text, Exception failure) {
 		this.fault = new Fault(text, failure, true);
@@ -73,6 +80,9 @@ final class RecordedStatements {
 		InvocationHandler recorder = (proxy, method, arguments) -> {
 			if (method.getName().startsWith("execute")) {
 				execute(target.toString());
+			}
+			if (this.losesCancelRequests && method.getName().equals("setQueryTimeout")) {
+				return null;
 			}
 			if (method.getName().equals("isValid")) {
 				this.tests.incrementAndGet();

@@ -21,7 +21,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
-import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,20 +94,6 @@ class SynchronousStandbyTests {
 	private static void waitFor(PostgresServer server, String standby) {
 		server.execute("alter system set synchronous_standby_names = '" + standby + "'");
 		server.execute("select pg_reload_conf()");
-	}
-
-	private record ManualTicker(AtomicLong time) implements Ticker {
-
-		@Override
-		public long nanos() {
-			return this.time.get();
-		}
-
-		@Override
-		public long wallMicros() {
-			return Ticker.system().wallMicros();
-		}
-
 	}
 
 }

@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class OtherDatabase implements OtherStore {
 
+	/**
+	 * How long a statement waits for a lock. The server ends the wait before the client
+	 * gives the connection up, so that no statement stays behind there.
+	 */
+	private static final int WAIT_SECONDS = 8;
+
 	private final String name;
 
 	private final DataSource dataSource;
@@ -40,6 +46,10 @@ final class OtherDatabase implements OtherStore {
 
 	private boolean isRegistered;
 
+	private String identity = Instances.NO_IDENTITY;
+
+	private Map<String, PeerNodeSet> registered = Map.of();
+
 	OtherDatabase(String name, DataSource dataSource, String prefix, boolean anotherVotes) {
 		this.name = name;
 		this.dataSource = dataSource;
@@ -53,23 +63,44 @@ final class OtherDatabase implements OtherStore {
 	}
 
 	@Override
+	@SuppressWarnings("try")
 	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws SQLException {
 		if (!this.isSupported) {
 			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
 		}
 		try (Connection connection = connect(self)) {
 			Instances instances = instances(connection);
-			boolean hasRegistry = instances.hasTable("instance");
-			if (hasRegistry && own != null && !this.anotherVotes) {
-				register(instances, self, own);
+			try (Instances.Restorer ignored = instances.limitWaits(WAIT_SECONDS)) {
+				readRegistry(instances, self, own);
+				return new RegisteredPeers(this.identity, peers(self, instances, this.registered));
 			}
-			String identity = hasRegistry ? instances.storedIdentity() : Instances.NO_IDENTITY;
-			return new RegisteredPeers(identity,
-					peers(self, instances, hasRegistry ? instances.registered(self, identity) : Map.of()));
 		}
 		catch (UnsupportedDatabaseException ex) {
 			this.isSupported = false;
 			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
+		}
+	}
+
+	/**
+	 * While the table of instances is locked, the entries that were last read remain, and
+	 * other instances are found by the locks that they hold.
+	 */
+	private void readRegistry(Instances instances, Member self, @Nullable PeerNodeSet own) throws SQLException {
+		if (!instances.hasTable("instance")) {
+			this.identity = Instances.NO_IDENTITY;
+			this.registered = Map.of();
+			return;
+		}
+		try {
+			String stored = instances.storedIdentity();
+			if (own != null && !this.anotherVotes) {
+				register(instances, self, own);
+			}
+			this.registered = instances.registered(self, stored);
+			this.identity = stored;
+		}
+		catch (SQLException ex) {
+			instances.lock().requireTimeout(ex);
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,6 +16,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.jdbc.JdbcLocks;
+import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -194,6 +197,24 @@ class OtherStoreTests {
 				requireLock(second);
 				this.both.withPropertyValues("lock.nodes=datasource").run(OtherStoreTests::requireLock);
 			})));
+	}
+
+	@Test
+	void instancesAreFoundByTheirLocksWhileTheirTableIsLocked() throws Exception {
+		try (QuorumLockManager other = JdbcLocks.connect("shop", postgres.dataSource());
+				Lease held = other.acquire(LeaseRequest.of("held"));
+				Connection operator = postgres.dataSource().getConnection();
+				Statement statement = operator.createStatement()) {
+			operator.setAutoCommit(false);
+			statement.execute("lock table lock_instance");
+			OtherDatabase database = new OtherDatabase("dataSource", postgres.dataSource(), "lock_", false);
+			assertThat(database.look(Member.ofApplication("shop", "new", Patience.LEASE_TIME), null).others())
+				.hasSize(1);
+			assertThat(
+					postgres.query("select 1 from pg_locks where relation = 'lock_instance'::regclass and not granted"))
+				.isEmpty();
+			held.ensureHeld();
+		}
 	}
 
 	@Test

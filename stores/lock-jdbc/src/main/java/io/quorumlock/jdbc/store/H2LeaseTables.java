@@ -11,13 +11,10 @@ import java.sql.Statement;
  */
 class H2LeaseTables extends SqlLeaseTables {
 
-	private final Instances instances;
-
 	private int usualWaitMillis = -1;
 
 	H2LeaseTables(Connection connection, String prefix) {
 		super(connection, Dialect.H2, prefix);
-		this.instances = new Instances(connection, Dialect.H2, prefix);
 	}
 
 	@Override
@@ -48,7 +45,7 @@ class H2LeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public boolean hasOutlivedInstances() throws SQLException {
-		if (!this.instances.hasTable("instance")) {
+		if (!instances().hasTable("instance")) {
 			return false;
 		}
 		try (ResultSet row = this.runner

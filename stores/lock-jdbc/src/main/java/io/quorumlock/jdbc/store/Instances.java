@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public final class Instances {
 	/** Begins the entry of an instance that has its locks in another store. */
 	static final String ELSEWHERE = FORMAT + " elsewhere";
 
-	private final Connection connection;
+	private final SqlRunner runner;
 
 	private final Dialect dialect;
 
@@ -49,11 +48,39 @@ public final class Instances {
 
 	private final String now;
 
+	private final TableLock lock;
+
 	public Instances(Connection connection, Dialect dialect, String prefix) {
-		this.connection = connection;
+		this(new SqlRunner(connection, dialect, prefix), dialect, prefix);
+	}
+
+	Instances(SqlRunner runner, Dialect dialect, String prefix) {
+		this.runner = runner;
+		this.lock = new TableLock(runner, dialect, "lock_instance");
 		this.dialect = dialect;
 		this.prefix = prefix;
 		this.now = "(" + dialect.clockMicros() + ") / 1000";
+	}
+
+	public TableLock lock() {
+		return this.lock;
+	}
+
+	/**
+	 * Lets the server end the waits for locks on a connection that is not a node's.
+	 * @return restores the connection, which may go back to a pool
+	 */
+	public Restorer limitWaits(int seconds) throws SQLException {
+		if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
+			MySqlWaits usual = MySqlWaits.limit(this.runner.connection, seconds);
+			return () -> usual.applyTo(this.runner.connection);
+		}
+		// The readers of H2 do not wait, and its writers wait for seconds only
+		if (this.dialect == Dialect.POSTGRESQL) {
+			this.runner.limitEachStatement(seconds * 1000);
+		}
+		return () -> {
+		};
 	}
 
 	/**
@@ -61,10 +88,10 @@ public final class Instances {
 	 * this version does not know.
 	 */
 	public void requireKnownFormats() throws SQLException {
-		try (PreparedStatement statement = prepare(
+		try (ResultSet row = rows(
 				"select namespace, instance, format from lock_instance "
 						+ "where format <> ? and format not like ? and expires_at > " + this.now,
-				FORMAT, FORMAT + " %"); ResultSet row = statement.executeQuery()) {
+				FORMAT, FORMAT + " %")) {
 			if (row.next()) {
 				throw new UnknownFormatException(row.getString("namespace"), row.getString("instance"),
 						row.getString("format").split(" ", 2)[0]);
@@ -130,9 +157,21 @@ public final class Instances {
 				"update lock_instance set format = ?, expires_at = " + expiry + " where namespace = ? and instance = ?",
 				text, self.namespace(), key(self)) == 0) {
 			insert(text, self.namespace(), key(self), expiry);
-			update("delete from lock_instance where expires_at < " + this.now);
+			removeExpired();
 			// An instance of a later version may have registered at the same moment
 			requireKnownFormats();
+		}
+	}
+
+	private void removeExpired() throws SQLException {
+		try {
+			update("delete from lock_instance where expires_at < " + this.now);
+		}
+		catch (SQLException ex) {
+			// A locked row must not keep this instance out. The next one tries again
+			if (!LockedRows.isTimeout(ex)) {
+				throw ex;
+			}
 		}
 	}
 
@@ -145,6 +184,7 @@ public final class Instances {
 	}
 
 	private void insert(String text, String namespace, String instance, String expiry) throws SQLException {
+		new TableKeys(this.runner, this.dialect, this.prefix).require();
 		try {
 			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, coalesce(?, ' "
 					+ "'), ?, " + expiry + ")" + this.dialect.unlessPresent(), text, namespace, instance);
@@ -174,19 +214,12 @@ public final class Instances {
 	 */
 	public Map<String, Duration> residents(String namespace) throws SQLException {
 		Map<String, Duration> residents = new HashMap<>();
-		try (PreparedStatement statement = prepare(
+		try (ResultSet row = rows(
 				"select instance, expires_at - " + this.now
 						+ " from lock_instance where namespace = ? and format not like ? and expires_at > " + this.now,
 				namespace, ELSEWHERE + "%")) {
-			// Not every database limits the wait for a locked table. H2 would keep this
-			// limit for the whole session, and its readers do not wait.
-			if (this.dialect != Dialect.H2) {
-				statement.setQueryTimeout(LockedRows.WAIT_SECONDS);
-			}
-			try (ResultSet row = statement.executeQuery()) {
-				while (row.next()) {
-					residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
-				}
+			while (row.next()) {
+				residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
 			}
 		}
 		return residents;
@@ -236,10 +269,10 @@ public final class Instances {
 	 */
 	public List<PeerNodeSet> holders(String namespace) throws SQLException {
 		List<PeerNodeSet> holders = new ArrayList<>();
-		try (PreparedStatement statement = prepare(
+		try (ResultSet row = rows(
 				"select distinct s.holder from lock_session s, lock_name l where "
 						+ "l.session_id = s.id and l.name like ? escape '!' and s.expires_at > " + this.now,
-				namespace.replace("_", "!_") + "/%"); ResultSet row = statement.executeQuery()) {
+				namespace.replace("_", "!_") + "/%")) {
 			while (row.next()) {
 				holders.add(alone(row.getString(1), NO_IDENTITY));
 			}
@@ -252,8 +285,8 @@ public final class Instances {
 	 * ours.
 	 */
 	public boolean hasTable(String suffix) throws SQLException {
-		return Schema.missingTables(this.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty()
-				&& ForeignTables.find(this.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty();
+		return Schema.missingTables(this.runner.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty()
+				&& ForeignTables.find(this.runner.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty();
 	}
 
 	private Map<String, String> entries(String namespace) throws SQLException {
@@ -264,7 +297,7 @@ public final class Instances {
 	/** Runs a query for the ids and the texts of entries. */
 	private Map<String, String> query(String sql, String... values) throws SQLException {
 		Map<String, String> entries = new HashMap<>();
-		try (PreparedStatement statement = prepare(sql, values); ResultSet row = statement.executeQuery()) {
+		try (ResultSet row = rows(sql, values)) {
 			while (row.next()) {
 				entries.put(row.getString(1), row.getString(2));
 			}
@@ -273,20 +306,19 @@ public final class Instances {
 	}
 
 	private int update(String sql, String... values) throws SQLException {
-		try (PreparedStatement statement = prepare(sql, values)) {
-			return statement.executeUpdate();
-		}
+		return this.runner.prepareOnce(sql, (Object[]) values).executeUpdate();
 	}
 
-	private PreparedStatement prepare(String sql, String... values) throws SQLException {
-		PreparedStatement statement = this.connection
-			.prepareStatement(Schema.withPrefix(this.prefix, this.dialect.adapt(sql)));
-		// A driver may have a limit for all its statements
-		statement.setMaxRows(0);
-		for (int i = 0; i < values.length; i++) {
-			statement.setString(i + 1, values[i]);
-		}
-		return statement;
+	private ResultSet rows(String sql, String... values) throws SQLException {
+		return this.runner.prepareOnce(sql, (Object[]) values).executeQuery();
+	}
+
+	/** Restores the settings of a connection. */
+	public interface Restorer extends AutoCloseable {
+
+		@Override
+		void close() throws SQLException;
+
 	}
 
 }

@@ -326,6 +326,7 @@ public class LeaseStore {
 		if (remembersAll(state)) {
 			return true;
 		}
+		this.tables.requireKeys();
 		Incarnation former = state.incarnation();
 		QuarantineCause cause = (former == null) ? emptied(state.nowMicros()) : Objects
 			.requireNonNullElse(this.rules.forgotten(state.mark(), state.genuineMark()), QuarantineCause.RESTARTED);

@@ -93,6 +93,13 @@ public interface LeaseTables {
 	}
 
 	/**
+	 * Requires that the tables are not in the middle of a restore.
+	 * @throws MissingKeysException if they lack their primary keys
+	 */
+	default void requireKeys() throws SQLException {
+	}
+
+	/**
 	 * Continues an incarnation after a restart, if it is proven that nothing was lost.
 	 */
 	default boolean resume(Incarnation incarnation) throws SQLException {

@@ -46,8 +46,11 @@ public final class LockedRows {
 	 */
 	private static final Set<String> TIMEOUTS = Set.of("55P03", "57014", "70100", "HYT00");
 
-	/** The error codes of MySQL for a wait that has ended, and for {@code nowait}. */
-	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572);
+	/**
+	 * The error codes of MySQL for a wait that has ended, for {@code nowait}, and for a
+	 * query that has reached its time limit.
+	 */
+	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572, 3024);
 
 	private static final int MAX_KNOWN = 10_000;
 

@@ -85,14 +85,17 @@ public final class LoggedTexts {
 
 	private final TextTable table;
 
+	private final TableKeys keys;
+
 	private final long fenceRetentionMillis;
 
 	private long searchedIncarnation;
 
-	LoggedTexts(SqlRunner runner, NameBatches batches, TextTable table, NodeRules rules) {
+	LoggedTexts(SqlRunner runner, NameBatches batches, TextTable table, TableKeys keys, NodeRules rules) {
 		this.runner = runner;
 		this.batches = batches;
 		this.table = table;
+		this.keys = keys;
 		this.fenceRetentionMillis = rules.fenceRetentionMillis();
 	}
 
@@ -147,6 +150,7 @@ public final class LoggedTexts {
 
 	private void merge(String statement, List<String> names) throws SQLException {
 		if (!names.isEmpty()) {
+			this.keys.require();
 			this.batches.add(names);
 			this.runner.prepare(statement, this.fenceRetentionMillis, names.toArray(String[]::new)).executeUpdate();
 		}

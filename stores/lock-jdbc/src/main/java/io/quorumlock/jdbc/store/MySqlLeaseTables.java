@@ -3,7 +3,6 @@ package io.quorumlock.jdbc.store;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -102,6 +101,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final MySqlTexts texts;
 
+	private @Nullable MySqlWaits usualWaits;
+
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) throws SQLException {
 		super(connection, dialect, prefix);
 		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
@@ -192,8 +193,11 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
-		try (Statement statement = this.runner.connection.createStatement()) {
-			statement.execute("set innodb_lock_wait_timeout = " + (limited ? LockedRows.WAIT_SECONDS : "default"));
+		if (limited) {
+			this.usualWaits = MySqlWaits.limit(this.runner.connection, LockedRows.WAIT_SECONDS);
+		}
+		else if (this.usualWaits != null) {
+			this.usualWaits.applyTo(this.runner.connection);
 		}
 	}
 

@@ -79,13 +79,16 @@ final class NameRequests {
 	/** Returns whether an open request reads or saves a text. */
 	boolean concernsTexts() {
 		for (Request request : this.open) {
-			Operation operation = request.operation();
-			if (operation instanceof Operation.SaveText || operation instanceof Operation.ReadText
-					|| operation instanceof Operation.QueryText) {
+			if (concernsTexts(request.operation())) {
 				return true;
 			}
 		}
 		return false;
+	}
+
+	static boolean concernsTexts(Operation operation) {
+		return operation instanceof Operation.SaveText || operation instanceof Operation.ReadText
+				|| operation instanceof Operation.QueryText;
 	}
 
 	private boolean joinsFirst(Operation operation) {

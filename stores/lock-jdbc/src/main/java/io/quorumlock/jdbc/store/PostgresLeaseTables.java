@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeRules;
@@ -98,6 +99,15 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				from pg_class c where c.oid = to_regclass('lock_name'))
 			""";
 
+	/**
+	 * Shows without the table of logged texts that no text has a token above the next
+	 * grant: an earlier session has raised the tokens, or the tables are new, or the
+	 * clock has passed every token from before the incarnation.
+	 */
+	private static final String HAS_RAISED_TOKENS = "exists (select 1 from lock_session s where "
+			+ SqlStatusTables.IS_SESSION + " and s.incarnation = ?) or exists (select 1 from lock_name where name = '' "
+			+ "and successor = '" + QuarantineCause.NEW.code() + "') or " + Dialect.POSTGRESQL.clockMicros() + " > ?";
+
 	private final List<String> acquireOrRelease;
 
 	private final List<String> acquireAndRead;
@@ -105,6 +115,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	private final PostgresTexts texts;
 
 	private final LoggedTexts logged;
+
+	private final LockedTexts lockedTexts;
+
+	private final long maxSkewMicros;
 
 	private final String readWithCopies;
 
@@ -129,7 +143,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.toList();
 		TextTable table = new TextTable(this.runner, prefix);
 		this.texts = new PostgresTexts(this.runner, this.sql, table);
-		this.logged = new LoggedTexts(this.runner, this.batches, table, rules);
+		this.logged = new LoggedTexts(this.runner, this.batches, table, keys(), rules);
+		this.lockedTexts = new LockedTexts(this.runner, table);
+		this.maxSkewMicros = rules.maxSkewMicros();
 		this.readWithCopies = readAll.replace("l.texts,",
 				"l.texts, (select d.texts from lock_text d where d.name = q.name) as logged_texts,");
 		this.pooled = pooled;
@@ -243,8 +259,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages)
-			throws SQLException {
+	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages) throws SQLException {
 		setMessages(statement, parameter, messages);
 		try (ResultSet published = statement.executeQuery()) {
 			return published.next();
@@ -332,6 +347,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return this.logged;
 	}
 
+	public LockedTexts lockedTexts() {
+		return this.lockedTexts;
+	}
+
 	/**
 	 * Limits how long a save waits for a synchronous standby server, because renewals
 	 * wait behind it.
@@ -370,7 +389,19 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	/** Every grant needs a session of its incarnation, so the tokens are raised here. */
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
-		this.logged.raiseTokens(session.incarnation());
+		long incarnation = session.incarnation();
+		TableLock lock = this.logged.table().lock();
+		// After a timeout, the caller asks again
+		if (!lock.blocksWrites()
+				|| !this.runner.isTrue(HAS_RAISED_TOKENS, incarnation, incarnation + this.maxSkewMicros)) {
+			try {
+				this.logged.raiseTokens(incarnation);
+			}
+			catch (SQLException ex) {
+				lock.requireTimeout(ex);
+				throw ex;
+			}
+		}
 		return super.add(id, session);
 	}
 

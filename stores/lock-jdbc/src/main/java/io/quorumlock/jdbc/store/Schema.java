@@ -56,7 +56,8 @@ public final class Schema {
 		return read("schema-0.5", Dialect.POSTGRESQL, prefix);
 	}
 
-	static List<String> tables(Dialect dialect) {
+	/** Returns the names of the tables of a database, without their prefix. */
+	public static List<String> tables(Dialect dialect) {
 		return (dialect == Dialect.POSTGRESQL) ? TABLES : TABLES.subList(0, TABLES.size() - 1);
 	}
 

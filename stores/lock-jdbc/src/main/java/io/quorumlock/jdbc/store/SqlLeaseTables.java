@@ -37,6 +37,12 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final Statements sql;
 
+	private final TableKeys keys;
+
+	private final Instances instances;
+
+	private long lastIncarnation;
+
 	private boolean used;
 
 	private boolean shown;
@@ -47,6 +53,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable Participant participant) {
 		this.runner = new SqlRunner(connection, dialect, prefix);
+		this.keys = new TableKeys(this.runner, dialect, prefix);
+		this.instances = new Instances(this.runner, dialect, prefix);
 		this.sql = new Statements(dialect, prefix, participant != null);
 		this.status = (participant != null) ? new PostgresRollTables(this, this.sql, participant)
 				: new SqlStatusTables(this, dialect, this.sql);
@@ -81,6 +89,31 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public final StatusTables status() {
 		return this.status;
+	}
+
+	public final Instances instances() {
+		return this.instances;
+	}
+
+	public final TableKeys keys() {
+		return this.keys;
+	}
+
+	@Override
+	public final void requireKeys() throws SQLException {
+		this.keys.require();
+	}
+
+	/** Fails unless the fence table exists and may be read. */
+	public final void requireFence() throws SQLException {
+		this.runner.isTrue("1 from lock_fence where name = ''");
+	}
+
+	/**
+	 * Returns the start of the incarnation that was last read, or 0 if there was none.
+	 */
+	public final long lastIncarnation() {
+		return this.lastIncarnation;
 	}
 
 	/** Notes that this connection can use the table of instances. */
@@ -151,7 +184,9 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final StoredState state(ResultSet row) throws SQLException {
 		StoredState state = StoredRows.state(row);
-		this.used |= state.incarnation() != null;
+		Incarnation incarnation = state.incarnation();
+		this.used |= incarnation != null;
+		this.lastIncarnation = (incarnation != null) ? incarnation.startedAt() : 0;
 		return state;
 	}
 
@@ -372,8 +407,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return statement;
 	}
 
-	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages)
-			throws SQLException {
+	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages) throws SQLException {
 		boolean changed = statement.executeUpdate() > 0;
 		if (changed) {
 			publish(messages);

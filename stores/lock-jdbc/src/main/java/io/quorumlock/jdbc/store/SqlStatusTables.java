@@ -162,10 +162,21 @@ class SqlStatusTables implements StatusTables {
 		// Only the roll call needs to know
 	}
 
-	/** Returns whether a running instance {@code i} meets a condition. */
+	/**
+	 * Returns whether a running instance {@code i} may meet a condition. While the table
+	 * is locked, the answer is yes, which only keeps a later quarantine from being
+	 * shortened.
+	 */
 	final boolean hasMembers(String condition, Object... values) throws SQLException {
-		return this.hasInstances && exist("select count(*) from lock_instance i where " + IS_MEMBER
-				+ " and i.expires_at > " + this.nowMillis + " and " + condition, values);
+		TableLock lock = this.tables.instances().lock();
+		try {
+			return this.hasInstances && (lock.blocksReads() || exist("select count(*) from lock_instance i where "
+					+ IS_MEMBER + " and i.expires_at > " + this.nowMillis + " and " + condition, values));
+		}
+		catch (SQLException ex) {
+			lock.requireTimeout(ex);
+			return true;
+		}
 	}
 
 	private boolean exist(String count, Object... values) throws SQLException {

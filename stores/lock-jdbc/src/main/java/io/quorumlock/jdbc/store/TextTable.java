@@ -34,6 +34,8 @@ public final class TextTable {
 
 	private final String prefix;
 
+	private final TableLock lock;
+
 	private String schema = "";
 
 	private volatile State state = State.MISSING;
@@ -41,6 +43,11 @@ public final class TextTable {
 	TextTable(SqlRunner runner, String prefix) {
 		this.runner = runner;
 		this.prefix = prefix;
+		this.lock = new TableLock(runner, Dialect.POSTGRESQL, "lock_text");
+	}
+
+	public TableLock lock() {
+		return this.lock;
 	}
 
 	/** Asks the database for the state of the table. */

@@ -1,0 +1,68 @@
+package io.quorumlock.jdbc;
+
+import java.util.concurrent.TimeUnit;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a node remembers from one connection to the next. Only the node's worker uses this
+ * class.
+ */
+final class NodeHistory {
+
+	private static final Logger logger = LoggerFactory.getLogger(NodeHistory.class);
+
+	/** A table lock that is met after this long without one is warned of again. */
+	private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private final TextTableLog textTableLog;
+
+	private final RestoreWatch restoreWatch;
+
+	private final Ticker ticker;
+
+	/** The incarnation in which this instance was last registered, or 0. */
+	private long registeredIn;
+
+	private @Nullable Long lockedAt;
+
+	NodeHistory(String prefix, Ticker ticker) {
+		this.textTableLog = new TextTableLog(prefix);
+		this.restoreWatch = new RestoreWatch(prefix, ticker);
+		this.ticker = ticker;
+	}
+
+	TextTableLog textTableLog() {
+		return this.textTableLog;
+	}
+
+	RestoreWatch restoreWatch() {
+		return this.restoreWatch;
+	}
+
+	/** Notes the incarnation of tables in which this instance is registered. */
+	void registeredIn(long incarnation) {
+		this.registeredIn = incarnation;
+	}
+
+	/** Returns whether this instance has registered in tables with this incarnation. */
+	boolean hasRegisteredIn(long incarnation) {
+		return incarnation != 0 && incarnation == this.registeredIn;
+	}
+
+	/** Warns that lock operations have failed because of a table lock, once for each. */
+	void tablesAreLocked(Dialect dialect) {
+		long now = this.ticker.nanos();
+		if (this.lockedAt == null || now - this.lockedAt > CALM_NANOS) {
+			logger.warn("A table for locks, or a row that all locks need, has been locked for several seconds. This "
+					+ "instance gets no locks meanwhile, and loses those that it holds when their lease time has "
+					+ "passed. {}", DatabaseFailure.whoLocksTables(dialect));
+		}
+		this.lockedAt = now;
+	}
+
+}
