@@ -71,6 +71,17 @@ final class MongoFailures {
 		return new RecordStoreException(problem.kind(), problem.reason(), null);
 	}
 
+	/**
+	 * Describes a server that answers as a router, but leaves out a field. The kind
+	 * {@code UNSUPPORTED} would stop an application that starts with version 0.5.
+	 */
+	static NodeProblem imitatedRouter(String field) {
+		return new NodeProblem(Kind.REFUSED,
+				"the server presents itself as a MongoDB router (mongos), but its answer to 'hello' lacks '" + field
+						+ "', which locks need to tell the time. It probably only imitates MongoDB, as Azure Cosmos "
+						+ "DB does; set lock.nodes to MongoDB itself or to another store");
+	}
+
 	static NodeProblem unfitCollection(String name, String fault) {
 		return new NodeProblem(Kind.REFUSED,
 				"the collection '" + name + "' " + fault + "; set lock.mongodb.collection to another name");

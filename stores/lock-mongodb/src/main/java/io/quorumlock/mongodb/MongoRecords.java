@@ -13,6 +13,8 @@ import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps records in an unsharded collection of MongoDB. It manages the life of an
@@ -23,6 +25,8 @@ public final class MongoRecords implements RecordStore {
 
 	/** The default name of the collection. */
 	public static final String DEFAULT_COLLECTION = "lock_records";
+
+	private static final Logger logger = LoggerFactory.getLogger(MongoRecords.class);
 
 	/** Room for the names of a whole group of operations, their sessions and the mark. */
 	private static final int MAX_KEYS = WorkerNode.MAX_OPERATIONS + 64;
@@ -55,6 +59,8 @@ public final class MongoRecords implements RecordStore {
 	private @Nullable RecordCollection records;
 
 	private long failingSince;
+
+	private boolean hasWarnedOfImitation;
 
 	/**
 	 * Creates a store, which neither connects nor starts a thread before it is opened.
@@ -110,6 +116,7 @@ public final class MongoRecords implements RecordStore {
 	private RecordCollection begin(OwnClient client) {
 		Deployment deployment = client.checkServer();
 		this.hasElections = deployment.hasElections();
+		warnOfImitation(client);
 		RecordCollection opened = new RecordCollection(client, this.namespace.getCollectionName(),
 				OwnClientSettings.millis(this.timeout), deployment);
 		try {
@@ -119,6 +126,16 @@ public final class MongoRecords implements RecordStore {
 		catch (RuntimeException ex) {
 			opened.close();
 			throw ex;
+		}
+	}
+
+	private void warnOfImitation(OwnClient client) {
+		if (!this.hasWarnedOfImitation && client.lacksTopologyVersion()) {
+			this.hasWarnedOfImitation = true;
+			logger.warn("The server for locks lacks 'topologyVersion' in its answer to 'hello', so it probably only "
+					+ "imitates MongoDB. The library uses it, but cannot notice its restarts, and has not been tested "
+					+ "on it, so two instances may hold the same lock. Set 'lock.nodes' to MongoDB itself or to "
+					+ "another store");
 		}
 	}
 

@@ -22,8 +22,10 @@ import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.time.Daemons;
 import io.quorumlock.time.Untraced;
+import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonObjectId;
 
 /**
  * The client that only locks use, so that a full pool of the application cannot delay a
@@ -128,6 +130,8 @@ final class OwnClient {
 			throw MongoFailures.exception(MongoFailures.TOO_OLD);
 		}
 		if (primary.isShardRouter()) {
+			// Fails for the gateway of a product that only imitates MongoDB
+			clockOfRouter();
 			return Deployment.SHARDED_CLUSTER;
 		}
 		return primary.isReplicaSetMember() ? Deployment.REPLICA_SET : Deployment.SINGLE_SERVER;
@@ -159,11 +163,25 @@ final class OwnClient {
 		return "";
 	}
 
+	/** Returns whether the primary names no process, which MongoDB itself always does. */
+	boolean lacksTopologyVersion() {
+		return this.client.getClusterDescription()
+			.getServerDescriptions()
+			.stream()
+			.anyMatch((server) -> server.isPrimary() && server.getTopologyVersion() == null);
+	}
+
 	/** Asks any of the routers for its time, which is named after its process. */
 	Clock clockOfRouter() {
 		BsonDocument hello = this.database.runCommand(new BsonDocument("hello", new BsonInt32(1)), BsonDocument.class);
-		return new Clock(hello.getDocument("topologyVersion").getObjectId("processId").getValue().toHexString(),
-				hello.getDateTime("localTime").getValue() * 1000);
+		if (!(hello.get("topologyVersion") instanceof BsonDocument version
+				&& version.get("processId") instanceof BsonObjectId process)) {
+			throw MongoFailures.exception(MongoFailures.imitatedRouter("topologyVersion"));
+		}
+		if (!(hello.get("localTime") instanceof BsonDateTime time)) {
+			throw MongoFailures.exception(MongoFailures.imitatedRouter("localTime"));
+		}
+		return new Clock(process.getValue().toHexString(), time.getValue() * 1000);
 	}
 
 	/**
