@@ -18,20 +18,25 @@ public final class RedisSentinel implements AutoCloseable {
 
 	private final Path configuration;
 
-	private final Process process;
+	private Process process;
 
-	private RedisSentinel(String name, RedisServer master) throws IOException {
+	private RedisSentinel(String name, RedisServer master, int replicas) throws IOException {
 		this.name = name;
 		this.configuration = Files.createTempFile("sentinel", ".conf");
 		Files.write(this.configuration, List.of("port " + this.port, "bind 127.0.0.1",
 				"sentinel monitor " + name + " 127.0.0.1 " + master.port() + " 2",
 				"sentinel down-after-milliseconds " + name + " 500", "sentinel failover-timeout " + name + " 1000"));
-		this.process = new ProcessBuilder(
+		this.process = launch();
+		Await.until("the Sentinel knows the replicas",
+				() -> answer("SENTINEL REPLICAS " + name).equals("*" + replicas));
+	}
+
+	private Process launch() throws IOException {
+		return new ProcessBuilder(
 				Lifeline.tie(List.of(RedisBinary.preferred().path(), this.configuration.toString(), "--sentinel")))
 			.redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 			.start();
-		Await.until("the Sentinel knows a replica", () -> answer("SENTINEL REPLICAS " + name).equals("*1"));
 	}
 
 	/**
@@ -41,9 +46,21 @@ public final class RedisSentinel implements AutoCloseable {
 	 * @return the Sentinel
 	 */
 	public static RedisSentinel watch(String name, RedisServer master) {
-		Await.until("the replica is up to date", () -> master.execute("WAIT 1 100").equals(":1"));
+		return watch(name, master, 1);
+	}
+
+	/**
+	 * Starts a Sentinel, and waits until it knows all replicas.
+	 * @param name what it is to call the server
+	 * @param master the server
+	 * @param replicas how many replicas the server has
+	 * @return the Sentinel
+	 */
+	public static RedisSentinel watch(String name, RedisServer master, int replicas) {
+		Await.until("the replicas are up to date",
+				() -> master.execute("WAIT " + replicas + " 100").equals(":" + replicas));
 		try {
-			return new RedisSentinel(name, master);
+			return new RedisSentinel(name, master, replicas);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -72,6 +89,37 @@ public final class RedisSentinel implements AutoCloseable {
 				() -> answer("SENTINEL SET " + this.name + " quorum 2").equals("+OK"));
 	}
 
+	/**
+	 * Runs a command without blanks in its arguments.
+	 * @param line the command and its arguments
+	 * @return the first line of the reply, as the Sentinel wrote it
+	 */
+	public String execute(String line) {
+		String reply = answer(line);
+		if (reply.isEmpty() || reply.startsWith("-")) {
+			throw new IllegalStateException("The Sentinel has answered '" + reply + "'");
+		}
+		return reply;
+	}
+
+	/** Ends the process. */
+	public void kill() {
+		this.process.destroyForcibly();
+		this.process.onExit().join();
+	}
+
+	/** Starts the process again, on the same port and with what it has saved. */
+	public void restart() {
+		kill();
+		try {
+			this.process = launch();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		Await.until("the Sentinel answers", () -> answer("PING").equals("+PONG"));
+	}
+
 	private String answer(String line) {
 		try {
 			return RedisServer.command(this.port, line);
@@ -90,10 +138,17 @@ public final class RedisSentinel implements AutoCloseable {
 		return "127.0.0.1:" + this.port;
 	}
 
+	/**
+	 * The port.
+	 * @return the port on 127.0.0.1
+	 */
+	public int port() {
+		return this.port;
+	}
+
 	@Override
 	public void close() {
-		this.process.destroyForcibly();
-		this.process.onExit().join();
+		kill();
 		try {
 			Files.deleteIfExists(this.configuration);
 		}
