@@ -86,4 +86,9 @@ public record Member(String namespace, String id, Duration lifetime) {
 	public static boolean isOlder(String id) {
 		return id.matches(".*/[0-9a-f]{32}");
 	}
+
+	/** Returns whether an id belongs to an instance of a version from 0.2 to 0.5. */
+	public static boolean isBeforeVersion1(String id) {
+		return id.matches(".*/[0-9a-f]{32}(0\\d)?");
+	}
 }

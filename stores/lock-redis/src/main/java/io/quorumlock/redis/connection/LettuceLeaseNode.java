@@ -1,5 +1,6 @@
 package io.quorumlock.redis.connection;
 
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
+import io.lettuce.core.ConnectionFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
@@ -117,7 +119,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.lifecycle = new NodeLifecycle(name, logger, timers, settings.reconnectPauses(), this::connect);
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
-		this.sentinels = new SentinelWatch(uris.get(0), client, settings, timers, this::followSwitch);
+		this.sentinels = new SentinelWatch(uris.get(0), client, settings, timers, new Failovers());
 	}
 
 	/**
@@ -194,18 +196,23 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.connecting = true;
 		try {
 			this.login.prepare()
-				.thenCompose((uri) -> this.client.connectPubSubAsync(StringCodec.UTF8, uri))
-				.whenComplete((connected, failure) -> whileConnecting(() -> attempted(connected, failure)));
+				.thenCompose(this::open)
+				.whenComplete((opened, failure) -> whileConnecting(() -> attempted(opened, failure)));
 		}
 		catch (RuntimeException ex) {
 			failed(ConnectionFailure.problem(ex), ex);
 		}
 	}
 
+	private CompletionStage<Opened> open(RedisURI uri) {
+		ConnectionFuture<StatefulRedisPubSubConnection<String, String>> opening = this.client
+			.connectPubSubAsync(StringCodec.UTF8, uri);
+		return opening.thenApply((connected) -> new Opened(connected, opening.getRemoteAddress()));
+	}
+
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void attempted(@Nullable StatefulRedisPubSubConnection<String, String> connected,
-			@Nullable Throwable failure) {
-		if (connected == null) {
+	private void attempted(@Nullable Opened opened, @Nullable Throwable failure) {
+		if (opened == null) {
 			// A server that has worked before is merely down if the connection ends at
 			// once, as it does behind a proxy
 			failed((this.latest != null && failure != null) ? ConnectionFailure.problem(failure)
@@ -213,16 +220,16 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
 			this.connecting = false;
-			connected.closeAsync();
+			opened.connection().closeAsync();
 		}
 		else {
-			shakeHands(connected);
+			shakeHands(opened);
 		}
 	}
 
-	private void shakeHands(StatefulRedisPubSubConnection<String, String> connected) {
-		NodeConnection next = new NodeConnection(connected, this.key, ++this.connections, this.codec, this.settings,
-				this.thread, this.failures, this::doubt, this::lost);
+	private void shakeHands(Opened opened) {
+		NodeConnection next = new NodeConnection(opened.connection(), this.key, ++this.connections, this.codec,
+				this.settings, this.thread, this.failures, this::doubt, this::lost);
 		this.candidate = next;
 		next.start(this.name, this.servers, this.login.limit(), this.latest, this.login.hasSentinels())
 			.whenComplete((done, failure) -> whileConnecting(() -> {
@@ -230,6 +237,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 					lost(next, ConnectionFailure.problem(failure), failure);
 				}
 				else if (this.candidate == next) {
+					this.sentinels.connectedTo(opened.address());
 					ready(next);
 				}
 			}));
@@ -260,13 +268,6 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		}
 		this.lifecycle.announceConnection();
 		this.subscriptions.serverFound(next.run(), next.forMessages());
-	}
-
-	private void followSwitch() {
-		NodeConnection current = this.connection;
-		if (current != null) {
-			current.supersede(() -> doubt(current));
-		}
 	}
 
 	private void doubt(NodeConnection doubtful) {
@@ -365,6 +366,43 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	@Override
 	public String toString() {
 		return "LettuceLeaseNode[" + this.name + ", " + this.lifecycle.status() + "]";
+	}
+
+	/** A new connection, and the address to which it leads, which a Sentinel may name. */
+	private record Opened(StatefulRedisPubSubConnection<String, String> connection, @Nullable SocketAddress address) {
+	}
+
+	/** Moves this node to the primary that the Sentinels name. */
+	private final class Failovers implements SentinelWatch.Follower {
+
+		@Override
+		public boolean isConnected() {
+			return connected();
+		}
+
+		@Override
+		public void trust(int sentinel) {
+			LettuceLeaseNode.this.login.askFirst(sentinel);
+		}
+
+		@Override
+		@SuppressWarnings("FutureReturnValueIgnored")
+		public void follow(NamedPrimary primary) {
+			NodeConnection current = LettuceLeaseNode.this.connection;
+			if (current == null) {
+				return;
+			}
+			// Earlier versions stay on the former primary until the switch. If this
+			// instance left before them, both servers could grant the same lock
+			CompletionStage<Boolean> mustStay = primary.isSwitch() ? CompletableFuture.completedFuture(false)
+					: LettuceLeaseNode.this.servers.hasEarlierVersions(current.run(), current);
+			mustStay.thenAccept((stays) -> whileConnecting(() -> {
+				if (!stays && current == LettuceLeaseNode.this.connection) {
+					current.supersede(() -> doubt(current));
+				}
+			}));
+		}
+
 	}
 
 }

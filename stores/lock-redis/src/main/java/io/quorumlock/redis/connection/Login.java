@@ -1,6 +1,7 @@
 package io.quorumlock.redis.connection;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,9 @@ final class Login {
 
 	private int redirections;
 
+	/** The index of the Sentinel that is asked first. */
+	private int firstSentinel;
+
 	Login(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
 		this.uris = uris;
 		this.timeout = settings.handshakeTimeout();
@@ -72,6 +76,14 @@ final class Login {
 
 	boolean hasSentinels() {
 		return !uri().getSentinels().isEmpty();
+	}
+
+	/**
+	 * Asks this Sentinel first from now on, because the Sentinels learn of a failover at
+	 * different times.
+	 */
+	void askFirst(int sentinel) {
+		this.firstSentinel = sentinel;
 	}
 
 	boolean isEncrypted() {
@@ -150,7 +162,9 @@ final class Login {
 		builder.withLibraryName("").withLibraryVersion("");
 		if (!uri.getSentinels().isEmpty()) {
 			builder.withSentinelMasterId(uri.getSentinelMasterId());
-			for (RedisURI sentinel : uri.getSentinels()) {
+			List<RedisURI> sentinels = new ArrayList<>(uri.getSentinels());
+			Collections.rotate(sentinels, -this.firstSentinel);
+			for (RedisURI sentinel : sentinels) {
 				builder.withSentinel(RedisURI.builder(sentinel).withTimeout(this.timeout).build());
 			}
 		}

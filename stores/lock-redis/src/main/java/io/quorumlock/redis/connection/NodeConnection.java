@@ -485,9 +485,12 @@ final class NodeConnection implements ServerConnection {
 	 * otherwise {@code null}.
 	 */
 	@Nullable StatefulRedisPubSubConnection<String, String> forMessages() {
-		boolean hasPushes = this.connection instanceof StatefulRedisConnectionImpl<?, ?> known
+		return hasPushes(this.connection) ? this.connection : null;
+	}
+
+	static boolean hasPushes(StatefulRedisPubSubConnection<String, String> connection) {
+		return connection instanceof StatefulRedisConnectionImpl<?, ?> known
 				&& known.getConnectionState().getNegotiatedProtocolVersion() == ProtocolVersion.RESP3;
-		return hasPushes ? this.connection : null;
 	}
 
 }

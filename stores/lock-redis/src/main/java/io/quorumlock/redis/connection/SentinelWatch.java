@@ -1,14 +1,20 @@
 package io.quorumlock.redis.connection;
 
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.connection.Reconnect;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
@@ -17,40 +23,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens to a Sentinel for the news that another server has become the primary. After an
- * orderly failover, the former primary keeps serving its connections for about ten
- * seconds, so they do not reveal the switch.
+ * Watches one Sentinel at a time for the news that another server has become the primary.
+ * After an orderly failover, the former primary keeps serving its connections until it is
+ * demoted, so they do not reveal the change.
  * <p>
- * The news only lets an instance move sooner. The quarantine of the new primary allows
- * for instances that miss it. Used on the engine's thread only.
+ * If a {@link SentinelConnection} fails, the watch tries the next Sentinel. It pauses
+ * after all have failed, and warns once if somebody has to act. Used on the engine's
+ * thread only.
  */
-final class SentinelWatch {
+final class SentinelWatch implements SentinelConnection.Listener {
 
 	private static final Logger logger = LoggerFactory.getLogger(SentinelWatch.class);
 
-	private static final String CHANNEL = "+switch-master";
+	/** How much longer the pauses may grow than those for the primary. */
+	private static final int PAUSE_FACTOR = 20;
+
+	/** With the default pauses, these take about ten seconds, so a restart goes by. */
+	private static final int QUIET_ROUNDS = 8;
+
+	private static final Set<Kind> REFUSED_LOGINS = EnumSet.of(Kind.CREDENTIALS, Kind.PERMISSION);
 
 	private final List<RedisURI> sentinels;
 
-	/** How the messages about this primary begin. */
-	private final String prefix;
+	private final String primary;
 
 	private final RedisClient client;
+
+	private final RedisNodeSettings settings;
 
 	private final Timers thread;
 
 	private final Reconnect reconnect;
 
-	private final Runnable onSwitch;
+	private final Follower node;
 
-	private @Nullable StatefulRedisPubSubConnection<String, String> connection;
+	/** The Sentinels that have failed since the last pause or answer, by their index. */
+	private final Map<Integer, NodeProblem> problems = new LinkedHashMap<>();
+
+	private @Nullable SentinelConnection connection;
 
 	/** The index of the Sentinel to listen to. */
 	private int place;
 
+	/** How often all Sentinels have failed since the last answer. */
+	private int failedRounds;
+
+	/** The address to which the latest connection of the node has led. */
+	private String current = "";
+
+	/** The address that the node has left for the current address. */
+	private String left = "";
+
+	private boolean warnedOfOutage;
+
+	private boolean warnedOfChannels;
+
 	private boolean closed;
 
-	SentinelWatch(RedisURI uri, RedisClient client, RedisNodeSettings settings, Timers thread, Runnable onSwitch) {
+	SentinelWatch(RedisURI uri, RedisClient client, RedisNodeSettings settings, Timers thread, Follower node) {
 		this.sentinels = uri.getSentinels()
 			.stream()
 			.map((sentinel) -> RedisURI.builder(sentinel)
@@ -59,17 +89,29 @@ final class SentinelWatch {
 				.withLibraryVersion("")
 				.build())
 			.toList();
-		this.prefix = uri.getSentinelMasterId() + " ";
+		this.primary = String.valueOf(uri.getSentinelMasterId());
 		this.client = client;
+		this.settings = settings;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread, settings.reconnectPauses(), this::connect);
-		this.onSwitch = onSwitch;
+		this.reconnect = new Reconnect(thread,
+				Reconnect.pauses(settings.reconnectInitial(), settings.reconnectMax().multipliedBy(PAUSE_FACTOR)),
+				this::connect);
+		this.node = node;
 	}
 
 	/** Starts to listen, if the address has Sentinels. */
 	void start() {
 		if (!this.sentinels.isEmpty()) {
 			this.reconnect.now();
+		}
+	}
+
+	/** Records the address of the server that the node uses from now on. */
+	void connectedTo(@Nullable SocketAddress server) {
+		String address = (server instanceof InetSocketAddress host) ? host.getHostString() + ":" + host.getPort() : "";
+		if (!address.equals(this.current)) {
+			this.left = this.current;
+			this.current = address;
 		}
 	}
 
@@ -80,7 +122,7 @@ final class SentinelWatch {
 				.whenComplete((connected, failure) -> this.thread.later(() -> attempted(connected, failure)));
 		}
 		catch (RuntimeException ex) {
-			tryNext(ex);
+			lost(ConnectionFailure.problem(ex));
 		}
 	}
 
@@ -88,73 +130,114 @@ final class SentinelWatch {
 	private void attempted(@Nullable StatefulRedisPubSubConnection<String, String> connected,
 			@Nullable Throwable failure) {
 		if (connected == null) {
-			tryNext(failure);
+			lost((failure != null) ? ConnectionFailure.problem(failure) : NodeProblem.unreachable("connection lost"));
 		}
 		else if (this.closed) {
 			connected.closeAsync();
 		}
 		else {
-			subscribe(connected);
+			SentinelConnection opened = new SentinelConnection(connected, this.primary, this.settings.silence(),
+					this.thread, this);
+			this.connection = opened;
+			opened.start();
 		}
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void subscribe(StatefulRedisPubSubConnection<String, String> connected) {
-		this.connection = connected;
-		connected.addListener(new RedisConnectionStateListener() {
-
-			@Override
-			public void onRedisDisconnected(RedisChannelHandler<?, ?> ignored) {
-				SentinelWatch.this.thread.later(() -> lost(connected, null));
-			}
-
-		});
-		connected.addListener(new RedisPubSubAdapter<>() {
-
-			@Override
-			public void message(String channel, String message) {
-				if (message.startsWith(SentinelWatch.this.prefix)) {
-					SentinelWatch.this.thread.later(SentinelWatch.this.onSwitch);
-				}
-			}
-
-		});
-		connected.async()
-			.subscribe(CHANNEL)
-			.whenComplete((done, failure) -> this.thread
-				.later((failure != null) ? () -> lost(connected, failure) : this.reconnect::succeeded));
-	}
-
-	private void lost(StatefulRedisPubSubConnection<String, String> former, @Nullable Throwable failure) {
-		if (former == this.connection) {
-			drop();
-			tryNext(failure);
+	@Override
+	public void named(NamedPrimary named) {
+		if (named.address().equals(this.left) && !named.isAfterChange()) {
+			// This Sentinel lags behind the one that has led the node away from there
+			return;
+		}
+		this.node.trust(this.place);
+		if (!named.address().equals(this.current)) {
+			this.node.follow(named);
 		}
 	}
 
-	private void tryNext(@Nullable Throwable failure) {
-		if (!this.closed) {
-			logger.debug("Cannot listen to a Sentinel for failovers: {}",
-					(failure != null) ? ConnectionFailure.reason(failure) : "connection lost");
-			this.place = (this.place + 1) % this.sentinels.size();
-			this.reconnect.later();
+	@Override
+	public void answered(boolean isSubscribed) {
+		if (this.warnedOfOutage || (this.warnedOfChannels && isSubscribed)) {
+			logger.info("Watching the Sentinel {} for a failover of '{}'", name(this.place), this.primary);
 		}
+		if (!isSubscribed && !this.warnedOfChannels) {
+			logger.warn(
+					"The Sentinel {} does not let this instance subscribe, so the instance asks it every second "
+							+ "whether '{}' has failed over, and learns of a failover later. Add '+subscribe &{} &{}' "
+							+ "to the ACL of the user on every Sentinel. The instance needs no restart",
+					name(this.place), this.primary, SentinelConnection.SWITCH, SentinelConnection.PROMOTION);
+		}
+		this.warnedOfChannels = !isSubscribed;
+		this.warnedOfOutage = false;
+		this.problems.clear();
+		this.failedRounds = 0;
+		this.reconnect.succeeded();
+	}
+
+	@Override
+	public void lost(NodeProblem reason) {
+		this.connection = null;
+		if (this.closed) {
+			return;
+		}
+		logger.debug("Cannot watch the Sentinel {} for a failover: {}", name(this.place), reason.reason());
+		this.problems.put(this.place, reason);
+		this.place = (this.place + 1) % this.sentinels.size();
+		if (this.problems.size() < this.sentinels.size()) {
+			this.reconnect.now();
+			return;
+		}
+		this.failedRounds++;
+		warnOfOutage();
+		this.problems.clear();
+		this.reconnect.later();
+	}
+
+	private void warnOfOutage() {
+		boolean isRefused = this.problems.values().stream().anyMatch((each) -> REFUSED_LOGINS.contains(each.kind()));
+		// A node without a connection has logged its own warning
+		if (this.warnedOfOutage || !this.node.isConnected() || !(isRefused || this.failedRounds > QUIET_ROUNDS)) {
+			return;
+		}
+		this.warnedOfOutage = true;
+		String reasons = this.problems.entrySet()
+			.stream()
+			.map((each) -> name(each.getKey()) + ": " + each.getValue().reason())
+			.collect(Collectors.joining(". "));
+		logger.warn("No Sentinel tells this instance the primary of '{}' ({}). Locks still work, but the instance can "
+				+ "neither follow a failover nor reconnect, and after a failover two instances may hold the same "
+				+ "lock. {}. The instance keeps trying", this.primary, reasons,
+				isRefused
+						? "Let the Sentinels accept the user and the password in 'spring.data.redis.sentinel', "
+								+ "or correct those and restart the instance"
+						: "Check that the Sentinels are running and reachable, and that they monitor this primary");
+	}
+
+	private String name(int index) {
+		RedisURI sentinel = this.sentinels.get(index);
+		return (sentinel.getSocket() != null) ? sentinel.getSocket() : sentinel.getHost() + ":" + sentinel.getPort();
 	}
 
 	void close() {
 		this.closed = true;
 		this.reconnect.stop();
-		drop();
+		if (this.connection != null) {
+			this.connection.close();
+			this.connection = null;
+		}
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void drop() {
-		StatefulRedisPubSubConnection<String, String> former = this.connection;
-		this.connection = null;
-		// A lost connection has to be closed too, or the client would keep it forever
-		if (former != null && !(former instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
-			former.closeAsync();
-		}
+	/** The node that follows the Sentinels. */
+	interface Follower {
+
+		boolean isConnected();
+
+		/** Makes the Sentinel with this index the first to be asked for an address. */
+		void trust(int sentinel);
+
+		/** Called each time that a Sentinel names another server than the node's. */
+		void follow(NamedPrimary primary);
+
 	}
 
 }

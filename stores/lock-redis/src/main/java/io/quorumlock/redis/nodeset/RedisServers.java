@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetRegistry;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,21 @@ public final class RedisServers {
 		NodeSetRegistry registry = new ScriptNodeSetRegistry(connection, run, guard.member());
 		connection.onEnd(() -> guard.lost(node, registry));
 		return guard.use(node, registry);
+	}
+
+	/**
+	 * Asks a server whether an instance of a version before 1.0 is registered there.
+	 * Called on the engine's thread only.
+	 * @return a stage that completes with {@code false} if the server cannot tell
+	 */
+	public CompletionStage<Boolean> hasEarlierVersions(String run, ServerConnection connection) {
+		NodeSetGuard guard = this.guard;
+		if (guard == null) {
+			return CompletableFuture.completedFuture(false);
+		}
+		return new ScriptNodeSetRegistry(connection, run, guard.member()).members()
+			.thenApply((members) -> members.keySet().stream().anyMatch(Member::isBeforeVersion1))
+			.exceptionally((failure) -> false);
 	}
 
 	/**

@@ -17,6 +17,10 @@ public final class ServerError {
 	/** The reason that is reported when a former master refuses writes. */
 	public static final String REPLICA = "refused: READONLY, the server is a replica; connect to a primary server";
 
+	/** The reason that is reported when a Sentinel does not monitor the master. */
+	public static final String UNKNOWN_MASTER = "refused: the Sentinel knows no master of this name; correct "
+			+ "spring.data.redis.sentinel.master";
+
 	/** What to do about a key that locks need, and that contains other data. */
 	public static final String FOREIGN_KEY_REMEDY = "delete it if no other application uses it, or choose another "
 			+ "database with spring.data.redis.database or in lock.nodes";
@@ -65,8 +69,7 @@ public final class ServerError {
 					"refused: the server has no password; remove it from the settings");
 		}
 		if (message.contains("No such master with that name")) {
-			return new NodeProblem(Kind.REFUSED,
-					"refused: the Sentinel knows no master of this name; correct spring.data.redis.sentinel.master");
+			return new NodeProblem(Kind.REFUSED, UNKNOWN_MASTER);
 		}
 		Matcher code = CODE.matcher(message);
 		if (!code.find()) {
