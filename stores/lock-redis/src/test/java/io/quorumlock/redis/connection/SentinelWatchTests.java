@@ -15,6 +15,7 @@ import ch.qos.logback.classic.Logger;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.quorumlock.redis.LogRecorder;
@@ -67,7 +68,8 @@ class SentinelWatchTests {
 	private @Nullable SentinelWatch watch;
 
 	@BeforeEach
-	void showFailures() {
+	void prepare() {
+		this.sentinel.execute("SENTINEL SET shop failover-timeout 3600000 down-after-milliseconds 3600000");
 		this.logger.setLevel(Level.DEBUG);
 	}
 
@@ -130,6 +132,7 @@ class SentinelWatchTests {
 	@Test
 	void abortedFailoverCausesNoMove() {
 		this.replica.execute("ACL SETUSER default -slaveof -replicaof");
+		this.sentinel.execute("SENTINEL SET shop failover-timeout 1000");
 		watch(uri(this.sentinel.port()));
 		awaitChannels(2);
 		this.sentinel.failOver();
@@ -196,12 +199,11 @@ class SentinelWatchTests {
 	void outageOfAllSentinelsIsWarnedOfOnceAndThePausesGrow() {
 		watch(uri(this.sentinel.port()));
 		awaitAnswers(1);
-		this.sentinel.kill();
-		awaitFailures(10);
 		long start = System.nanoTime();
+		this.sentinel.kill();
 		awaitFailures(13);
 		// The pauses for the primary end at 100 ms
-		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(600));
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
 		assertThat(warnings()).singleElement().asString().contains("connection refused", "are running");
 		this.sentinel.restart();
 		awaitRecovery();
@@ -234,7 +236,11 @@ class SentinelWatchTests {
 	}
 
 	private SentinelWatch create(RedisURI uri) {
-		this.client.setOptions(ClientOptions.builder().autoReconnect(false).protocolVersion(this.protocol).build());
+		this.client.setOptions(ClientOptions.builder()
+			.autoReconnect(false)
+			.timeoutOptions(TimeoutOptions.create())
+			.protocolVersion(this.protocol)
+			.build());
 		SentinelWatch created = new SentinelWatch(uri, this.client, this.settings, this.loop.timers(), this.node);
 		this.watch = created;
 		onLoop(() -> created.connectedTo(socket(this.primary)));
