@@ -60,8 +60,8 @@ class LightStarterTests {
 	void databaseKeepsTheLocksAndFencesTransactions() {
 		this.runner.run((context) -> {
 			long token = context.getBean(Orders.class).pay();
-			assertThat(context.getBean(JdbcTemplate.class).queryForList("select token from lock_fence", Long.class))
-				.containsExactly(token);
+			assertThat(context.getBean(JdbcTemplate.class)
+				.queryForList("select token from lock_fence where name like '%/%'", Long.class)).containsExactly(token);
 		});
 	}
 

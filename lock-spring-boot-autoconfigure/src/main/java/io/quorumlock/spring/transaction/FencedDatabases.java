@@ -2,10 +2,10 @@ package io.quorumlock.spring.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,7 +19,6 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
-import io.quorumlock.time.Untraced;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,29 +27,20 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Knows which databases are fenced, and looks after their fence tables: it creates them,
- * remembers where they are, and removes old rows. By default, only the {@code DataSource}
- * of the locks is fenced, which {@link DataSourceIdentity} recognizes behind proxies.
- * Thread-safe.
+ * remembers where they are, and has the {@link FenceCleanup} remove their old rows. By
+ * default, only the {@code DataSource} of the locks is fenced, which
+ * {@link DataSourceIdentity} recognizes behind proxies. Thread-safe.
  */
 final class FencedDatabases {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
-
-	/**
-	 * How long an unused row is kept: far longer than any pause that a holder survives.
-	 */
-	private static final Duration RETENTION = Duration.ofDays(7);
-
-	private static final long TIDY_NANOS = Duration.ofHours(1).toNanos();
 
 	private final Fence fence;
 
 	/** The only database to fence, or {@code null} to fence all databases. */
 	private final @Nullable DataSource only;
 
-	private final Ticker ticker;
-
-	private final TransactionFence.Delay later;
+	private final FenceCleanup cleanup;
 
 	private final UnfencedTransactions unfenced;
 
@@ -66,17 +56,24 @@ final class FencedDatabases {
 
 	private final AtomicBoolean warnedOfRouter = new AtomicBoolean();
 
-	/** When old rows were last removed. */
-	private final Map<DataSource, Long> tidied = Collections.synchronizedMap(new WeakHashMap<>());
+	/** The pools whose databases are known to have the table. */
+	private final Set<DataSource> prepared = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	FencedDatabases(Fence fence, @Nullable DataSource only, LockDatabase locks, Ticker ticker,
-			TransactionFence.Delay later, UnfencedTransactions unfenced) {
+			UnfencedTransactions unfenced) {
 		this.fence = fence;
 		this.only = only;
 		this.locks = locks;
-		this.ticker = ticker;
-		this.later = later;
 		this.unfenced = unfenced;
+		this.cleanup = new FenceCleanup(fence, ticker, this::sharedSchema);
+		if (only != null) {
+			this.cleanup.add(only);
+		}
+	}
+
+	FenceCleanup cleanup() {
+		return this.cleanup;
 	}
 
 	/** Returns whether a database is fenced, and warns once if it is not. */
@@ -134,9 +131,9 @@ final class FencedDatabases {
 			if (schema != null) {
 				this.schemaAtStartup.put(dataSource, schema);
 			}
-			this.tidied.put(DataSourceIdentity.target(dataSource), this.ticker.nanos());
-			this.fence.forget(connection, this.ticker.now().minus(RETENTION));
 		});
+		this.prepared.add(DataSourceIdentity.target(dataSource));
+		this.cleanup.add(beanOf(dataSource));
 	}
 
 	static void withConnection(DataSource dataSource, Work work) throws SQLException {
@@ -167,35 +164,19 @@ final class FencedDatabases {
 	}
 
 	/**
-	 * Creates the table if that has not happened at startup, and schedules the hourly
-	 * cleanup. It uses the connection of the new transaction, because the pool may have
-	 * no second connection.
+	 * Creates the table if that has not happened at startup. It uses the connection of
+	 * the new transaction, because the pool may have no second connection.
 	 */
 	void prepare(DataSource dataSource, Connection connection) throws SQLException {
+		if (this.only != null) {
+			return;
+		}
 		DataSource target = DataSourceIdentity.target(dataSource);
-		if (this.only == null && !this.tidied.containsKey(target) && this.locks.schemaIn(dataSource) == null) {
-			Commits.around(connection, this.fence::createTable);
-		}
-		long now = this.ticker.nanos();
-		Long last = this.tidied.get(target);
-		if (last == null || now - last > TIDY_NANOS) {
-			this.tidied.put(target, now);
-			this.later.run(Untraced.task(() -> tidy(dataSource)));
-		}
-	}
-
-	private void tidy(DataSource dataSource) {
-		try {
-			withConnection(dataSource, (connection) -> {
-				// Each key of a writer leaves a row for every seat
-				boolean more = true;
-				while (more) {
-					more = this.fence.forget(connection, this.ticker.now().minus(RETENTION));
-				}
-			});
-		}
-		catch (SQLException | RuntimeException ex) {
-			logger.debug("Could not delete old rows of the fence table; will retry", ex);
+		if (!this.prepared.contains(target)) {
+			if (this.locks.schemaIn(dataSource) == null) {
+				Commits.around(connection, this.fence::createTable);
+			}
+			this.prepared.add(target);
 		}
 	}
 

@@ -62,7 +62,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * another {@code DataSource}.
  * <p>
  * The statements run on the thread and the connection of the transaction itself, because
- * its row locks must end exactly when it does. Only the removal of old rows and the
+ * its row locks must end exactly when it does. Only the {@link FenceCleanup} and the
  * warning about a blocked transaction use another thread and connection. Thread-safe.
  */
 public final class TransactionFence {
@@ -115,7 +115,7 @@ public final class TransactionFence {
 			Function<LockName, List<String>> names, Ticker ticker, Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
 		this.fence = fence;
-		this.databases = new FencedDatabases(fence, only, locks, ticker, later, this.unfenced);
+		this.databases = new FencedDatabases(fence, only, locks, ticker, this.unfenced);
 		this.names = names;
 		this.later = later;
 		this.ticker = ticker;
@@ -129,6 +129,13 @@ public final class TransactionFence {
 	 */
 	public void prepare(DataSource dataSource) throws SQLException {
 		this.databases.prepare(dataSource);
+	}
+
+	/**
+	 * Returns the cleanup of the fence tables, which does nothing until it is started.
+	 */
+	public FenceCleanup cleanup() {
+		return this.databases.cleanup();
 	}
 
 	/**
@@ -245,6 +252,7 @@ public final class TransactionFence {
 				}
 			}
 			leases.forEach((lease) -> this.fenced.add(lease, transaction.bean(), holder, passage.tables()));
+			this.databases.cleanup().noteUse(transaction.bean(), passage.tables());
 			return true;
 		}
 		catch (SQLException ex) {

@@ -101,7 +101,9 @@ final class FailingPool extends AbstractDataSource {
 			.walk((frames) -> frames.takeWhile((frame) -> frame.getDeclaringClass() != FenceFailureTests.class)
 				.filter((frame) -> frame.getDeclaringClass().getPackageName().startsWith("io.quorumlock"))
 				.toList());
-		if (stack.stream().noneMatch((frame) -> frame.getDeclaringClass() == TransactionFence.class)) {
+		if (stack.stream()
+			.noneMatch((frame) -> frame.getDeclaringClass() == TransactionFence.class
+					|| frame.getDeclaringClass() == DataSourceCleanup.class)) {
 			return false;
 		}
 		this.calls.add(new Call(call,

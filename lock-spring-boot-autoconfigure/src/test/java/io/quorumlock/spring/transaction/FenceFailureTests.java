@@ -217,6 +217,11 @@ class FenceFailureTests {
 		}
 		if (path.use() == Use.BACKGROUND) {
 			this.observer.update("update lock_fence set raised_at = timestamp '2001-01-01 00:00:00'");
+			this.fence.cleanup().start((delay, task) -> {
+				this.delayed.add(task);
+				return () -> {
+				};
+			});
 		}
 		connection.setAutoCommit(path.autoCommit());
 	}
@@ -231,7 +236,7 @@ class FenceFailureTests {
 				});
 		switch (use) {
 			case STARTUP -> this.fence.prepare(this.pool);
-			case BACKGROUND -> this.delayed.forEach(Runnable::run);
+			case BACKGROUND -> List.copyOf(this.delayed).forEach(Runnable::run);
 			case LOCK_INSIDE -> transactions.executeWithoutResult((status) -> {
 				this.fence.join(lease);
 				under(lease, () -> method.accept(manager.getDataSource()));

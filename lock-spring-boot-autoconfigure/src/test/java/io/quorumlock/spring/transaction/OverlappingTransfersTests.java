@@ -99,7 +99,8 @@ class OverlappingTransfersTests {
 	}
 
 	private void assertFences(Lease... ofEachKey) {
-		assertThat(this.jdbc.queryForList("select token from lock_fence order by name", Long.class))
+		assertThat(
+				this.jdbc.queryForList("select token from lock_fence where name like '%/%' order by name", Long.class))
 			.isEqualTo(Stream.of(ofEachKey).map((lease) -> lease.fencingToken().value()).toList());
 	}
 

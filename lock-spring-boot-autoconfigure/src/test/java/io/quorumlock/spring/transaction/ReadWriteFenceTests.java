@@ -3,7 +3,6 @@ package io.quorumlock.spring.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -398,38 +397,16 @@ class ReadWriteFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	void removedRowsComeBack(String product) throws SQLException {
+	void removedRowsComeBack(String product) {
 		use(product);
 		Lease former = holders.reader();
 		for (Lease lease : List.of(former, holders.writer())) {
 			pay(lease);
-			try (Connection connection = this.dataSource.getConnection()) {
-				new Fence("lock_").forget(connection, Instant.parse("2037-01-01T00:00:00Z"));
-			}
-			assertThat(this.database.tokens(this.database.shared())).isEmpty();
+			this.database.admin().update("delete from " + this.database.quote(this.database.shared()) + ".lock_fence");
 			pay(lease);
 		}
 		assertRefused(() -> pay(former));
 		assertThat(paid()).isEqualTo(4);
-	}
-
-	@Test
-	void cleanupRemovesMoreRowsThanOneBatch() {
-		use("h2");
-		String table = this.database.quote(this.database.shared()) + ".lock_fence";
-		this.database.admin()
-			.execute("insert into " + table
-					+ " select x, 1, timestamp '2020-01-01 00:00:00' from system_range(1, 10033)");
-		List<Runnable> later = new ArrayList<>();
-		TransactionFence tidy = new TransactionFence(new Fence("lock_"), this.dataSource, holders::names,
-				Ticker.system(), (task) -> {
-					later.add(task);
-					return () -> later.remove(task);
-				});
-		this.transactions = TenantDatabase.fenced(new DataSourceTransactionManager(this.dataSource), tidy);
-		pay(holders.writer());
-		later.forEach(Runnable::run);
-		assertThat(this.database.tokens(this.database.shared())).hasSize(33);
 	}
 
 	@ParameterizedTest

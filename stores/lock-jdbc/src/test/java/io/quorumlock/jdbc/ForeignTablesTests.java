@@ -2,12 +2,12 @@ package io.quorumlock.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -126,8 +126,7 @@ class ForeignTablesTests {
 
 	private static void requireFenceIsRefused(Connection connection) {
 		Fence fence = new Fence("lock_");
-		Instant later = Instant.parse("2002-01-01T00:00:00Z");
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fence.forget(connection, later));
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> new FenceSweep(fence, null).step(connection));
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fence.createTable(connection))
 			.withMessageContainingAll("lock_fence", "lock.jdbc.table-prefix");
 		assertThatExceptionOfType(SQLException.class)

@@ -50,8 +50,8 @@ public final class TransactionFenceAutoConfiguration {
 	private static final Logger logger = LoggerFactory.getLogger(TransactionFenceAutoConfiguration.class);
 
 	/**
-	 * The delay before a blocked transaction is reported, and before a cleanup starts. It
-	 * is longer than most transactions.
+	 * The delay before a blocked transaction is reported. It is longer than most
+	 * transactions.
 	 */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -77,6 +77,11 @@ public final class TransactionFenceAutoConfiguration {
 					.timers()
 					.schedule(TIMEOUT.toNanos(), () -> threads.execute(task))::cancel,
 				properties.fenceWaitTime());
+	}
+
+	@Bean
+	FenceCleanupLifecycle lockFenceCleanup(TransactionFence fence, ObjectProvider<QuorumLockManager> manager) {
+		return new FenceCleanupLifecycle(fence.cleanup(), manager);
 	}
 
 	/**

@@ -63,7 +63,8 @@ class ForeignRouterTests {
 	void transactionInAnotherDatabaseRunsWithAWarningUntilThatHasAFenceTable() {
 		Applications.on(this.router).run((context) -> {
 			order(context, "first");
-			assertThat(this.first.query("select name from lock_fence")).containsExactly("shop/orders");
+			assertThat(this.first.query("select name from lock_fence where name like 'shop/%'"))
+				.containsExactly("shop/orders");
 			assertThat(this.warnings.messages()).isEmpty();
 			order(context, "second");
 			order(context, "second");
@@ -76,7 +77,8 @@ class ForeignRouterTests {
 				new Fence("lock_").createTable(connection);
 			}
 			order(context, "second");
-			assertThat(this.second.query("select name from lock_fence")).containsExactly("shop/orders");
+			assertThat(this.second.query("select name from lock_fence where name like 'shop/%'"))
+				.containsExactly("shop/orders");
 		});
 	}
 

@@ -61,7 +61,7 @@ class TenantApplicationTests {
 				locks.execute(LeaseRequest.of("payments"),
 						(lease) -> transactions.execute((status) -> jdbc.update("insert into paid values (1)")));
 				assertThat(jdbc.queryForList("select id from acme.paid", Integer.class)).containsExactly(1);
-				assertThat(jdbc.queryForList("select name from public.lock_fence", String.class))
+				assertThat(jdbc.queryForList("select name from public.lock_fence where name like '%/%'", String.class))
 					.containsExactly("shop/payments");
 			});
 	}

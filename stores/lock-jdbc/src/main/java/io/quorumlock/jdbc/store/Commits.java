@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Commits the upkeep of the {@link Fence} on a connection of the application, with or
+ * Commits the setup of the {@link Fence} on a connection of the application, with or
  * without auto-commit. It never switches that mode, because switching back can fail, and
  * each statement of the application's transaction would then be committed.
  */

@@ -1,13 +1,8 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Timestamp;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * transaction that has entered keeps the row locked until it ends. The first transaction
  * of the next holder therefore waits for the open transactions of the former holder, and
  * later transactions of the former holder find a higher token. Only the row locks of the
- * database order the transactions, so no clock is involved.
+ * database order the transactions, so no clock is involved. The guarantee ends when a
+ * {@link FenceSweep} deletes the row, at least a week after its token was raised.
  * <p>
  * A read-write lock has a further row for each seat. A reader enters the row of its seat
  * with a {@link SeatToken}, and a writer enters all {@link WriterRows}.
@@ -48,8 +44,6 @@ public final class Fence {
 	private static final int MAX_REMEMBERED = 1000;
 
 	private static final int MAX_TRIES = 10;
-
-	private static final int MAX_FORGOTTEN = 10_000;
 
 	private final AtomicLong publications = new AtomicLong();
 
@@ -113,46 +107,17 @@ public final class Fence {
 		return (own != null) ? own.schema() : null;
 	}
 
+	/** Returns the name of the table in a schema, for messages. */
+	public String describeTable(@Nullable String schema) {
+		return ((schema == null || namesSchema()) ? "" : schema + ".") + named("lock_fence");
+	}
+
 	FenceLookup lookup(Connection connection) throws SQLException {
 		return new FenceLookup(connection, Dialect.of(connection), this.prefix);
 	}
 
 	boolean namesSchema() {
 		return this.prefix.contains(".");
-	}
-
-	/**
-	 * Deletes the rows whose token was last raised before the given time. It deletes and
-	 * commits them one by one, because a database may lock all rows that a statement
-	 * scans. Its query names all columns, so that it fails on a foreign table.
-	 * @return whether further old rows may be left for another call
-	 */
-	public boolean forget(Connection connection, Instant oldest) throws SQLException {
-		try (PreparedStatement old = connection
-			.prepareStatement(named("select name, token from lock_fence where raised_at < ?"));
-				PreparedStatement delete = connection
-					.prepareStatement(named("delete from lock_fence where name = ? and raised_at < ?"))) {
-			// H2 would keep the timeout for all later statements of the connection
-			if (Dialect.of(connection) != Dialect.H2) {
-				delete.setQueryTimeout(1);
-			}
-			delete.setTimestamp(2, Timestamp.from(oldest));
-			old.setMaxRows(MAX_FORGOTTEN);
-			old.setTimestamp(1, Timestamp.from(oldest));
-			List<String> names = new ArrayList<>();
-			try (ResultSet rows = old.executeQuery()) {
-				while (rows.next()) {
-					names.add(rows.getString(1));
-				}
-			}
-			int deleted = 0;
-			for (String name : names) {
-				delete.setString(1, name);
-				deleted += delete.executeUpdate();
-				Commits.commit(connection);
-			}
-			return deleted > 0 && names.size() == MAX_FORGOTTEN;
-		}
 	}
 
 	/**

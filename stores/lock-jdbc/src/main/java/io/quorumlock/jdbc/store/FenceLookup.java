@@ -193,7 +193,7 @@ final class FenceLookup {
 	 * Returns the table's name for a statement. A schema from the table prefix stays
 	 * unquoted, as in all other statements.
 	 */
-	private String sql(@Nullable String schema) {
+	String sql(@Nullable String schema) {
 		if (this.named != null) {
 			return this.named + "." + this.name;
 		}

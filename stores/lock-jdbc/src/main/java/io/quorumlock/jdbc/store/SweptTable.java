@@ -1,0 +1,202 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A fence table on a connection that a {@link FenceSweep} has borrowed from the
+ * application for one step. It runs statements that call the table {@code lock_fence}.
+ * <p>
+ * Each statement is a transaction of its own unless it runs {@link #inTransaction}, and
+ * ends after about a second, so that a locked table does not keep the connection. The
+ * isolation level of the pool has no effect: a query without a locking clause locks
+ * nothing. Closing restores the connection.
+ */
+final class SweptTable implements AutoCloseable {
+
+	private static final int SECONDS = 1;
+
+	/**
+	 * The server enforces the limits, because a pooler may lose a cancel request. The
+	 * commit waits for no disk and no standby, as a lost deletion is simply repeated.
+	 */
+	private static final String POSTGRESQL = "set transaction isolation level read committed; "
+			+ "select set_config('lock_timeout', '100ms', true) || set_config('statement_timeout', '" + SECONDS
+			+ "s', true) || set_config('synchronous_commit', 'off', true) is null; ";
+
+	private final Connection connection;
+
+	private final Dialect dialect;
+
+	private final String name;
+
+	private final boolean hadAutoCommit;
+
+	private final H2LockTimeout h2Timeout;
+
+	SweptTable(Connection connection, String name) throws SQLException {
+		this.connection = connection;
+		this.dialect = Dialect.of(connection);
+		this.name = name;
+		this.hadAutoCommit = connection.getAutoCommit();
+		this.h2Timeout = new H2LockTimeout(connection);
+	}
+
+	/** Prepares the connection. Close this object even if that fails. */
+	void open() throws SQLException {
+		// A rollback must not undo the statements that have set the connection up
+		Commits.commit(this.connection);
+		this.connection.setAutoCommit(this.dialect != Dialect.POSTGRESQL);
+		if (this.dialect == Dialect.H2) {
+			this.h2Timeout.lowerTo(SECONDS);
+		}
+	}
+
+	Dialect dialect() {
+		return this.dialect;
+	}
+
+	int majorVersion() throws SQLException {
+		return this.connection.getMetaData().getDatabaseMajorVersion();
+	}
+
+	/** Returns the real name of the table. */
+	String name() {
+		return this.name;
+	}
+
+	/** Returns an expression for the age of a row, by the clock that has written it. */
+	String ageInSeconds() {
+		return switch (this.dialect) {
+			case POSTGRESQL -> "cast(floor(extract(epoch from current_timestamp - raised_at)) as bigint)";
+			// As numbers, the times do not depend on the time zone of the connection
+			case MYSQL, MARIADB -> "cast(unix_timestamp() as signed) - cast(unix_timestamp(raised_at) as signed)";
+			case H2 -> "datediff(second, raised_at, current_timestamp)";
+		};
+	}
+
+	/** Returns the condition that a row may be deleted. */
+	String isOld() {
+		long seconds = FenceSweep.RETENTION.toSeconds();
+		return (this.dialect == Dialect.POSTGRESQL) ? "raised_at < current_timestamp - interval '" + seconds + " s'"
+				: ageInSeconds() + " > " + seconds;
+	}
+
+	/**
+	 * Adds a row, and returns {@code false} if it exists. On PostgreSQL, it fails while
+	 * the table lacks its key, as it does during a restore.
+	 */
+	boolean insert(String row, long token) throws SQLException {
+		String into = " into lock_fence (name, token) values (?, ?)";
+		try {
+			return change(switch (this.dialect) {
+				case POSTGRESQL -> "insert" + into + " on conflict (name) do nothing";
+				case MYSQL, MARIADB -> "insert ignore" + into;
+				case H2 -> "insert" + into;
+			}, List.of(row, token)) > 0;
+		}
+		catch (SQLException ex) {
+			if (this.dialect == Dialect.H2 && SqlRunner.breaksConstraint(ex)) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	int change(String sql, List<?> values) throws SQLException {
+		try (PreparedStatement statement = prepare(sql)) {
+			execute(statement, values);
+			return statement.getUpdateCount();
+		}
+	}
+
+	<T> List<T> query(String sql, List<?> values, RowReader<T> reader) throws SQLException {
+		try (PreparedStatement statement = prepare(sql)) {
+			execute(statement, values);
+			List<T> found = new ArrayList<>();
+			try (ResultSet rows = statement.getResultSet()) {
+				while (rows.next()) {
+					found.add(reader.read(rows));
+				}
+			}
+			return found;
+		}
+	}
+
+	/** Not for PostgreSQL. After a failure, {@link #close} rolls the work back. */
+	void inTransaction(Work work) throws SQLException {
+		this.connection.setAutoCommit(false);
+		work.run();
+		this.connection.commit();
+		this.connection.setAutoCommit(true);
+	}
+
+	private PreparedStatement prepare(String sql) throws SQLException {
+		String own = sql.replace("lock_fence", this.name);
+		// With the commit in the same round trip, a frozen instance keeps no row locked
+		return this.connection
+			.prepareStatement((this.dialect == Dialect.POSTGRESQL) ? POSTGRESQL + own + "; commit" : own);
+	}
+
+	@SuppressWarnings("try")
+	private void execute(PreparedStatement statement, List<?> values) throws SQLException {
+		for (int i = 0; i < values.size(); i++) {
+			statement.setObject(i + 1, values.get(i));
+		}
+		try (Autosave ignored = Autosave.suspend(this.connection, this.dialect)) {
+			if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
+				ClientTimeout.execute(statement, SECONDS);
+			}
+			else {
+				statement.execute();
+			}
+		}
+		catch (SQLException ex) {
+			throw ForeignTableException.explain(this.name, ex);
+		}
+		if (this.dialect == Dialect.POSTGRESQL) {
+			// Skip the results of the two settings
+			statement.getMoreResults();
+			statement.getMoreResults();
+		}
+	}
+
+	@Override
+	public void close() throws SQLException {
+		try {
+			restore();
+		}
+		catch (SQLException | RuntimeException | Error ex) {
+			// Once more, because not every pool resets a connection that comes back
+			restore();
+			throw ex;
+		}
+	}
+
+	private void restore() throws SQLException {
+		this.h2Timeout.close();
+		Commits.rollBack(this.connection);
+		this.connection.setAutoCommit(this.hadAutoCommit);
+	}
+
+	/** Reads the current row of a result. */
+	@FunctionalInterface
+	interface RowReader<T> {
+
+		T read(ResultSet row) throws SQLException;
+
+	}
+
+	/** The statements of one transaction. */
+	@FunctionalInterface
+	interface Work {
+
+		void run() throws SQLException;
+
+	}
+
+}
