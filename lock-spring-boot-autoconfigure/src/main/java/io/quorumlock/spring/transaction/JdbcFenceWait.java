@@ -18,9 +18,9 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /**
- * The {@link FenceWait} of a JDBC transaction. The limit is the query timeout of the
- * fence's own statements, which costs no round trip and changes no setting of the
- * session. This class also tells the user what the transaction has waited for.
+ * The {@link FenceWait} of a JDBC transaction. The limit applies only to the fence's own
+ * statements, costs no round trip, and leaves the settings of the session as they were.
+ * This class also tells the user what the transaction has waited for.
  */
 final class JdbcFenceWait {
 

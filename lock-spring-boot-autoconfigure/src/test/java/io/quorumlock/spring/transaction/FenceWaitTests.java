@@ -1,5 +1,6 @@
 package io.quorumlock.spring.transaction;
 
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -7,6 +8,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -24,15 +26,18 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -42,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.BDDMockito;
 import org.mockito.Mockito;
 
@@ -204,6 +210,79 @@ class FenceWaitTests {
 		TenantDatabase.locked(LOCK, 2, transactions, () -> jdbc.update(DEPOSIT));
 		assertThat(requests.getAsLong() - middle - (middle - start))
 			.isEqualTo(Map.of("postgresql", 1L, "mariadb", 2L, "mysql", 3L).get(product));
+	}
+
+	/**
+	 * The driver prepares a statement on the server when it is used for the fifth time.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "prepareThreshold=5", "prepareThreshold=0", "preferQueryMode=simple",
+			"preferQueryMode=extendedForPrepared", "autosave=always&cleanupSavepoints=true", "stringtype=unspecified" })
+	void serverOfPostgresEndsTheWaitIfCancelRequestsAreLost(String option) throws SQLException {
+		start("postgresql");
+		FaultProxy proxy = open(FaultProxy.start(URI.create(this.url.substring("jdbc:".length())).getPort()));
+		DataSource single = new SingleConnectionDataSource(
+				open(DriverManager.getConnection(this.url.replaceFirst(":\\d+/", ":" + proxy.port() + "/") + "&"
+						+ option + "&socketFactory=" + CountedSockets.class.getName())),
+				true);
+		// The open connection stays, but a cancel request needs a new one
+		FaultProxy nowhere = open(FaultProxy.start(proxy.port()));
+		nowhere.refuse();
+		proxy.redirect(nowhere.port());
+		JdbcTemplate jdbc = new JdbcTemplate(single);
+		jdbc.execute("set lock_timeout = '1h'");
+		TransactionFence fence = fence(single, SHORT);
+		TransactionTemplate transactions = fenced(new DataSourceTransactionManager(single), fence);
+		List<Long> roundTrips = new ArrayList<>();
+		for (long turn = 0; turn < 24; turn++) {
+			long before = CountedSockets.ROUND_TRIPS.get();
+			// Raises the token and reads it in turn
+			TenantDatabase.locked(LOCK, 1 + turn / 2, transactions,
+					() -> roundTrips.add(CountedSockets.ROUND_TRIPS.get() - before));
+		}
+		assertThat(roundTrips.subList(1, roundTrips.size())).containsOnly(1L);
+		transactions.executeWithoutResult((status) -> {
+			jdbc.execute("set local lock_timeout = '2h'");
+			fence.join(TenantDatabase.lease(LOCK, 20));
+			assertThat(jdbc.queryForObject("show lock_timeout", String.class)).isEqualTo("2h");
+		});
+		freeze("account", 21);
+		assertThatExceptionOfType(CannotAcquireLockException.class)
+			.isThrownBy(() -> TenantDatabase.locked(LOCK, 22, transactions, new Accounts()::mustNotRun))
+			.withMessageContaining("lock.fence-wait-time");
+		assertThat(jdbc.queryForObject("show lock_timeout", String.class)).isEqualTo("1h");
+	}
+
+	@Test
+	void shorterLockTimeoutOfTheApplicationEndsTheWait() throws SQLException {
+		start("postgresql");
+		this.pool.setConnectionInitSql("set lock_timeout = '50ms'");
+		freeze("account", 1);
+		assertThatExceptionOfType(CannotAcquireLockException.class)
+			.isThrownBy(() -> deposit(Use.NEW, Duration.ofDays(30)));
+	}
+
+	@Test
+	@Installed("mariadbd")
+	void mariaDbGetsNoSetStatement() throws SQLException {
+		start("mariadb");
+		this.observer.execute("set global log_output = 'TABLE', global general_log = on");
+		try {
+			deposit(Use.NEW, SHORT);
+			freeze("account", 3);
+			assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(() -> deposit(Use.NEW, SHORT));
+			this.observer.update("insert into lock_fence values ('old', 1, now() - interval 8 day)");
+			try (Connection connection = this.pool.getConnection()) {
+				new FenceSweep(new Fence("lock_"), null).step(connection);
+			}
+		}
+		finally {
+			this.observer.execute("set global general_log = off");
+		}
+		assertThat(this.observer.queryForList("select argument from mysql.general_log", String.class))
+			.anyMatch((sql) -> sql.contains("on duplicate key"))
+			.anyMatch((sql) -> sql.contains("skip locked"))
+			.noneMatch((sql) -> sql.toLowerCase(Locale.ROOT).contains("set statement"));
 	}
 
 	@Test

@@ -52,8 +52,7 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 
 	/** Returns the first column of each row that a query finds. */
 	List<Long> query(String sql, List<Object> values) throws SQLException {
-		try (PreparedStatement statement = this.connection.prepareStatement(sql.replace("lock_fence", this.table))) {
-			execute(statement, sql, values);
+		return run(sql, values, (statement) -> {
 			List<Long> found = new ArrayList<>();
 			try (ResultSet rows = statement.getResultSet()) {
 				while (rows.next()) {
@@ -61,36 +60,60 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 				}
 			}
 			return found;
-		}
-		catch (SQLException ex) {
-			throw ForeignTableException.explain(this.table, ex);
-		}
+		});
 	}
 
 	/** Returns the update count of a statement. */
 	int change(String sql, List<Object> values) throws SQLException {
-		try (PreparedStatement statement = this.connection.prepareStatement(sql.replace("lock_fence", this.table))) {
-			execute(statement, sql, values);
-			return statement.getUpdateCount();
+		return run(sql, values, Statement::getUpdateCount);
+	}
+
+	/** Runs a statement, which may have a savepoint ahead of it, and reads its result. */
+	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
+		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
+		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
+		boolean setsLockTimeout = this.dialect == Dialect.POSTGRESQL && this.seconds > 0
+				&& !this.connection.getAutoCommit();
+		List<Object> all = setsLockTimeout ? PostgresLockTimeout.values(this.seconds, values) : values;
+		// The savepoint comes first, so that a return to it also restores the timeout
+		try (PreparedStatement statement = this.connection
+			.prepareStatement(savepoint + (setsLockTimeout ? PostgresLockTimeout.around(own) : own))) {
+			for (int i = 0; i < all.size(); i++) {
+				statement.setObject(i + 1, all.get(i));
+			}
+			execute(statement, setsLockTimeout);
+			if (!savepoint.isEmpty()) {
+				statement.getMoreResults();
+			}
+			if (setsLockTimeout) {
+				statement.getMoreResults();
+			}
+			return result.read(statement);
 		}
 		catch (SQLException ex) {
 			throw ForeignTableException.explain(this.table, ex);
 		}
 	}
 
-	/** Runs a statement, and skips the result of a savepoint ahead of it. */
-	private void execute(PreparedStatement statement, String sql, List<Object> values) throws SQLException {
+	private void execute(PreparedStatement statement, boolean setsLockTimeout) throws SQLException {
+		if (this.dialect == Dialect.MARIADB) {
+			ClientTimeout.execute(statement, this.seconds);
+			return;
+		}
 		// See H2LockTimeout
 		if (this.dialect != Dialect.H2) {
-			statement.setQueryTimeout(this.seconds);
-		}
-		for (int i = 0; i < values.size(); i++) {
-			statement.setObject(i + 1, values.get(i));
+			// PostgreSQL's limit counts for each lock alone, so the query timeout still
+			// has to end a statement that waits for one transaction after the other
+			statement.setQueryTimeout(setsLockTimeout ? this.seconds + 1 : this.seconds);
 		}
 		statement.execute();
-		if (sql.startsWith("savepoint")) {
-			statement.getMoreResults();
-		}
+	}
+
+	@FunctionalInterface
+	private interface Result<T> {
+
+		T read(Statement statement) throws SQLException;
+
 	}
 
 }
