@@ -61,6 +61,21 @@ public interface WorkerConnection {
 	 */
 	Purged purge(String after) throws Exception;
 
+	/**
+	 * Takes over the pass through the names, unless another instance has claimed it. See
+	 * {@link Upkeep}.
+	 * @param claim how long the other instances stay away
+	 * @return where the pass goes on, which is an empty string if the last pass was
+	 * completed; or nothing if another instance has the claim
+	 */
+	Optional<String> claimBookmark(Duration claim) throws Exception;
+
+	/**
+	 * Stores where the pass goes on, and prolongs the claim.
+	 * @param next where the next page begins, or an empty string after the last page
+	 */
+	void moveBookmark(String next, Duration claim) throws Exception;
+
 	void close();
 
 	/** Ends the connection, even during a request. Any thread may call this method. */

@@ -93,7 +93,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.waiting = new BatchQueue(ticker);
 		this.failures = new FailureLog(name, logger);
 		this.lifecycle = new NodeLifecycle(name, logger, timers, PAUSES, () -> execute(this::connect));
-		this.upkeep = new Upkeep(timers, this.worker, () -> this.connection,
+		this.upkeep = new Upkeep(timers, this.worker::execute, ticker::nanos, () -> this.connection,
 				(failure) -> log(Level.WARN, "removing unused records", failure));
 	}
 

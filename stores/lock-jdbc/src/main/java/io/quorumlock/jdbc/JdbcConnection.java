@@ -412,13 +412,36 @@ final class JdbcConnection implements WorkerConnection {
 			return purgePage(after);
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isOutage(ex)) {
-				// Some drivers would reconnect, and only a new connection notices a
-				// restart
-				abort();
-			}
-			throw ex;
+			throw cleanupFailed(ex);
 		}
+	}
+
+	@Override
+	public Optional<String> claimBookmark(Duration claim) throws SQLException {
+		try {
+			return this.tables.unusedRows().bookmark().claim(claim);
+		}
+		catch (SQLException ex) {
+			throw cleanupFailed(ex);
+		}
+	}
+
+	@Override
+	public void moveBookmark(String next, Duration claim) throws SQLException {
+		try {
+			this.tables.unusedRows().bookmark().move(next, claim);
+		}
+		catch (SQLException ex) {
+			throw cleanupFailed(ex);
+		}
+	}
+
+	private SQLException cleanupFailed(SQLException failure) {
+		if (DatabaseFailure.isOutage(failure)) {
+			// Some drivers would reconnect, and only a new connection notices a restart
+			abort();
+		}
+		return failure;
 	}
 
 	private Purged purgePage(String after) throws SQLException {

@@ -2,7 +2,9 @@ package io.quorumlock.jdbc;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
@@ -20,13 +22,15 @@ import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 
 /**
- * A node with its thread.
+ * A node with its thread. Its first cleanup waits until the test begins it.
  */
 final class DatabaseClient implements AutoCloseable {
 
 	final EngineLoop thread = new EngineLoop();
 
 	final JdbcLeaseNode node;
+
+	private final CompletableFuture<Runnable> cleanup = new CompletableFuture<>();
 
 	DatabaseClient(DataSource dataSource) {
 		this(dataSource, Managers.PATIENT);
@@ -46,7 +50,7 @@ final class DatabaseClient implements AutoCloseable {
 				new NodeSetGuard(
 						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Patience.LEASE_TIME), true),
 						this.thread),
-				ticker, timersOfNode.apply(this.thread));
+				ticker, new WithoutCleanup(timersOfNode.apply(this.thread), this.cleanup));
 	}
 
 	DatabaseClient connected() {
@@ -57,6 +61,11 @@ final class DatabaseClient implements AutoCloseable {
 
 	void on(Consumer<LeaseNode> action) {
 		CompletableFuture.runAsync(() -> action.accept(this.node), this.thread::execute).join();
+	}
+
+	/** Queues the cleanup of the first page, from which a pass may follow. */
+	void beginCleanup() {
+		on((node) -> this.cleanup.join().run());
 	}
 
 	BatchResult run(Operation... operations) {
@@ -73,6 +82,35 @@ final class DatabaseClient implements AutoCloseable {
 	public void close() {
 		this.node.close();
 		this.thread.close();
+	}
+
+	/** Hands the first cleanup to the test, and passes everything else on. */
+	private record WithoutCleanup(Timers timers, CompletableFuture<Runnable> cleanup) implements Timers {
+
+		@Override
+		public Timer schedule(long delayNanos, Runnable task) {
+			if (delayNanos == TimeUnit.SECONDS.toNanos(20) && this.cleanup.complete(task)) {
+				return () -> {
+				};
+			}
+			return this.timers.schedule(delayNanos, task);
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			this.timers.execute(task);
+		}
+
+		@Override
+		public boolean inThread() {
+			return this.timers.inThread();
+		}
+
+		@Override
+		public void standIn(Runnable task, LongSupplier spareNanos) {
+			this.timers.standIn(task, spareNanos);
+		}
+
 	}
 
 }

@@ -2,8 +2,6 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -12,7 +10,6 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.time.Timers;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -45,13 +42,11 @@ class OwnErrorsTests {
 
 	@Test
 	void failedPurgeIsLogged() {
-		AtomicReference<Runnable> upkeep = new AtomicReference<>();
-		try (DatabaseClient client = new DatabaseClient(dataSource("failed-purge"), Managers.PATIENT,
-				(timers) -> new WithoutUpkeep(timers, upkeep))
-			.connected(); RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+		try (DatabaseClient client = new DatabaseClient(dataSource("failed-purge")).connected();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
 			client.answers(new Operation.QueryStatus(0));
 			this.statements.failNext("last_name", new SQLException(SECRET, "42501"));
-			client.on((node) -> upkeep.get().run());
+			client.beginCleanup();
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
 			assertThat(log.lines()).anyMatch((line) -> line
 				.startsWith("WARN Failure while removing unused records (store 'database', occurrence 1). "));
@@ -60,13 +55,11 @@ class OwnErrorsTests {
 
 	@Test
 	void purgeThatMeetsAnOutageLeavesItToTheStatus() {
-		AtomicReference<Runnable> upkeep = new AtomicReference<>();
-		try (DatabaseClient client = new DatabaseClient(dataSource("purge-in-outage"), Managers.PATIENT,
-				(timers) -> new WithoutUpkeep(timers, upkeep))
-			.connected(); RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+		try (DatabaseClient client = new DatabaseClient(dataSource("purge-in-outage")).connected();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
 			client.answers(new Operation.QueryStatus(0));
 			this.statements.failNext("last_name", new SQLException(SECRET, "08006"));
-			client.on((node) -> upkeep.get().run());
+			client.beginCleanup();
 			client.run(new Operation.QueryOwner("a"));
 			assertThat(log.lines()).anyMatch((line) -> line
 				.startsWith("DEBUG Failure while removing unused records (store 'database', occurrence 1). "));
@@ -94,31 +87,6 @@ class OwnErrorsTests {
 		JdbcDataSource dataSource = new JdbcDataSource();
 		dataSource.setURL("jdbc:h2:mem:" + name);
 		return this.statements.of(dataSource);
-	}
-
-	/** Hands the task that is due once a minute to the test. */
-	private record WithoutUpkeep(Timers timers, AtomicReference<Runnable> upkeep) implements Timers {
-
-		@Override
-		public Timer schedule(long delayNanos, Runnable task) {
-			if (delayNanos != TimeUnit.MINUTES.toNanos(1)) {
-				return this.timers.schedule(delayNanos, task);
-			}
-			this.upkeep.set(task);
-			return () -> {
-			};
-		}
-
-		@Override
-		public void execute(Runnable task) {
-			this.timers.execute(task);
-		}
-
-		@Override
-		public boolean inThread() {
-			return this.timers.inThread();
-		}
-
 	}
 
 }

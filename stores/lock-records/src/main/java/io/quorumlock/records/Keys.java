@@ -10,6 +10,9 @@ import io.quorumlock.node.SessionId;
 /** The keys of the records. The first letter of a key says what kind of record it is. */
 final class Keys {
 
+	/** The record that says how far the {@link Cleanup} has come. */
+	static final String BOOKMARK = "c";
+
 	static final String IDENTITY = "d";
 
 	static final String INSTANCES = "i";

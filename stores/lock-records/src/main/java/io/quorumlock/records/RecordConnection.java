@@ -102,6 +102,19 @@ final class RecordConnection implements WorkerConnection {
 		return ask(() -> this.voter.purge(after));
 	}
 
+	@Override
+	public Optional<String> claimBookmark(Duration claim) {
+		return isAlive() ? ask(() -> this.voter.claimBookmark(claim)) : Optional.empty();
+	}
+
+	@Override
+	public void moveBookmark(String next, Duration claim) {
+		// After a failure, purge() ends a pass that is not complete
+		if (isAlive()) {
+			use(() -> this.voter.moveBookmark(next, claim));
+		}
+	}
+
 	void sweep() {
 		use(this.voter::sweep);
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -29,6 +30,8 @@ public final class RecordVoter {
 
 	private final Cleanup cleanup;
 
+	private final BookmarkRecord bookmark;
+
 	private boolean wasOpen;
 
 	/**
@@ -39,6 +42,7 @@ public final class RecordVoter {
 		this.records = new Records(store, rules, new Stopwatch(ticker, entropy), pause);
 		this.names = new NameWrites(this.records);
 		this.cleanup = new Cleanup(this.records);
+		this.bookmark = new BookmarkRecord(store, ticker);
 	}
 
 	/**
@@ -124,6 +128,16 @@ public final class RecordVoter {
 	 */
 	public Purged purge(String after) {
 		return this.cleanup.purge(after);
+	}
+
+	/** See {@link io.quorumlock.node.worker.WorkerConnection#claimBookmark}. */
+	public Optional<String> claimBookmark(Duration claim) {
+		return this.bookmark.claim(claim);
+	}
+
+	/** See {@link io.quorumlock.node.worker.WorkerConnection#moveBookmark}. */
+	public void moveBookmark(String next, Duration claim) {
+		this.bookmark.move(next, claim);
 	}
 
 	public boolean hasMessages() {

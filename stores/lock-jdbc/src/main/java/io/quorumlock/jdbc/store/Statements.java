@@ -29,6 +29,8 @@ final class Statements {
 	/** How many names are on a page. */
 	static final int PAGE = 500;
 
+	final Dialect dialect;
+
 	/**
 	 * The condition that this connection may use the incarnation in the row {@code n}.
 	 */
@@ -124,6 +126,7 @@ final class Statements {
 		String nowMillis = "(" + dialect.clockMicros() + ") / 1000";
 		String isPresent = "n.server = " + dialect.server() + " and "
 				+ (acceptsSeal ? SealColumn.IS_GENUINE : "n.written_by = " + dialect.writtenBy());
+		this.dialect = dialect;
 		this.isPresent = isPresent;
 		String incarnation = "(select n.started_at from lock_node n where n.id = 1 and " + isPresent + ")";
 		this.read = "select " + dialect.clockMicros() + " as now_micros, " + dialect.process() + " as process, "

@@ -19,6 +19,10 @@ public final class UnusedRows {
 		this.sql = sql;
 	}
 
+	public BookmarkRow bookmark() {
+		return new BookmarkRow(this.runner, this.sql.dialect);
+	}
+
 	/**
 	 * Removes the sessions and entries that have expired, each by its key, as a database
 	 * may lock all rows that it looks at.

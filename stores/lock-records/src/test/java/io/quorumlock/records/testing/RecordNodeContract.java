@@ -207,6 +207,19 @@ public abstract class RecordNodeContract extends RecordNodeFixture {
 		assertThat(ForwardingStore.all(store(), "n")).isEmpty();
 	}
 
+	@Test
+	void oneInstanceAtATimeHasTheBookmarkAndTheNextGoesOnFromIt() {
+		Duration claim = Duration.ofSeconds(30);
+		VirtualInstance a = instance(0).open(A, LEASE);
+		VirtualInstance b = instance(0);
+		assertThat(a.voter().claimBookmark(claim)).contains("");
+		a.voter().moveBookmark("nshop/item/ü 7", claim);
+		assertThat(b.voter().claimBookmark(claim)).isEmpty();
+		b.advance(claim);
+		assertThat(b.voter().claimBookmark(claim)).contains("nshop/item/ü 7");
+		assertThat(instance(-1).voter().claimBookmark(claim)).as("after the clock was set back").isPresent();
+	}
+
 	private VirtualInstance instance(int hoursAhead) {
 		return instance(new NodeRules(), Duration.ofHours(hoursAhead));
 	}

@@ -1,0 +1,73 @@
+package io.quorumlock.records;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quorumlock.node.worker.Bookmark;
+import io.quorumlock.records.RecordStore.Clock;
+import io.quorumlock.records.RecordStore.Reading;
+import io.quorumlock.records.RecordStore.Stored;
+import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.time.Ticker;
+
+/**
+ * The record that holds the {@link Bookmark} of the cleanup. A claim only saves work, so
+ * any clock of the store is exact enough.
+ */
+final class BookmarkRecord {
+
+	private final RecordStore store;
+
+	private final Ticker ticker;
+
+	BookmarkRecord(RecordStore store, Ticker ticker) {
+		this.store = store;
+		this.ticker = ticker;
+	}
+
+	/** See {@link io.quorumlock.node.worker.WorkerConnection#claimBookmark}. */
+	Optional<String> claim(Duration claim) {
+		Reading reading = read();
+		Bookmark found = parse(reading.records().get(Keys.BOOKMARK));
+		boolean isTaken = !found.isClaimed(nowMillis(reading), claim) && write(found.next(), claim, reading);
+		return isTaken ? Optional.of(found.next()) : Optional.empty();
+	}
+
+	/** See {@link io.quorumlock.node.worker.WorkerConnection#moveBookmark}. */
+	void move(String next, Duration claim) {
+		write(next, claim, read());
+	}
+
+	private Reading read() {
+		return this.store.read(List.of(Keys.BOOKMARK, RecordStore.MARK));
+	}
+
+	/** Writes nothing without the mark, which has to be the first record of a store. */
+	private boolean write(String next, Duration claim, Reading reading) {
+		Stored former = reading.records().get(Keys.BOOKMARK);
+		Write write = new Write(Keys.BOOKMARK, (former != null) ? former.version() : null,
+				Fields.join(List.of(next, nowMillis(reading) + claim.toMillis())));
+		return reading.records().containsKey(RecordStore.MARK)
+				&& !this.store.write(List.of(write), List.of()).versions().isEmpty();
+	}
+
+	private long nowMillis(Reading reading) {
+		Clock clock = reading.clock();
+		return ((clock != null) ? clock.micros() : this.ticker.wallMicros()) / 1000;
+	}
+
+	private static Bookmark parse(@Nullable Stored stored) {
+		try {
+			return (stored != null)
+					? Fields.read(stored.text(), "the cleanup", (in) -> new Bookmark(in.string(), in.number()))
+					: Bookmark.NONE;
+		}
+		catch (UnreadableRecordException ex) {
+			return Bookmark.NONE;
+		}
+	}
+
+}
