@@ -203,16 +203,24 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public NodeState.Page names(String cursor) throws SQLException {
-		boolean isFirst = cursor.equals(Operation.ListHeld.BEGINNING);
+		String after = cursor.equals(Operation.ListHeld.BEGINNING) ? "" : cursor;
+		String until;
+		try (ResultSet row = this.runner.prepare(this.sql.lastListed, after).executeQuery()) {
+			until = row.next() ? row.getString(1) : null;
+		}
 		Map<String, NameRecord> names = new HashMap<>();
 		String last = "";
-		try (ResultSet rows = this.runner.prepare(this.sql.listHeld, isFirst ? "" : cursor).executeQuery()) {
+		try (ResultSet rows = (until != null) ? this.runner.prepare(this.sql.listHeldUntil, after, until).executeQuery()
+				: this.runner.prepare(this.sql.listHeld, after).executeQuery()) {
 			while (rows.next()) {
 				last = rows.getString("name");
 				names.put(last, StoredRows.readName(rows).record());
 			}
 		}
-		return new NodeState.Page(names, (names.size() < Statements.PAGE) ? Operation.ListHeld.BEGINNING : last);
+		if (names.size() == Statements.PAGE) {
+			return new NodeState.Page(names, last);
+		}
+		return new NodeState.Page(names, (until != null) ? until : Operation.ListHeld.BEGINNING);
 	}
 
 	@Override

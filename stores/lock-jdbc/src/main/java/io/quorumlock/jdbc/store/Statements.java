@@ -29,6 +29,12 @@ final class Statements {
 	/** How many names are on a page. */
 	static final int PAGE = 500;
 
+	/**
+	 * How many names a listing looks at in one statement. No index finds the names that
+	 * have an owner, and renewals wait behind the statement.
+	 */
+	static final int LISTED = 10_000;
+
 	final Dialect dialect;
 
 	/**
@@ -46,6 +52,12 @@ final class Statements {
 
 	/** A page of the names that have an owner. */
 	final String listHeld;
+
+	/** Like {@link #listHeld}, but no further than a name. */
+	final String listHeldUntil;
+
+	/** The last of the next {@link #LISTED} names, if there are so many. */
+	final String lastListed;
 
 	final String longestLease;
 
@@ -100,9 +112,8 @@ final class Statements {
 	 */
 	final String isOwnedByAsker;
 
+	/** A page of the sessions and entries that have expired. */
 	final String expiredSessions;
-
-	final String removeExpiredSession;
 
 	/** Counts the unused names of a page, and finds their highest token. */
 	final String unusedNames;
@@ -117,6 +128,8 @@ final class Statements {
 	private final String changeOwner;
 
 	private final String emptyRow;
+
+	private final String isExpired;
 
 	/**
 	 * Creates the statements of one connection.
@@ -151,6 +164,9 @@ final class Statements {
 		this.listHeld = "select name, session_id, lease, token, successor, fence, fence_kept_until, queue, "
 				+ "queue_kept_until, texts, version from lock_name where session_id is not null and name > ? "
 				+ "order by name limit " + PAGE;
+		this.listHeldUntil = this.listHeld.replace("name > ?", "name > ? and name <= ?");
+		this.lastListed = "select name from lock_name where name > ? order by name " + ((dialect == Dialect.H2)
+				? "offset " + (LISTED - 1) + " rows limit 1" : "limit 1 offset " + (LISTED - 1));
 		this.longestLease = "select longest_lease from lock_usage";
 		this.addLongestLease = "insert into lock_usage (id, longest_lease) values (1, ?)" + dialect.unlessPresent();
 		this.raiseLongestLease = "update lock_usage set longest_lease = ? where longest_lease < ?";
@@ -194,8 +210,8 @@ final class Statements {
 		this.isOwnedByAsker = "l.session_id = (select s.id from lock_session s where s.id = ? "
 				+ "and s.connection_number = ? and s.expires_at > " + nowMillis + " and s.incarnation = " + incarnation
 				+ ") and l.fence_kept_until > " + nowMillis;
-		this.expiredSessions = "select id from lock_session where expires_at < " + nowMillis;
-		this.removeExpiredSession = "delete from lock_session where id = ? and expires_at < " + nowMillis;
+		this.isExpired = "expires_at < " + nowMillis;
+		this.expiredSessions = "select id from lock_session where " + this.isExpired + " limit " + PAGE;
 		String unused = "(kept_until < " + nowMillis + " or session_id is null and queue is null and texts is null and "
 				+ "fence < " + dialect.clockMicros() + " - " + UNUSED_MICROS + ")";
 		this.unusedNames = "select count(*) as seen, max(name) as last_name, sum(case when " + unused
@@ -204,16 +220,31 @@ final class Statements {
 		// Any connection keeps a seal here, because the names are removed in any case
 		this.raiseFloor = (dialect == Dialect.POSTGRESQL) ? RAISE_FLOOR_UNDER_SEAL
 				: "update lock_node set votes_from = ? where votes_from < ? and " + isPresent.replace("n.", "");
-		String page = "from lock_name where name > ? and name <= ? and fence <= ? and " + unused;
-		// Skip locked rows, so that the cleanup neither deadlocks nor waits for an open
-		// transaction
-		String unlocked = "select name " + page + " limit " + PAGE + " for update skip locked";
-		this.removeUnusedNames = switch (dialect) {
-			case POSTGRESQL -> "delete from lock_name where name = any(array(" + unlocked + "))";
-			case MYSQL, MARIADB ->
-				"delete l from (" + unlocked + ") p straight_join lock_name l force index (primary) on l.name = p.name";
-			case H2 -> "delete " + page;
+		this.removeUnusedNames = removeUnlocked("lock_name", "name",
+				"name > ? and name <= ? and fence <= ? and " + unused);
+	}
+
+	/**
+	 * Returns a statement that removes those of some sessions that have expired. It names
+	 * their keys, because a database may lock all rows that it looks at.
+	 */
+	String removeExpiredSessions(int count) {
+		return removeUnlocked("lock_session", "id", "id in (?" + ", ?".repeat(count - 1) + ") and " + this.isExpired);
+	}
+
+	/**
+	 * Returns a statement that removes up to a page of rows. It skips locked rows, so
+	 * that the cleanup neither deadlocks nor waits for an open transaction.
+	 */
+	private String removeUnlocked(String table, String key, String condition) {
+		String unlocked = "where " + condition + " limit " + PAGE + " for update skip locked";
+		String statement = switch (this.dialect) {
+			case POSTGRESQL -> "delete from TABLE where KEY = any(array(select KEY from TABLE UNLOCKED))";
+			case MYSQL, MARIADB -> "delete l from (select KEY from TABLE force index (primary) UNLOCKED) p "
+					+ "straight_join TABLE l force index (primary) on l.KEY = p.KEY";
+			case H2 -> "delete from TABLE where KEY in (select KEY from TABLE UNLOCKED)";
 		};
+		return statement.replace("TABLE", table).replace("KEY", key).replace("UNLOCKED", unlocked);
 	}
 
 	/**

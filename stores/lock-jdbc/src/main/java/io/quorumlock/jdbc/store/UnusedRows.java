@@ -23,10 +23,7 @@ public final class UnusedRows {
 		return new BookmarkRow(this.runner, this.sql.dialect);
 	}
 
-	/**
-	 * Removes the sessions and entries that have expired, each by its key, as a database
-	 * may lock all rows that it looks at.
-	 */
+	/** Removes a page of the sessions and entries that have expired. */
 	public void purgeSessions() throws SQLException {
 		List<String> expired = new ArrayList<>();
 		try (ResultSet rows = this.runner.prepare(this.sql.expiredSessions).executeQuery()) {
@@ -34,8 +31,8 @@ public final class UnusedRows {
 				expired.add(rows.getString(1));
 			}
 		}
-		for (String id : expired) {
-			this.runner.change(this.sql.removeExpiredSession, id);
+		if (!expired.isEmpty()) {
+			this.runner.prepareOnce(this.sql.removeExpiredSessions(expired.size()), expired.toArray()).executeUpdate();
 		}
 	}
 
