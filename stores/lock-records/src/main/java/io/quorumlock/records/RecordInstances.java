@@ -1,6 +1,7 @@
 package io.quorumlock.records;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,15 +152,22 @@ public final class RecordInstances {
 		this.last = null;
 	}
 
-	/** Deletes the entries of all namespaces that have expired. */
+	/**
+	 * Deletes the entries of all namespaces that have expired, as many as fit into one
+	 * request. Renewals may be waiting, so the rest is left to the next call.
+	 */
 	void purge() {
 		long now = nowMillis(this.store.read(List.of(RecordStore.MARK)));
+		List<Write> deletions = new ArrayList<>();
 		Records.forEach(this.store, Keys.INSTANCES, (key, stored) -> {
 			Entry entry = Entry.of(stored);
-			if (entry != null && entry.expiresAt() <= now) {
-				write(new Write(key, stored.version(), null));
+			if (entry != null && entry.expiresAt() <= now && deletions.size() < this.store.maxKeys()) {
+				deletions.add(new Write(key, stored.version(), null));
 			}
 		});
+		if (!deletions.isEmpty()) {
+			this.store.write(deletions, List.of());
+		}
 	}
 
 	private Reading read(Member self) {

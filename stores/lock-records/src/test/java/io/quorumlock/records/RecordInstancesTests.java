@@ -105,6 +105,20 @@ class RecordInstancesTests {
 		assertThat(this.records.records()).containsOnlyKeys(Keys.IDENTITY);
 	}
 
+	@Test
+	void onePurgeRemovesNoMoreEntriesThanFitIntoARequest() {
+		int fitting = this.records.client().maxKeys();
+		for (int i = 0; i < fitting + 3; i++) {
+			this.instances.meet(new Member("job" + i, "ann/0a", Duration.ofMinutes(3)), "abc", nodes("ann", "abc"),
+					false);
+		}
+		this.time.advance(Duration.ofMinutes(3));
+		this.instances.purge();
+		assertThat(this.records.records()).hasSize(1 + 3);
+		this.instances.purge();
+		assertThat(this.records.records()).containsOnlyKeys(Keys.IDENTITY);
+	}
+
 	private static PeerNodeSet nodes(String instance, String identity) {
 		return PeerNodeSet.of(instance, PeerNodeSet.TODAY, 1, Map.of(identity, "store"));
 	}
