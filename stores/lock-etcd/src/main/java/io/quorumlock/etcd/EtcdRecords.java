@@ -41,6 +41,8 @@ public final class EtcdRecords implements RecordStore {
 
 	private final Revisions revisions = new Revisions();
 
+	private final RangeEnds rangeEnds = new RangeEnds();
+
 	private final Set<EtcdWatch> watches = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable EtcdCluster cluster;
@@ -180,7 +182,23 @@ public final class EtcdRecords implements RecordStore {
 
 	@Override
 	public Page list(String prefix, String after) {
-		return query("kv/range", this.requests.list(prefix, after, PAGE_SIZE), (answer) -> {
+		Page page = findPage(prefix, after);
+		this.rangeEnds.note(prefix, after, page.hasMore() ? List.copyOf(page.records().keySet()) : List.of());
+		return page;
+	}
+
+	private Page findPage(String prefix, String after) {
+		for (String end : this.rangeEnds.of(prefix, after)) {
+			Page page = readPage(this.requests.list(prefix, after, end, PAGE_SIZE));
+			if (page.hasMore()) {
+				return page;
+			}
+		}
+		return readPage(this.requests.list(prefix, after, PAGE_SIZE));
+	}
+
+	private Page readPage(String request) {
+		return query("kv/range", request, (answer) -> {
 			Map<String, Stored> records = new LinkedHashMap<>();
 			collect(answer.body(), records);
 			return new Page(records, answer.body().get("more").isTrue());

@@ -122,7 +122,11 @@ final class Requests {
 	/** Returns a range request for the keys with a beginning that follow a key. */
 	String list(String beginning, String after, int limit) {
 		int last = beginning.length() - 1;
-		String end = beginning.substring(0, last) + (char) (beginning.charAt(last) + 1);
+		return list(beginning, after, beginning.substring(0, last) + (char) (beginning.charAt(last) + 1), limit);
+	}
+
+	/** Returns a request for a page that has only keys before an end. */
+	String list(String beginning, String after, String end, int limit) {
 		String start = (Arrays.compareUnsigned(bytes(after), bytes(beginning)) < 0) ? beginning : after + "\0";
 		return "{\"key\":" + key(start) + ",\"range_end\":" + key(end) + ",\"limit\":" + limit + "}";
 	}

@@ -61,6 +61,29 @@ class EtcdRecordsTests {
 	}
 
 	@Test
+	void pagesMissNoKeyWhereTheirRangeWasGuessedTooShort() {
+		EtcdRecords store = this.clients.open(this.settings);
+		List<String> keys = new ArrayList<>();
+		for (String lock : List.of("na/", "nb/with/a/long/beginning/", "nc/😀", "nc/😁")) {
+			for (int from = 1000; from < 1330; from += 110) {
+				List<String> some = IntStream.range(from, from + 110).mapToObj((i) -> lock + i).toList();
+				store.write(some.stream().map((key) -> new Write(key, null, "text")).toList(), List.of());
+				keys.addAll(some);
+			}
+		}
+		Clients.create(store, "other");
+		for (int pass = 0; pass < 2; pass++) {
+			RecordStore.Page page = store.list("n", "");
+			List<String> found = new ArrayList<>(page.records().keySet());
+			while (page.hasMore()) {
+				page = store.list("n", found.get(found.size() - 1));
+				found.addAll(page.records().keySet());
+			}
+			assertThat(found).isEqualTo(keys);
+		}
+	}
+
+	@Test
 	void writesAreMadeAlikeWithAndWithoutEarlierConflicts() {
 		EtcdRecords store = this.clients.open(this.settings);
 		Random random = new Random(Cases.seed());
