@@ -1,8 +1,10 @@
 package io.quorumlock.spring.fencing;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import io.quorumlock.FencingToken;
@@ -14,6 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.TransientDataAccessException;
 import org.springframework.data.redis.connection.ClusterSlotHashUtil;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.ZSetOperations;
@@ -67,6 +71,8 @@ public final class FencedRedis {
 	private final StringRedisTemplate redis;
 
 	private final Ticker ticker;
+
+	private final AtomicBoolean hasWarned = new AtomicBoolean();
 
 	/**
 	 * Creates an instance that uses the system clock.
@@ -167,17 +173,49 @@ public final class FencedRedis {
 			double now = (double) this.ticker.now().toEpochMilli();
 			index.add(INDEX, created, now);
 			for (String old : Objects.requireNonNull(index.rangeByScore(INDEX, 0, now - RETENTION.toMillis(), 0, 3))) {
-				String[] parts = old.split(" ", 2);
-				String later = this.redis.execute(FORGET, List.of(parts[1]), parts[0]);
-				if (later != null) {
-					index.add(INDEX, later + " " + parts[1], now);
-				}
-				index.remove(INDEX, old);
+				forget(old, index, now);
 			}
 		}
 		catch (DataAccessException ex) {
-			logger.debug("Could not remove old fencing tokens from Redis", ex);
+			sweepFailed(ex);
 		}
+	}
+
+	/** Removes the key that a member of the index names, unless its token has changed. */
+	private void forget(String member, ZSetOperations<String, String> index, double now) {
+		String[] parts = member.split(" ", 2);
+		try {
+			String later = (parts.length == 2) ? this.redis.execute(FORGET, List.of(parts[1]), parts[0]) : null;
+			if (later != null) {
+				index.add(INDEX, later + " " + parts[1], now);
+			}
+			index.remove(INDEX, member);
+		}
+		catch (DataAccessException ex) {
+			if (isOutage(ex)) {
+				throw ex;
+			}
+			// Try again in a week. The member would otherwise stay ahead of all others
+			index.add(INDEX, member, now);
+			sweepFailed(ex);
+		}
+	}
+
+	/** An outage needs no warning here, because the application's own writes fail too. */
+	private void sweepFailed(DataAccessException failure) {
+		if (isOutage(failure) || this.hasWarned.getAndSet(true)) {
+			logger.debug("Could not remove old fencing tokens from Redis", failure);
+			return;
+		}
+		logger
+			.warn("FencedRedis cannot remove old fencing tokens, so their keys pile up in Redis. Fencing still works. "
+					+ "Allow the Redis user the commands ZADD, ZRANGEBYSCORE, ZREM and DEL on the key '{}' and on the keys "
+					+ "that end with ':fence', and keep no other data under these keys", INDEX, failure);
+	}
+
+	private static boolean isOutage(DataAccessException failure) {
+		return failure instanceof DataAccessResourceFailureException || failure instanceof TransientDataAccessException
+				|| failure.getMostSpecificCause() instanceof IOException;
 	}
 
 	/**
