@@ -2,6 +2,7 @@ package io.quorumlock.spring.event;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,6 +33,9 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 
 	private static final String FIRST_LINE_OF_0_1 = "anchor\t";
 
+	/** Each attempt reads the whole file, which grows for as long as they fail. */
+	private static final Duration PAUSE_AFTER_FAILED_CUT = Duration.ofHours(1);
+
 	private final Path file;
 
 	private final int maxEvents;
@@ -43,6 +47,8 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 	private int count;
 
 	private Instant oldest = Instant.MAX;
+
+	private Instant noCutBefore = Instant.MIN;
 
 	/** Whether the last line may lack its line break, for example after a crash. */
 	private boolean torn;
@@ -62,7 +68,7 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 			if (directory != null) {
 				Files.createDirectories(directory);
 			}
-			String text = Files.exists(this.file) ? Files.readString(this.file) : "";
+			String text = read();
 			if (text.startsWith(FIRST_LINE_OF_0_1)) {
 				setAside();
 				text = "";
@@ -85,6 +91,11 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 					"Cannot open the audit log " + file + ". Check the path in 'lock.audit.file', and its permissions",
 					ex);
 		}
+	}
+
+	/** Tolerates bytes that are no UTF-8, because a crash can cut a character in two. */
+	private String read() throws IOException {
+		return Files.exists(this.file) ? new String(Files.readAllBytes(this.file), StandardCharsets.UTF_8) : "";
 	}
 
 	private void setAside() throws IOException {
@@ -116,20 +127,37 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 			this.lastHash = AuditChain.hash(line);
 			this.count++;
 			this.oldest = this.oldest.isAfter(event.getTimestamp()) ? event.getTimestamp() : this.oldest;
-			Instant expired = event.getTimestamp().minus(this.maxAge);
-			if (this.count >= 2L * this.maxEvents || this.oldest.isBefore(expired.minus(this.maxAge.dividedBy(10)))) {
-				cut(expired);
-			}
 		}
 		catch (IOException ex) {
 			this.torn = true;
 			throw new UncheckedIOException("Cannot write to the audit log " + this.file
 					+ ". Check the path in 'lock.audit.file', and its permissions", ex);
 		}
+		cutIfDue(event.getTimestamp());
+	}
+
+	private void cutIfDue(Instant now) {
+		Instant expired = now.minus(this.maxAge);
+		boolean isDue = this.count >= 2L * this.maxEvents
+				|| this.oldest.isBefore(expired.minus(this.maxAge.dividedBy(10)));
+		if (!isDue || now.isBefore(this.noCutBefore)) {
+			return;
+		}
+		try {
+			cut(expired);
+		}
+		catch (IOException ex) {
+			this.noCutBefore = now.plus(PAUSE_AFTER_FAILED_CUT);
+			logger.warn(
+					"Cannot remove old events from the audit log {}, so the file keeps growing. New events are "
+							+ "still written. Let the application create and rename files in that directory, and in a "
+							+ "container, mount the directory instead of the file. The next attempt is in an hour",
+					this.file, ex);
+		}
 	}
 
 	private void cut(Instant expired) throws IOException {
-		List<String> lines = Files.readAllLines(this.file);
+		List<String> lines = read().lines().toList();
 		int first = Math.max(0, lines.size() - this.maxEvents);
 		while (first < lines.size() && time(lines.get(first)).isBefore(expired)) {
 			first++;
@@ -153,7 +181,7 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 	public synchronized List<AuditEvent> find(@Nullable String principal, @Nullable Instant after,
 			@Nullable String type) {
 		try {
-			List<String> lines = Files.exists(this.file) ? Files.readAllLines(this.file) : List.of();
+			List<String> lines = read().lines().toList();
 			return AuditChain.read(lines).stream().filter(AuditChain.matching(principal, after, type)).toList();
 		}
 		catch (IOException ex) {

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +103,31 @@ class FileAuditEventRepositoryTests {
 		add(repository, 3, 5);
 		assertThat(repository.find(null, null, null)).map(AuditEvent::getType)
 			.containsExactly("LOCK_ACQUIRED", "LOCK_ACQUIRED", AuditChain.BROKEN, "LOCK_ACQUIRED", "LOCK_ACQUIRED");
+	}
+
+	@Test
+	void characterThatACrashHasCutInTwoPreventsNeitherTheStartNorTheCut() throws IOException {
+		add(repository(3), 0, 3);
+		Files.write(this.file, new byte[] { 'M', (byte) 0xC3 }, StandardOpenOption.APPEND);
+		FileAuditEventRepository repository = repository(3);
+		assertThat(repository.find(null, null, AuditChain.BROKEN)).hasSize(1);
+		add(repository, 3, 5);
+		assertThat(Files.readAllLines(this.file)).hasSize(3);
+	}
+
+	@Test
+	void cutThatFailsWarnsOnceAnHourAndLosesNoEvent() throws IOException {
+		FileAuditEventRepository repository = repository(10);
+		Path obstacle = Files.createDirectory(this.file.resolveSibling("locks.audit.next"));
+		try (RecordedLog log = new RecordedLog(FileAuditEventRepository.class.getName())) {
+			add(repository, 0, 50);
+			assertThat(log.lines()).singleElement().asString().startsWith("WARN Cannot remove old events");
+		}
+		assertThat(Files.readAllLines(this.file)).hasSize(50);
+		assertIntact();
+		Files.delete(obstacle);
+		add(repository, 3700, 3701);
+		assertThat(Files.readAllLines(this.file)).hasSize(10);
 	}
 
 	@Test
