@@ -207,10 +207,9 @@ public final class FencedRedis {
 			logger.debug("Could not remove old fencing tokens from Redis", failure);
 			return;
 		}
-		logger
-			.warn("FencedRedis cannot remove old fencing tokens, so their keys pile up in Redis. Fencing still works. "
-					+ "Allow the Redis user the commands ZADD, ZRANGEBYSCORE, ZREM and DEL on the key '{}' and on the keys "
-					+ "that end with ':fence', and keep no other data under these keys", INDEX, failure);
+		logger.warn("FencedRedis cannot remove old fencing tokens, so their keys pile up. Fencing still works. "
+				+ "Allow the Redis user the commands ZADD, ZRANGEBYSCORE, ZREM and DEL on the key '{}' and on the "
+				+ "keys that end with ':fence', and keep no other data under these keys", INDEX, failure);
 	}
 
 	private static boolean isOutage(DataAccessException failure) {
