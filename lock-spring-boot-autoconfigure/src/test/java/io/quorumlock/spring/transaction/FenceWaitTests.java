@@ -169,7 +169,7 @@ class FenceWaitTests {
 		String waiting = " from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()";
 		Await.until("the next holder waits", () -> !this.observer.queryForList("select pid" + waiting).isEmpty());
 		this.delayed.forEach(Runnable::run);
-		// As the driver does when the time is over
+		// As the server does when the time is over
 		this.observer.execute("select pg_cancel_backend(pid)" + waiting);
 		assertThat(next.join()).hasMessageContaining(session(frozen)).hasMessageNotContaining(session(other));
 	}
@@ -253,13 +253,24 @@ class FenceWaitTests {
 		assertThat(jdbc.queryForObject("show lock_timeout", String.class)).isEqualTo("1h");
 	}
 
-	@Test
-	void shorterLockTimeoutOfTheApplicationEndsTheWait() throws SQLException {
+	@ParameterizedTest
+	@ValueSource(strings = { "lock_timeout", "statement_timeout" })
+	void shorterTimeoutOfTheApplicationEndsTheWait(String setting) throws SQLException {
 		start("postgresql");
-		this.pool.setConnectionInitSql("set lock_timeout = '50ms'");
+		this.pool.setConnectionInitSql("set " + setting + " = '500ms'");
 		freeze("account", 1);
 		assertThatExceptionOfType(CannotAcquireLockException.class)
 			.isThrownBy(() -> deposit(Use.NEW, Duration.ofDays(30)));
+	}
+
+	/** A trigger stands for a series of waits, each of which is below the limit. */
+	@Test
+	void limitCountsForTheWholeStatementOnPostgres() throws SQLException {
+		start("postgresql");
+		this.observer.execute("""
+				create function linger() returns trigger language plpgsql as 'begin perform pg_sleep(3600); end';
+				create trigger linger before insert on lock_fence execute function linger()""");
+		assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(() -> deposit(Use.NEW, SHORT));
 	}
 
 	@Test

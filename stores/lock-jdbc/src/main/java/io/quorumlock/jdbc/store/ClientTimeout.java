@@ -3,9 +3,12 @@ package io.quorumlock.jdbc.store;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -22,14 +25,32 @@ final class ClientTimeout {
 	/** Its thread ends a second after the last statement. */
 	private static final ScheduledThreadPoolExecutor TIMER = timer();
 
-	/** Held during a cancel request, which must not hit a later statement. */
-	private final Lock cancelling = new ReentrantLock();
+	/** The statements that have no alarm yet. */
+	private static final Set<ClientTimeout> NEW = ConcurrentHashMap.newKeySet();
+
+	private static final AtomicBoolean isScheduled = new AtomicBoolean();
+
+	/**
+	 * Only the statements that still run after this delay get an alarm. Waking the timer
+	 * for each statement would slow all transactions down.
+	 */
+	private static final long DELAY_MILLIS = 50;
+
+	private final int seconds;
+
+	/**
+	 * Guards the state. A cancel request holds it, so that it hits no later statement.
+	 */
+	private final Lock lock = new ReentrantLock();
 
 	private @Nullable PreparedStatement running;
 
+	private @Nullable Future<?> alarm;
+
 	private boolean isCancelled;
 
-	private ClientTimeout(PreparedStatement statement) {
+	private ClientTimeout(PreparedStatement statement, int seconds) {
+		this.seconds = seconds;
 		this.running = statement;
 	}
 
@@ -38,6 +59,7 @@ final class ClientTimeout {
 	 * @param seconds how long the statement may take, or 0 for no limit
 	 * @throws SQLTimeoutException if the statement was cancelled
 	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
 	static void execute(PreparedStatement statement, int seconds) throws SQLException {
 		// The pool may have given the statement a timeout
 		statement.setQueryTimeout(0);
@@ -45,10 +67,12 @@ final class ClientTimeout {
 			statement.execute();
 			return;
 		}
-		ClientTimeout timeout = new ClientTimeout(statement);
-		// A cancel request opens a connection, so it must not hold up the timer
-		Future<?> alarm = TIMER.schedule(() -> thread(timeout::cancel).start(), seconds, TimeUnit.SECONDS);
+		ClientTimeout timeout = new ClientTimeout(statement, seconds);
 		try {
+			NEW.add(timeout);
+			if (!isScheduled.getAndSet(true)) {
+				TIMER.schedule(ClientTimeout::setAlarms, DELAY_MILLIS, TimeUnit.MILLISECONDS);
+			}
 			statement.execute();
 		}
 		catch (SQLException ex) {
@@ -56,13 +80,34 @@ final class ClientTimeout {
 					? new SQLTimeoutException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), ex) : ex;
 		}
 		finally {
-			alarm.cancel(false);
+			NEW.remove(timeout);
 			timeout.end();
 		}
 	}
 
+	private static void setAlarms() {
+		isScheduled.set(false);
+		for (ClientTimeout timeout : NEW) {
+			NEW.remove(timeout);
+			timeout.setAlarm();
+		}
+	}
+
+	private void setAlarm() {
+		this.lock.lock();
+		try {
+			if (this.running != null) {
+				// A cancel request opens a connection, so it must not hold up the timer
+				this.alarm = TIMER.schedule(() -> thread(this::cancel).start(), this.seconds, TimeUnit.SECONDS);
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
 	private void cancel() {
-		this.cancelling.lock();
+		this.lock.lock();
 		try {
 			if (this.running != null) {
 				this.running.cancel();
@@ -74,7 +119,7 @@ final class ClientTimeout {
 				.debug("Could not cancel a statement, so the server's own limit ends its wait", ex);
 		}
 		finally {
-			this.cancelling.unlock();
+			this.lock.unlock();
 		}
 	}
 
@@ -82,13 +127,16 @@ final class ClientTimeout {
 	 * Waits for a cancel request that is under way, and returns whether there was one.
 	 */
 	private boolean end() {
-		this.cancelling.lock();
+		this.lock.lock();
 		try {
 			this.running = null;
+			if (this.alarm != null) {
+				this.alarm.cancel(false);
+			}
 			return this.isCancelled;
 		}
 		finally {
-			this.cancelling.unlock();
+			this.lock.unlock();
 		}
 	}
 

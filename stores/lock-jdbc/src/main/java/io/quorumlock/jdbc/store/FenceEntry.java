@@ -72,20 +72,19 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
 		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
 		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
-		boolean setsLockTimeout = this.dialect == Dialect.POSTGRESQL && this.seconds > 0
+		boolean serverLimits = this.dialect == Dialect.POSTGRESQL && this.seconds > 0
 				&& !this.connection.getAutoCommit();
-		List<Object> all = setsLockTimeout ? PostgresLockTimeout.values(this.seconds, values) : values;
-		// The savepoint comes first, so that a return to it also restores the timeout
+		// The savepoint comes first, so that a return to it also restores the timeouts
 		try (PreparedStatement statement = this.connection
-			.prepareStatement(savepoint + (setsLockTimeout ? PostgresLockTimeout.around(own) : own))) {
-			for (int i = 0; i < all.size(); i++) {
-				statement.setObject(i + 1, all.get(i));
+			.prepareStatement(savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds) : own))) {
+			for (int i = 0; i < values.size(); i++) {
+				statement.setObject(i + 1, values.get(i));
 			}
-			execute(statement, setsLockTimeout);
+			execute(statement, serverLimits ? 0 : this.seconds);
 			if (!savepoint.isEmpty()) {
 				statement.getMoreResults();
 			}
-			if (setsLockTimeout) {
+			if (serverLimits) {
 				statement.getMoreResults();
 			}
 			return result.read(statement);
@@ -95,16 +94,14 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 		}
 	}
 
-	private void execute(PreparedStatement statement, boolean setsLockTimeout) throws SQLException {
+	private void execute(PreparedStatement statement, int limit) throws SQLException {
 		if (this.dialect == Dialect.MARIADB) {
-			ClientTimeout.execute(statement, this.seconds);
+			ClientTimeout.execute(statement, limit);
 			return;
 		}
 		// See H2LockTimeout
 		if (this.dialect != Dialect.H2) {
-			// PostgreSQL's limit counts for each lock alone, so the query timeout still
-			// has to end a statement that waits for one transaction after the other
-			statement.setQueryTimeout(setsLockTimeout ? this.seconds + 1 : this.seconds);
+			statement.setQueryTimeout(limit);
 		}
 		statement.execute();
 	}
