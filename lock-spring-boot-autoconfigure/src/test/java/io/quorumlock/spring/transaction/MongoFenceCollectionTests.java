@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.LeaseLostException;
+import io.quorumlock.mongodb.MongoFence;
 import io.quorumlock.spring.autoconfigure.transaction.MongoFenceAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
@@ -138,6 +139,30 @@ class MongoFenceCollectionTests {
 				}
 				assertThat(root.getDatabase("theirs").getCollection("lock_fence").find())
 					.containsExactly(Document.parse("{_id: 7, usedAt: {$date: 0}}"));
+			}
+		}
+	}
+
+	@Test
+	void missingIndexIsReportedIfTheUserMayNotCreateIt() {
+		try (MongoServer server = MongoServer.start("--auth"); Warnings own = new Warnings(MongoFence.class)) {
+			server.admin("{createUser: 'root', pwd: 'root', roles: ['root']}");
+			try (MongoClient root = MongoClients.create("mongodb://root:root@" + server.address());
+					MongoClient writer = MongoClients.create("mongodb://writer:writer@" + server.address())) {
+				String privileges = "privileges: [{resource: {db: '', collection: 'lock_fence'}, actions: [%s]}]";
+				MongoDatabase admin = root.getDatabase("admin");
+				admin.runCommand(Document.parse("{createRole: 'writer', roles: [], "
+						+ privileges.formatted("'insert', 'update', 'listIndexes'") + "}"));
+				admin.runCommand(Document.parse("{createUser: 'writer', pwd: 'writer', roles: ['writer']}"));
+				root.getDatabase("indexed").runCommand(Document.parse(INDEX_OF_0_4));
+				for (String name : List.of("indexed", "bare")) {
+					assertThat(optionalFence().prepare(new SimpleMongoClientDatabaseFactory(writer, name))).isTrue();
+				}
+				admin.runCommand(Document
+					.parse("{grantPrivilegesToRole: 'writer', " + privileges.formatted("'createIndex'") + "}"));
+				optionalFence().prepare(new SimpleMongoClientDatabaseFactory(writer, "bare"));
+				assertThat(own.messages()).singleElement().asString().contains("'bare'", "'createIndex'");
+				assertThat(root.getDatabase("bare").getCollection("lock_fence").listIndexes()).hasSize(2);
 			}
 		}
 	}

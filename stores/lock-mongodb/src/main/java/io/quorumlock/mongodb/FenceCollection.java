@@ -19,6 +19,8 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonType;
 import org.bson.conversions.Bson;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whose the collection with the name of the fence collection is, and sets it up
@@ -28,6 +30,8 @@ final class FenceCollection {
 
 	/** An update that changes no document, because it is never sent as an upsert. */
 	static final Bson NO_CHANGE = Updates.setOnInsert("uses", 0);
+
+	private static final Logger logger = LoggerFactory.getLogger(MongoFence.class);
 
 	/**
 	 * How long an unused slot is kept: far longer than a pause that a holder survives.
@@ -110,12 +114,26 @@ final class FenceCollection {
 	}
 
 	private void createIndex() {
-		// An administrator may have created the index. The update matches nothing, and
-		// fails if the user may not write
 		unlessForbidden(
 				() -> this.collection.createIndex(Indexes.ascending("usedAt"),
 						new IndexOptions().expireAfter(RETENTION_SECONDS, TimeUnit.SECONDS)),
-				() -> this.collection.updateOne(Filters.eq("_id", ""), NO_CHANGE));
+				this::checkWithoutCreating);
+	}
+
+	/** An administrator may have created the index. Returns whether it may exist. */
+	private boolean checkWithoutCreating() {
+		// The update matches nothing, and fails if the user may not write
+		this.collection.updateOne(Filters.eq("_id", ""), NO_CHANGE);
+		boolean mayExist = unlessForbidden(() -> this.collection.listIndexes(BsonDocument.class)
+			.into(new ArrayList<>())
+			.stream()
+			.anyMatch((index) -> index.containsKey("expireAfterSeconds")), () -> true);
+		if (!mayExist) {
+			logger.warn("Old documents are not removed from the collection '{}' in the database '{}', so it keeps "
+					+ "growing. The user may not create the index that removes them. Grant the action 'createIndex' on "
+					+ "the collection, and restart the application", MongoFence.COLLECTION, this.database.getName());
+		}
+		return mayExist;
 	}
 
 	private static <T> T unlessForbidden(Supplier<T> request, Supplier<T> otherwise) {
