@@ -8,8 +8,8 @@
  * <h2>Fenced transactions</h2>
  * <p>
  * A transaction under a lock writes its token into the fence table, {@code lock_fence}.
- * The library removes the row of a lock one week after the last transaction under that
- * lock.
+ * The library removes the row of a lock a week after its token was last raised, which the
+ * first transaction of each holder does. A former holder is refused only until then.
  * <p>
  * If fencing is on, the library logs a warning at the first transaction under a lock of a
  * {@code JpaTransactionManager} that has no {@code DataSource}, and at the first JTA
@@ -37,6 +37,11 @@
  * <li>A web request that does not handle the exception ends with status 500.
  * <li>A shorter timeout of the transaction or the database ends the wait earlier. By
  * default, MySQL and MariaDB wait for a row for 50 seconds, and H2 for two.
+ * <li>On PostgreSQL, the server enforces the limit, so it also holds behind a pooler. The
+ * library lowers {@code lock_timeout} and {@code statement_timeout} for its own
+ * statement, and restores them in the same round trip. On MySQL and MariaDB, the client
+ * cancels the statement through a new connection. If a proxy loses that request,
+ * {@code innodb_lock_wait_timeout} ends the wait.
  * </ul>
  *
  * <h2>Proxies and routers</h2>
@@ -102,8 +107,8 @@
  * On PostgreSQL, a schema for each tenant costs no further round trip. In the other
  * cases, each transaction under a lock first looks for its fence tables, which takes one
  * round trip, or up to three on MySQL. A second table costs as much as the first. Leaving
- * a role to write the token costs two round trips. The library does not remove old rows
- * from the tables and databases of tenants.
+ * a role to write the token costs two round trips. The library removes old rows from a
+ * tenant's own table only if a connection without a tenant may delete from that table.
  *
  * <h2>Read-write locks</h2>
  * <p>
