@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cleanup of the fence tables behind one {@code DataSource}. It takes one step at a
  * time, so it never borrows more than one connection, however many tables the tenants
- * have. After a step, it rests as long as the step took, including the wait for the
+ * have. After a step, it rests half as long as the step took, including the wait for the
  * connection. A busy pool or database therefore slows the cleanup down. Thread-safe.
  */
 final class DataSourceCleanup {
@@ -132,7 +132,7 @@ final class DataSourceCleanup {
 			next(start).filter((table) -> table.nanosUntilDue(start) <= 0).ifPresent((table) -> step(table, shared));
 		}
 		finally {
-			scheduleNext(Math.min(this.ticker.nanos() - start, LONGEST_REST_NANOS));
+			scheduleNext(Math.min((this.ticker.nanos() - start) / 2, LONGEST_REST_NANOS));
 		}
 	}
 
