@@ -1,11 +1,13 @@
 package io.quorumlock.mongodb;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.model.BulkWriteOptions;
+import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.DeleteOneModel;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.InsertOneModel;
@@ -222,7 +225,9 @@ final class RecordCollection {
 				: findOutWhich(all, version, versions, thenRead);
 	}
 
-	Written write(List<Write> all, List<String> thenRead) {
+	Written write(List<Write> writes, List<String> thenRead) {
+		// With the deletions last, each other write has the index of its statement
+		List<Write> all = writes.stream().sorted(Comparator.comparing((each) -> each.text() == null)).toList();
 		if (all.stream().anyMatch((each) -> each.version() == null && each.key().equals(RecordStore.MARK))) {
 			// The mark is the first record, and makes the collection that of the locks
 			this.check.requireOwn();
@@ -234,8 +239,7 @@ final class RecordCollection {
 		Set<Integer> duplicates = Set.of();
 		BulkWriteResult result;
 		try {
-			result = this.records.bulkWrite(this.session,
-					all.stream().map((each) -> model(each, version, asUpsert)).toList(),
+			result = this.records.bulkWrite(this.session, models(all, version, asUpsert),
 					new BulkWriteOptions().ordered(false));
 		}
 		catch (MongoBulkWriteException ex) {
@@ -293,14 +297,35 @@ final class RecordCollection {
 		return new Written(versions, thenRead.isEmpty() ? null : reading);
 	}
 
-	private static WriteModel<BsonDocument> model(Write write, String newVersion, boolean asUpsert) {
+	/**
+	 * Puts all deletions into one statement at the end, because MongoDB waits for its
+	 * journal after each statement, and the cleanup deletes hundreds of records at once.
+	 */
+	private static List<WriteModel<BsonDocument>> models(List<Write> all, String newVersion, boolean asUpsert) {
+		List<WriteModel<BsonDocument>> models = new ArrayList<>();
+		Map<String, String> deleted = new LinkedHashMap<>();
+		for (Write write : all) {
+			String text = write.text();
+			if (text != null) {
+				models.add(model(write, text, newVersion, asUpsert));
+			}
+			else {
+				deleted.put(write.key(), Objects.requireNonNullElse(write.version(), newVersion));
+			}
+		}
+		if (deleted.size() > 1) {
+			models.add(new DeleteManyModel<>(Documents.unchanged(deleted)));
+		}
+		else {
+			deleted.forEach((key, version) -> models.add(new DeleteOneModel<>(Documents.unchanged(key, version))));
+		}
+		return models;
+	}
+
+	private static WriteModel<BsonDocument> model(Write write, String text, String newVersion, boolean asUpsert) {
 		String version = write.version();
-		String text = write.text();
 		// No document has the new version, so an insert cannot replace any document
 		BsonDocument unchanged = Documents.unchanged(write.key(), (version != null) ? version : newVersion);
-		if (text == null) {
-			return new DeleteOneModel<>(unchanged);
-		}
 		BsonDocument document = Documents.id(write.key());
 		document.putAll(Documents.fields(newVersion, text));
 		if (version != null) {

@@ -54,6 +54,27 @@ class MongoRecordsTests {
 	}
 
 	@Test
+	void deletionsShareAStatementAndSpareWhatHasChanged() {
+		Stores.create(this.store, RecordStore.MARK);
+		String first = Stores.create(this.store, "first");
+		String second = Stores.create(this.store, "second");
+		Stores.create(this.store, "exists");
+		// The record has the version that another deletion expects
+		Stores.create(this.store, "swapped");
+		this.database.getCollection("lock_records")
+			.updateOne(new Document("_id", "swapped"), new Document("$set", new Document("v", second)));
+		this.database.runCommand(new Document("profile", 2));
+		Written written = this.store.write(List.of(new Write("first", first, null), new Write("exists", null, "new"),
+				new Write("swapped", first, null), new Write("created", null, "new"),
+				new Write("second", second, null)), List.of());
+		this.database.runCommand(new Document("profile", 0));
+		assertThat(written.versions()).containsKey("created").doesNotContainKeys("exists", "swapped");
+		assertThat(this.store.read(List.of("first", "second", "swapped", RecordStore.MARK)).records())
+			.containsOnlyKeys("swapped", RecordStore.MARK);
+		assertThat(this.database.getCollection("system.profile").countDocuments(new Document("op", "remove"))).isOne();
+	}
+
+	@Test
 	void requestsAskForAMajorityAndFollowWhatWasSeen() {
 		this.database.runCommand(new Document("profile", 2));
 		this.store.open();
