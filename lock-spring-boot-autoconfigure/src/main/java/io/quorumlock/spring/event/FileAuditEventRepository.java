@@ -81,10 +81,12 @@ public final class FileAuditEventRepository implements AuditEventRepository {
 						+ "may be a crash during a write, two processes that share the file, or an edit", file);
 			}
 			measure(lines);
-			lines.stream()
-				.filter((line) -> AuditChain.parse(line, Instant.MAX) != null)
-				.reduce((first, second) -> second)
-				.ifPresent((line) -> this.lastHash = AuditChain.hash(line));
+			for (int i = lines.size() - 1; i >= 0; i--) {
+				if (AuditChain.parse(lines.get(i), Instant.MAX) != null) {
+					this.lastHash = AuditChain.hash(lines.get(i));
+					break;
+				}
+			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(
