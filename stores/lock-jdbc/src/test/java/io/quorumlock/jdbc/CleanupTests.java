@@ -20,7 +20,10 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -60,9 +63,11 @@ class CleanupTests {
 		checkOn("jdbc:h2:mem:cleanup");
 	}
 
-	@Test
-	void h2InTheModeOfOracle() throws SQLException {
-		checkOn("jdbc:h2:mem:cleanup-oracle;MODE=Oracle");
+	@ParameterizedTest
+	@ValueSource(strings = { "Oracle", "MySQL", "PostgreSQL", "MSSQLServer" })
+	@Tag("slow")
+	void h2InAnotherMode(String mode) throws SQLException {
+		checkOn("jdbc:h2:mem:cleanup-" + mode + ";MODE=" + mode);
 	}
 
 	@Test

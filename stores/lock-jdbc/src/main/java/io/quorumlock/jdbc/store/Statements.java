@@ -242,7 +242,9 @@ final class Statements {
 			case POSTGRESQL -> "delete from TABLE where KEY = any(array(select KEY from TABLE UNLOCKED))";
 			case MYSQL, MARIADB -> "delete l from (select KEY from TABLE force index (primary) UNLOCKED) p "
 					+ "straight_join TABLE l force index (primary) on l.KEY = p.KEY";
-			case H2 -> "delete from TABLE where KEY in (select KEY from TABLE UNLOCKED)";
+			// With "in", H2 would run the subquery again for each row of the table
+			case H2 -> "merge into TABLE l using (select KEY from TABLE UNLOCKED) p on l.KEY = p.KEY "
+					+ "when matched then delete";
 		};
 		return statement.replace("TABLE", table).replace("KEY", key).replace("UNLOCKED", unlocked);
 	}
