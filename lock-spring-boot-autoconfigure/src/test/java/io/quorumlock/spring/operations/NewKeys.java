@@ -1,0 +1,69 @@
+package io.quorumlock.spring.operations;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.time.Ticker;
+
+/** An application that holds one lock, and takes up to 100 new keys a second. */
+final class NewKeys implements AutoCloseable {
+
+	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+
+	private final AtomicLong calls = new AtomicLong();
+
+	private final AtomicLong failures = new AtomicLong();
+
+	private final AtomicLong longestNanos = new AtomicLong();
+
+	private final LockManager manager;
+
+	private final Lease held;
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	NewKeys(LockManager manager) throws InterruptedException {
+		this.manager = manager;
+		// Sorts behind all other names
+		this.held = manager.acquire(LeaseRequest.of("report").withWaitTime(Duration.ofMinutes(2)));
+		this.thread.scheduleAtFixedRate(this::call, 0, 10, TimeUnit.MILLISECONDS);
+	}
+
+	private void call() {
+		long began = Ticker.system().nanos();
+		this.manager.acquireAsync(LeaseRequest.of("load", UUID.randomUUID().toString()))
+			.thenCompose(Lease::release)
+			.handle((done, failure) -> (failure != null) ? this.failures.incrementAndGet() : 0)
+			.toCompletableFuture()
+			.join();
+		this.calls.incrementAndGet();
+		this.longestNanos.accumulateAndGet(Ticker.system().nanos() - began, Math::max);
+	}
+
+	long failures() {
+		return this.failures.get();
+	}
+
+	boolean stillHolds() {
+		return this.held.isHeld();
+	}
+
+	/** Describes the calls, and begins to count again. */
+	String takeSummary() {
+		return "%d calls, %d failed, the longest took %d ms, the held lock is %s".formatted(this.calls.getAndSet(0),
+				this.failures.getAndSet(0), this.longestNanos.getAndSet(0) / 1_000_000, stillHolds() ? "kept" : "LOST");
+	}
+
+	@Override
+	public void close() {
+		this.thread.shutdown();
+		this.held.close();
+	}
+
+}
