@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
+import io.quorumlock.LockException;
 import io.quorumlock.spring.schedule.ledger.HeldLedger;
 import io.quorumlock.spring.schedule.run.RunDecision;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -14,6 +15,7 @@ import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +30,10 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 			JobView view = this.job.sawAsHolder(read, token);
 			JobTiming timing = this.job.timing(view);
 			DueRun due = this.decision.due(timing);
-			this.decision.decided(timing);
 			// An operator's run continues a round that a pause has stopped, instead of
 			// opening another round
 			if (due == null || (this.job.pauses().current() != null && view.history().isRunning())) {
+				this.decision.decided(timing);
 				return CompletableFuture.completedFuture(view);
 			}
 			this.decision.logIfCatchUp(due, timing.now());
@@ -49,7 +51,13 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history())
 					: kept.thenCompose((done) -> ledger.save(opened))
 						.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
-			return saved.thenApply((done) -> this.job.sawAsHolder(changed, token));
+			// If the store refuses the save, the call counts as refused, so that the next
+			// refusal is not logged again
+			return saved.whenComplete((done, failure) -> {
+				if (failure == null || !(Futures.cause(failure) instanceof LockException)) {
+					this.decision.decided(timing);
+				}
+			}).thenApply((done) -> this.job.sawAsHolder(changed, token));
 		});
 	}
 

@@ -35,6 +35,8 @@ final class SimulatedStore {
 
 	private long silentUntil;
 
+	private long refusesSavesUntil = Long.MIN_VALUE;
+
 	private BiConsumer<String, Operation> observer = (instance, operation) -> {
 	};
 
@@ -69,6 +71,11 @@ final class SimulatedStore {
 	private static boolean isUpkeep(Operation operation) {
 		return operation instanceof Operation.Renew || operation instanceof Operation.Beat
 				|| operation instanceof Operation.QueryStatus || operation instanceof Operation.Close;
+	}
+
+	/** Refuses saves at once, as a database does whose table of texts is locked. */
+	void refuseSaves(Duration time) {
+		this.refusesSavesUntil = this.world.now() + time.toNanos();
 	}
 
 	/** Ends all connections, and refuses new ones for a while. */
@@ -202,10 +209,20 @@ final class SimulatedStore {
 			Consumer<BatchResult> reply = (answer) -> this.engine.execute(() -> result
 				.accept((this.connection == sentOn) ? answer : new Answer.Unanswered("the connection was closed")));
 			travel(() -> {
-				BatchResult answer = (this.connection == sentOn)
-						? new BatchResult.Answered(this.node.run(operations, sentOn)) : null;
+				BatchResult answer = (this.connection == sentOn) ? new BatchResult.Answered(run(operations, sentOn))
+						: null;
 				travel(() -> reply.accept(answer));
 			});
+		}
+
+		private List<Answer> run(List<Operation> operations, long sentOn) {
+			if (this.world.now() >= SimulatedStore.this.refusesSavesUntil) {
+				return this.node.run(operations, sentOn);
+			}
+			return operations.stream()
+				.map((operation) -> (operation instanceof Operation.SaveText) ? new Answer.Failed("the table is locked")
+						: this.node.run(List.of(operation), sentOn).get(0))
+				.toList();
 		}
 
 		private void travel(Runnable arrival) {

@@ -55,6 +55,17 @@ class StoreFailureTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void roundThatCannotBeSavedIsLoggedOnce() {
+		Instance instance = this.deployment.start(Tenants.class);
+		this.deployment.runTo("08:09:50");
+		this.deployment.store().refuseSaves(minutes(1));
+		this.deployment.runTo("08:10:45");
+		assertThat(instance.log()).filteredOn((line) -> line.contains("waits until an instance can run it")).hasSize(1);
+		this.deployment.runTo("08:15");
+		assertThat(this.deployment.executions("sync/a")).hasSize(1);
+	}
+
+	@Test
 	void instancesRestoreAPauseThatTheStoreHasLost() {
 		List<Instance> instances = this.deployment.start(2, Reports.class);
 		instances.get(0).pause("report");
