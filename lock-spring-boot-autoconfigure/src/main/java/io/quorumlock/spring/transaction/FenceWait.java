@@ -70,7 +70,8 @@ final class FenceWait {
 				+ ((setting != null) ? "The server setting '" + setting + "' ends such transactions. " : "")
 				+ "'lock.fence-wait-time' limits the wait, unless the transaction or the database has a "
 				+ "shorter timeout. If the former holder is frozen, stop that instance or terminate its database "
-				+ "session";
+				+ "session" + ((setting != null)
+						? ". A backup or a maintenance command that locks the fence table blocks in the same way" : "");
 	}
 
 }

@@ -60,7 +60,8 @@ final class JdbcFenceWait {
 		logger.warn(
 				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
 						+ "that transaction ends, or fails after 'lock.fence-wait-time'. If the former holder is "
-						+ "frozen, terminate its database session",
+						+ "frozen, terminate its database session. A backup or a maintenance command that locks the "
+						+ "fence table blocks in the same way",
 				lease.lock(), sessions.isEmpty() ? ", or by a slow database" : ": " + String.join("; ", sessions));
 	}
 

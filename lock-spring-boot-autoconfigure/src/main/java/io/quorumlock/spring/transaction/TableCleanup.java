@@ -25,11 +25,11 @@ final class TableCleanup {
 	/** The pause after the first failure, which doubles with each further one. */
 	private static final Duration RETRY = Duration.ofSeconds(5);
 
-	/** These tries take five minutes, which outlasts a failover or a short table lock. */
+	/** These tries take five minutes, which outlasts a failover or a short restore. */
 	private static final int TRIES = 7;
 
-	/** The tries if the table is missing or forbidden, which seldom passes by itself. */
-	private static final int TRIES_IF_UNREACHABLE = 3;
+	/** The tries if only a tenant may reach the table, which seldom passes by itself. */
+	private static final int TRIES_WITHOUT_TENANT = 3;
 
 	/** The pause between the tries after the failure was reported. */
 	private static final Duration SELDOM = Duration.ofMinutes(5);
@@ -100,7 +100,7 @@ final class TableCleanup {
 		boolean needsTenant = failure instanceof IllegalStateException
 				|| (isUnreachable && this.schema != null && shared != null && !this.schema.equals(shared));
 		this.failures++;
-		if (this.failures < ((isUnreachable || needsTenant) ? TRIES_IF_UNREACHABLE : TRIES)) {
+		if (this.failures < (needsTenant ? TRIES_WITHOUT_TENANT : TRIES)) {
 			this.dueAt = now + (RETRY.toNanos() << (this.failures - 1));
 			return;
 		}

@@ -79,7 +79,8 @@ class LockedFenceTests {
 
 	/** Each of these options changes how the driver sends a limit with its statement. */
 	@ParameterizedTest
-	@ValueSource(strings = { "prepareThreshold=-1", "preferQueryMode=simple", "autosave=always" })
+	@ValueSource(
+			strings = { "prepareThreshold=-1", "preferQueryMode=simple", "autosave=always", "defaultRowFetchSize=1" })
 	@SuppressWarnings("try")
 	void limitsWorkWithTheOptionsOfTheDriver(String option) throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create();

@@ -1,7 +1,9 @@
 package io.quorumlock.jdbc.store;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,12 @@ final class ClientTimeout {
 	 */
 	private static final long DELAY_MILLIS = 50;
 
+	/**
+	 * How long after its limit a statement costs its connection. A server that accepts no
+	 * more connections also refuses the cancel request.
+	 */
+	private static final int CANCEL_SECONDS = 5;
+
 	private final int seconds;
 
 	/**
@@ -68,6 +76,8 @@ final class ClientTimeout {
 			return;
 		}
 		ClientTimeout timeout = new ClientTimeout(statement, seconds);
+		Connection connection = statement.getConnection();
+		int usualMillis = limitReads(connection, TimeUnit.SECONDS.toMillis(seconds + (long) CANCEL_SECONDS));
 		try {
 			NEW.add(timeout);
 			if (!isScheduled.getAndSet(true)) {
@@ -82,6 +92,24 @@ final class ClientTimeout {
 		finally {
 			NEW.remove(timeout);
 			timeout.end();
+			if (usualMillis >= 0 && !connection.isClosed()) {
+				connection.setNetworkTimeout(Runnable::run, usualMillis);
+			}
+		}
+	}
+
+	/** Returns the timeout to restore, or -1 if the connection keeps its own. */
+	private static int limitReads(Connection connection, long millis) throws SQLException {
+		try {
+			int usual = connection.getNetworkTimeout();
+			if ((usual != 0 && usual <= millis) || millis > Integer.MAX_VALUE) {
+				return -1;
+			}
+			connection.setNetworkTimeout(Runnable::run, (int) millis);
+			return usual;
+		}
+		catch (SQLFeatureNotSupportedException | UnsupportedOperationException | AbstractMethodError ex) {
+			return -1;
 		}
 	}
 
@@ -110,13 +138,13 @@ final class ClientTimeout {
 		this.lock.lock();
 		try {
 			if (this.running != null) {
-				this.running.cancel();
 				this.isCancelled = true;
+				this.running.cancel();
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
 			LoggerFactory.getLogger(Fence.class)
-				.debug("Could not cancel a statement, so the server's own limit ends its wait", ex);
+				.debug("Could not cancel a statement, so its connection will be given up", ex);
 		}
 		finally {
 			this.lock.unlock();

@@ -45,6 +45,9 @@ public final class Fence {
 
 	private static final int MAX_TRIES = 10;
 
+	/** How long the start of the application waits for a table that is locked. */
+	private static final int SETUP_SECONDS = 1;
+
 	private final AtomicLong publications = new AtomicLong();
 
 	private final String prefix;
@@ -68,17 +71,25 @@ public final class Fence {
 		this.prefix = prefix;
 	}
 
-	/** Creates the table if it is missing, which ends an open transaction. */
+	/**
+	 * Creates the table if it is missing, which ends an open transaction. It does not
+	 * wait for a table that is locked.
+	 */
 	public void createTable(Connection connection) throws SQLException {
 		try {
-			requireTable(connection);
+			requireTable(connection, SETUP_SECONDS);
 		}
 		catch (SQLException ex) {
-			if (!Schema.isMissing(ex)) {
+			if (!Schema.isMissing(ex) && !FenceBlockers.isTimeout(ex)) {
 				throw ex;
 			}
 			// On PostgreSQL, a failed statement aborts the transaction
 			Commits.rollBack(connection);
+			if (!Schema.isMissing(ex)
+					&& Schema.missingTables(connection, Dialect.of(connection), this.prefix, List.of("fence"))
+						.isEmpty()) {
+				return;
+			}
 			try {
 				Schema.run(connection, Schema.fenceScript(Dialect.of(connection), this.prefix));
 				Commits.commit(connection);
@@ -87,15 +98,15 @@ public final class Fence {
 				Commits.rollBack(connection);
 				// Succeeds only if another instance has created the table at the same
 				// moment
-				requireTable(connection);
+				requireTable(connection, 0);
 			}
 		}
 	}
 
 	/** Fails unless the table exists and has our columns. */
-	public void requireTable(Connection connection) throws SQLException {
-		new FenceEntry(named("lock_fence"), connection, State.RUNNING, 0)
-			.query("select token, raised_at from lock_fence where name = ?", List.of(""));
+	private void requireTable(Connection connection, int seconds) throws SQLException {
+		new FenceEntry(named("lock_fence"), connection, State.RUNNING, seconds)
+			.query("select token from lock_fence where name = ? and raised_at is not null", List.of(""));
 	}
 
 	/**
@@ -103,8 +114,17 @@ public final class Fence {
 	 * database. Returns {@code null} if it finds none, or if the prefix names the schema.
 	 */
 	public @Nullable String schemaOfTable(Connection connection) throws SQLException {
-		FenceTable own = lookup(connection).find(null, "").own();
-		return (own != null) ? own.schema() : null;
+		try {
+			FenceTable own = lookup(connection).find(null, "", () -> SETUP_SECONDS).own();
+			return (own != null) ? own.schema() : null;
+		}
+		catch (SQLException ex) {
+			// Only on MySQL does the lookup wait for the table, and a locked table exists
+			if (Dialect.of(connection) != Dialect.MYSQL || !FenceBlockers.isTimeout(ex)) {
+				throw ex;
+			}
+			return connection.getCatalog();
+		}
 	}
 
 	/** Returns the name of the table in a schema, for messages. */

@@ -72,15 +72,16 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
 		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
 		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
-		boolean serverLimits = this.dialect == Dialect.POSTGRESQL && this.seconds > 0
-				&& !this.connection.getAutoCommit();
+		boolean serverLimits = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
+		boolean autoCommit = serverLimits && this.connection.getAutoCommit();
 		// The savepoint comes first, so that a return to it also restores the timeouts
-		try (PreparedStatement statement = this.connection
-			.prepareStatement(savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds) : own))) {
+		try (PreparedStatement statement = this.connection.prepareStatement(
+				savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds, autoCommit) : own))) {
 			for (int i = 0; i < values.size(); i++) {
 				statement.setObject(i + 1, values.get(i));
 			}
-			execute(statement, serverLimits ? 0 : this.seconds);
+			// With auto-commit, some modes of the driver send each part as a transaction
+			execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
 			if (!savepoint.isEmpty()) {
 				statement.getMoreResults();
 			}
@@ -90,7 +91,7 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 			return result.read(statement);
 		}
 		catch (SQLException ex) {
-			throw ForeignTableException.explain(this.table, ex);
+			throw TableKeys.explainForFence(this.table, ForeignTableException.explain(this.table, ex));
 		}
 	}
 

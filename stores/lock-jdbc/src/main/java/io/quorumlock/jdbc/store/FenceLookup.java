@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.function.IntSupplier;
 
 import io.quorumlock.jdbc.store.FenceTable.Access;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +67,14 @@ final class FenceLookup {
 	 * Looks for the tables.
 	 * @param sharedSchema the schema of the table for all tenants, if it is known
 	 * @param before statements to send along first, on PostgreSQL
+	 * @param seconds supplies how long to wait for a locked table, on MySQL
 	 */
-	Found find(@Nullable String sharedSchema, String before) throws SQLException {
+	Found find(@Nullable String sharedSchema, String before, IntSupplier seconds) throws SQLException {
 		String shared = (this.named != null) ? this.named : sharedSchema;
 		return switch (this.dialect) {
 			case POSTGRESQL -> onPostgres(shared, before);
 			case MARIADB -> onMariaDb(shared);
-			case MYSQL -> onMySql(shared);
+			case MYSQL -> onMySql(shared, seconds.getAsInt());
 			case H2 -> onH2(shared);
 		};
 	}
@@ -131,16 +133,16 @@ final class FenceLookup {
 	 * Probes the tables directly. A query of MySQL's information schema would fix the
 	 * snapshot of the transaction before it has waited for the former holder.
 	 */
-	private Found onMySql(@Nullable String sharedSchema) throws SQLException {
+	private Found onMySql(@Nullable String sharedSchema, int seconds) throws SQLException {
 		try (Statement statement = this.connection.createStatement(); ResultSet row = statement.executeQuery(MYSQL)) {
 			row.next();
 			String current = row.getString(1);
 			String server = row.getString(3);
-			FenceTable own = (this.named == null && current != null && probe(this.name) != null)
+			FenceTable own = (this.named == null && current != null && probe(this.name, seconds) != null)
 					? table(current, server, Access.DIRECT) : null;
 			FenceTable shared = null;
 			if (sharedSchema != null
-					&& ((own != null && sharedSchema.equals(current)) || probe(sql(sharedSchema)) != null)) {
+					&& ((own != null && sharedSchema.equals(current)) || probe(sql(sharedSchema), seconds) != null)) {
 				shared = table(sharedSchema, server, Access.DIRECT);
 			}
 			return new Found(shared, own, sql(sharedSchema), place(null, current), row.getString(2));
@@ -148,8 +150,8 @@ final class FenceLookup {
 	}
 
 	private Found onH2(@Nullable String sharedSchema) throws SQLException {
-		String own = (this.named == null) ? probe(this.name) : null;
-		String shared = (sharedSchema == null || sharedSchema.equals(own)) ? sharedSchema : probe(sql(sharedSchema));
+		String own = (this.named == null) ? probe(this.name, 0) : null;
+		String shared = (sharedSchema == null || sharedSchema.equals(own)) ? sharedSchema : probe(sql(sharedSchema), 0);
 		return new Found((shared != null) ? table(shared, this.url, Access.DIRECT) : null,
 				(own != null) ? table(own, this.url, Access.DIRECT) : null, sql(sharedSchema),
 				place(this.connection.getSchema(), this.connection.getCatalog()),
@@ -159,13 +161,18 @@ final class FenceLookup {
 	/**
 	 * Queries a table without reading any row. Only for databases on which a failed
 	 * statement does not abort the transaction.
+	 * @param seconds how long the query may take, or 0 to leave the limit as it is
 	 * @return the table's schema as the driver reports it, or {@code null} if the table
 	 * cannot be reached
 	 */
-	private @Nullable String probe(String table) throws SQLException {
-		try (Statement statement = this.connection.createStatement();
-				ResultSet none = statement.executeQuery("select token from " + table + " where 1 = 0")) {
-			return String.valueOf(none.getMetaData().getSchemaName(1));
+	private @Nullable String probe(String table, int seconds) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			if (seconds > 0) {
+				statement.setQueryTimeout(seconds);
+			}
+			try (ResultSet none = statement.executeQuery("select token from " + table + " where 1 = 0")) {
+				return String.valueOf(none.getMetaData().getSchemaName(1));
+			}
 		}
 		catch (SQLException ex) {
 			if (isUnreachable(ex) || H2_NO_SCHEMA.equals(ex.getSQLState())) {

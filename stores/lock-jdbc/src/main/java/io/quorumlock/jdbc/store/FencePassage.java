@@ -161,7 +161,8 @@ public final class FencePassage {
 	 * transactions cannot deadlock.
 	 */
 	private List<FenceTable> lookUp() throws SQLException {
-		FenceLookup.Found result = this.fence.lookup(this.connection).find(this.source.sharedSchema(), savepoint());
+		FenceLookup.Found result = this.fence.lookup(this.connection)
+			.find(this.source.sharedSchema(), savepoint(), this.seconds);
 		this.found = result;
 		FenceTable shared = result.shared();
 		FenceTable own = result.own();

@@ -74,7 +74,11 @@ final class NamePages implements FencePages {
 			moveBookmark(table, null);
 			return false;
 		}
-		this.after = (old.size() < OLD_ROWS) ? last.get(0) : old.get(OLD_ROWS - 1);
+		String next = (old.size() < OLD_ROWS) ? last.get(0) : old.get(OLD_ROWS - 1);
+		if (next.equals(this.after)) {
+			throw new SQLException("The character set of the connection changes the names of locks", "22021");
+		}
+		this.after = next;
 		return true;
 	}
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.postgresql.jdbc.AutoSave;
+import org.postgresql.jdbc.PgConnection;
 import org.postgresql.util.PSQLWarning;
 
 /**
@@ -36,6 +37,19 @@ public final class PostgresDriver {
 				throw ex;
 			}
 			return other;
+		}
+	}
+
+	/**
+	 * Returns whether two queries are known to work in one statement. With the option
+	 * {@code prepareThreshold=-1}, the driver confuses their columns.
+	 */
+	static boolean joinsQueries(Connection connection) {
+		try {
+			return connection.unwrap(PGConnection.class) instanceof PgConnection driver && !driver.getForceBinary();
+		}
+		catch (SQLException | RuntimeException ex) {
+			return false;
 		}
 	}
 

@@ -25,9 +25,14 @@ final class PostgresTimeouts {
 	private PostgresTimeouts() {
 	}
 
-	/** Surrounds a statement, whose result then comes after one other result. */
-	static String around(String sql, int seconds) {
-		return query(lower(LOCK, seconds), lower(STATEMENT, seconds + 1)) + "; " + sql + "; " + RESTORE;
+	/**
+	 * Surrounds a statement, whose result then comes after one other result.
+	 * @param autoCommit whether the transaction ends with the statement, which restores
+	 * the values too
+	 */
+	static String around(String sql, int seconds, boolean autoCommit) {
+		return query(lower(LOCK, seconds), lower(STATEMENT, seconds + 1)) + "; " + sql
+				+ (autoCommit ? "" : "; " + RESTORE);
 	}
 
 	/** Keeps a value that is lower already. A value of 0 means no limit. */

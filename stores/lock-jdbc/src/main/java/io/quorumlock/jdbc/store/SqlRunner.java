@@ -47,10 +47,12 @@ final class SqlRunner {
 	 * without a setting that outlasts them. The server enforces the limit, because some
 	 * proxies lose the request with which the driver ends a statement. The driver's
 	 * timeout remains for {@code preferQueryMode=simple}, which sends the setting in a
-	 * transaction of its own.
+	 * transaction of its own, and for a driver that cannot run two queries together.
 	 */
 	void limitEachStatement(int millis) {
-		this.preamble = "select set_config('lock_timeout', '" + millis + "', true); ";
+		if (PostgresDriver.joinsQueries(this.connection)) {
+			this.preamble = "select set_config('lock_timeout', '" + millis + "', true); ";
+		}
 		this.timeoutSeconds = millis / 1000 + 1;
 	}
 

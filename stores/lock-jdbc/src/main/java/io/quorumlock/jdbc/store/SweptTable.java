@@ -23,10 +23,12 @@ final class SweptTable implements AutoCloseable {
 	/**
 	 * The server enforces the limits, because a pooler may lose a cancel request. The
 	 * commit waits for no disk and no standby, as a lost deletion is simply repeated.
+	 * None of these statements returns rows, because the driver confuses the columns of
+	 * two queries if it has the option {@code prepareThreshold=-1}.
 	 */
-	private static final String POSTGRESQL = "set transaction isolation level read committed; "
-			+ "select set_config('lock_timeout', '100ms', true) || set_config('statement_timeout', '" + SECONDS
-			+ "s', true) || set_config('synchronous_commit', 'off', true) is null; ";
+	private static final List<String> POSTGRESQL = List.of("set transaction isolation level read committed",
+			"set local lock_timeout = '100ms'", "set local statement_timeout = '" + SECONDS + "s'",
+			"set local synchronous_commit = off");
 
 	private final Connection connection;
 
@@ -138,12 +140,14 @@ final class SweptTable implements AutoCloseable {
 	private PreparedStatement prepare(String sql) throws SQLException {
 		String own = sql.replace("lock_fence", this.name);
 		// With the commit in the same round trip, a frozen instance keeps no row locked
-		return this.connection
-			.prepareStatement((this.dialect == Dialect.POSTGRESQL) ? POSTGRESQL + own + "; commit" : own);
+		return this.connection.prepareStatement(
+				(this.dialect == Dialect.POSTGRESQL) ? String.join("; ", POSTGRESQL) + "; " + own + "; commit" : own);
 	}
 
 	@SuppressWarnings("try")
 	private void execute(PreparedStatement statement, List<?> values) throws SQLException {
+		// A cursor would not outlast the commit
+		statement.setFetchSize(0);
 		for (int i = 0; i < values.size(); i++) {
 			statement.setObject(i + 1, values.get(i));
 		}
@@ -159,9 +163,9 @@ final class SweptTable implements AutoCloseable {
 			throw ForeignTableException.explain(this.name, ex);
 		}
 		if (this.dialect == Dialect.POSTGRESQL) {
-			// Skip the results of the two settings
-			statement.getMoreResults();
-			statement.getMoreResults();
+			for (int skipped = 0; skipped < POSTGRESQL.size(); skipped++) {
+				statement.getMoreResults();
+			}
 		}
 	}
 

@@ -17,9 +17,11 @@ public final class TableKeys {
 	/** The table of the application's transactions. Locks work without its key. */
 	public static final String FENCE = "fence";
 
+	private static final Key FENCE_KEY = new Key(FENCE, "name", "token");
+
 	private static final List<Key> KEYS = List.of(new Key("name", "name", "fence"),
 			new Key("session", "id", "expires_at"), new Key("node", "id", "started_at"),
-			new Key("usage", "id", "longest_lease"), new Key(FENCE, "name", "token"),
+			new Key("usage", "id", "longest_lease"), FENCE_KEY,
 			new Key("instance", "namespace, instance", "expires_at"), new Key("text", "name", "token"));
 
 	/**
@@ -92,11 +94,23 @@ public final class TableKeys {
 	public String repair(List<String> tables) {
 		String statements = KEYS.stream()
 			.filter((key) -> tables.contains(key.table))
-			.map(Key::repair)
+			.map((key) -> key.repair("lock_" + key.table))
 			.collect(Collectors.joining("\n"));
 		boolean losesGrants = tables.contains("name") || tables.contains("session") || tables.contains("node");
 		return Schema.withPrefix(this.prefix,
 				"begin;\n" + statements + (losesGrants ? "\ndelete from lock_node;" : "") + "\ncommit;");
+	}
+
+	/**
+	 * Explains a failure of a statement on a fence table, if that table lacks its key.
+	 */
+	static SQLException explainForFence(String table, SQLException failure) {
+		if (!MissingKeysException.STATE.equals(failure.getSQLState())) {
+			return failure;
+		}
+		return new SQLException("The fence table " + table + " lacks its primary key. If a dump is being restored, "
+				+ "repeat the call when the restore has ended. Otherwise, run these statements as the owner of the "
+				+ "table:\n" + FENCE_KEY.repair(table), failure.getSQLState(), failure);
 	}
 
 	/**
@@ -106,12 +120,11 @@ public final class TableKeys {
 	 */
 	private record Key(String table, String columns, String rank) {
 
-		String repair() {
+		String repair(String name) {
 			return """
-					delete from lock_%1$s a using lock_%1$s b where (a.%2$s) = (b.%3$s) and (a.%4$s, a.ctid) < (b.%4$s, b.ctid);
-					alter table lock_%1$s add primary key (%5$s);"""
-				.formatted(this.table, this.columns.replace(", ", ", a."), this.columns.replace(", ", ", b."),
-						this.rank, this.columns);
+					delete from %1$s a using %1$s b where (a.%2$s) = (b.%3$s) and (a.%4$s, a.ctid) < (b.%4$s, b.ctid);
+					alter table %1$s add primary key (%5$s);""".formatted(name, this.columns.replace(", ", ", a."),
+					this.columns.replace(", ", ", b."), this.rank, this.columns);
 		}
 
 	}

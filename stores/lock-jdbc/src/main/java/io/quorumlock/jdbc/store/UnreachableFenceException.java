@@ -13,7 +13,7 @@ public final class UnreachableFenceException extends SQLException {
 
 	UnreachableFenceException(String table, String place, String user, Dialect dialect, @Nullable SQLException cause) {
 		super("The table " + table + " is missing or may not be used by '" + user + "', whose connection is in " + place
-				+ ". If the table exists in that database, grant select, insert and update on it"
+				+ ". If the table exists in that database, grant select, insert, update and delete on it"
 				+ ((dialect == Dialect.POSTGRESQL) ? ", and usage on its schema" : "") + ". Otherwise create it with "
 				+ "the script 'io/quorumlock/jdbc/fence-" + dialect.suffix() + ".sql' of lock-jdbc", cause);
 	}
