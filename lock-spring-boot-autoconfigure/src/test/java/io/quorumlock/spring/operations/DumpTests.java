@@ -76,9 +76,13 @@ class DumpTests {
 		try (BusyShop shop = new BusyShop(url, SHORT_QUARANTINE)) {
 			Lease batch = shop.hold("batch");
 			DatabaseTools tools = new DatabaseTools(url);
-			String dump = tools.run("", "mariadb-dump", "--single-transaction");
-			shop.stopTransactions();
-			tools.run(dump.replace("CREATE TABLE `lock_", "do sleep(0.5);\nCREATE TABLE `lock_"), "mariadb");
+			String dump = tools.run("", "mariadb-dump", "--single-transaction", "--replace");
+			for (String pause : List.of("0", "0.005", "0.02", "0.5")) {
+				String sleep = "do sleep(" + pause + ");\n";
+				tools.run(dump.replace("CREATE TABLE `lock_", sleep + "CREATE TABLE `lock_")
+					.replace("LOCK TABLES `lock_", sleep + "LOCK TABLES `lock_"), "mariadb");
+				shop.awaitOrders();
+			}
 			assertRecovers(shop, batch);
 		}
 	}

@@ -162,7 +162,8 @@ final class JdbcConnection implements WorkerConnection {
 
 	private void setUp(JdbcNodeSettings settings) throws SQLException {
 		this.tables.limitWaits(true);
-		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings);
+		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings,
+				this.history.restoreWatch());
 		try {
 			this.repeater.patiently(() -> join(setup));
 		}
@@ -182,7 +183,7 @@ final class JdbcConnection implements WorkerConnection {
 			this.textTableLog.found(this.loggedTexts.table().state());
 		}
 		this.location = setup.finish();
-		this.history.restoreWatch().connected(this.connection, this.dialect);
+		this.history.restoreWatch().connected(this.connection, this.dialect, this.location.schema());
 		reconcileFirstTexts();
 		this.usedAt = this.ticker.nanos();
 	}
@@ -362,10 +363,11 @@ final class JdbcConnection implements WorkerConnection {
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
 		this.usedAt = this.ticker.nanos();
-		noteRegistration();
+		noteIncarnation();
 	}
 
-	private void noteRegistration() {
+	private void noteIncarnation() {
+		this.history.restoreWatch().noteUse(this.tables.lastIncarnation());
 		if (this.registry.hasRegistered()) {
 			this.history.registeredIn(this.tables.lastIncarnation());
 		}
@@ -380,7 +382,7 @@ final class JdbcConnection implements WorkerConnection {
 			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
 		}
 		RegisteredPeers peers = this.registry.meet(self, identity, own);
-		noteRegistration();
+		noteIncarnation();
 		return peers;
 	}
 

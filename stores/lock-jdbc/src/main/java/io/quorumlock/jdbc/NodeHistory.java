@@ -3,6 +3,7 @@ package io.quorumlock.jdbc;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,8 +26,8 @@ final class NodeHistory {
 
 	private final Ticker ticker;
 
-	/** The incarnation in which this instance was last registered, or 0. */
-	private long registeredIn;
+	/** The incarnation in which this instance was last registered, if any. */
+	private @Nullable Incarnation registeredIn;
 
 	private @Nullable Long lockedAt;
 
@@ -45,13 +46,14 @@ final class NodeHistory {
 	}
 
 	/** Notes the incarnation of tables in which this instance is registered. */
-	void registeredIn(long incarnation) {
+	void registeredIn(@Nullable Incarnation incarnation) {
 		this.registeredIn = incarnation;
 	}
 
 	/** Returns whether this instance has registered in tables with this incarnation. */
-	boolean hasRegisteredIn(long incarnation) {
-		return incarnation != 0 && incarnation == this.registeredIn;
+	boolean hasRegisteredIn(@Nullable Incarnation incarnation) {
+		return incarnation != null && this.registeredIn != null
+				&& incarnation.startedAt() == this.registeredIn.startedAt();
 	}
 
 	/** Warns that lock operations have failed because of a table lock, once for each. */

@@ -1,9 +1,9 @@
 package io.quorumlock.jdbc;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,6 +11,7 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableKeys;
+import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,8 +33,8 @@ final class RestoreWatch {
 	/** The time that a restore may take between dropping and creating one table. */
 	private static final Duration ONE_TABLE = Duration.ofSeconds(2);
 
-	/** The time between creating a database and beginning to restore a dump into it. */
-	private static final Duration NEW_DATABASE = Duration.ofSeconds(10);
+	/** The time between emptying a schema and beginning to restore a dump into it. */
+	private static final Duration NEW_SCHEMA = Duration.ofSeconds(10);
 
 	/** The time that a restore may take to drop and to create all tables of a dump. */
 	private static final Duration ALL_TABLES = Duration.ofMinutes(1);
@@ -41,10 +42,16 @@ final class RestoreWatch {
 	/** How long the same keys must have been missing before the repair is logged. */
 	private static final Duration SAME_KEYS = Duration.ofSeconds(5);
 
-	/** Every user may see the names of the programs that are connected. */
+	/**
+	 * Every user may see the names of the programs that are connected, but only the same
+	 * role sees whether they are at work. A console that has been idle for a while is no
+	 * restore.
+	 */
 	private static final String SIGNS = """
-			select d.oid, exists (select 1 from pg_stat_activity a
-				where a.datid = d.oid and a.application_name in ('psql', 'pg_restore'))
+			select concat(d.oid, ' ', (select n.oid from pg_namespace n where n.nspname = ?)),
+				exists (select 1 from pg_stat_activity a
+					where a.datid = d.oid and a.application_name in ('psql', 'pg_restore')
+						and coalesce(a.state = 'active' or a.state_change > clock_timestamp() - interval '5 s', ?))
 			from pg_database d where d.datname = current_database()
 			""";
 
@@ -55,7 +62,12 @@ final class RestoreWatch {
 	/** The tables that the last working connection had, with their prefix. */
 	private List<String> usedTables = List.of();
 
-	private long usedDatabase;
+	private String usedSchema = "";
+
+	private String usedIds = "";
+
+	/** Without a restart guard, as in a test, locks are expected back at once. */
+	private boolean hasRestartGuard;
 
 	private @Nullable Long missingSince;
 
@@ -78,6 +90,31 @@ final class RestoreWatch {
 		if (!keyless.stream().allMatch(TableKeys.FENCE::equals)) {
 			throw new MissingKeysException(repair);
 		}
+		requireNoDroppedTables(connection, dialect);
+	}
+
+	/**
+	 * Fails while it is too early to create tables again. A restore may have dropped a
+	 * table since the last look, or even have created it again, so call this method
+	 * before creating any table.
+	 * @param table a table that is about to be created, without its prefix
+	 */
+	void requireMayCreate(Connection connection, Dialect dialect, String table) throws SQLException {
+		if (this.missingSince == null && this.usedTables.contains(this.prefix + table)) {
+			this.missingSince = this.ticker.nanos();
+			throw dropped();
+		}
+		requireNoDroppedTables(connection, dialect);
+	}
+
+	private static SQLException dropped() {
+		return UnusableTablesException.forNow("tables for locks have been dropped, perhaps to restore a dump. Locks "
+				+ "return by themselves when the tables are back. This instance waits for that for some seconds, or "
+				+ "for up to a minute if psql or pg_restore is connected",
+				new SQLException("Tables are missing", "42P01"));
+	}
+
+	private void requireNoDroppedTables(Connection connection, Dialect dialect) throws SQLException {
 		List<String> dropped = this.usedTables.isEmpty() ? List.of()
 				: Schema.missingTables(connection, dialect, this.prefix)
 					.stream()
@@ -91,9 +128,7 @@ final class RestoreWatch {
 		long since = (this.missingSince != null) ? this.missingSince : now;
 		this.missingSince = since;
 		if (now - since < timeToWait(connection, dialect, dropped).toNanos()) {
-			throw UnusableTablesException.forNow("tables for locks have been dropped, perhaps to restore a dump. Locks "
-					+ "return by themselves when the tables are back. This instance waits up to a minute for that, "
-					+ "before it treats the tables as missing", new SQLException("Tables are missing", "42P01"));
+			throw dropped();
 		}
 	}
 
@@ -108,28 +143,40 @@ final class RestoreWatch {
 			if (signs.hasRestoringClient()) {
 				return ALL_TABLES;
 			}
-			if (signs.database() != this.usedDatabase) {
-				return NEW_DATABASE;
+			if (this.hasRestartGuard && !signs.ids().equals(this.usedIds)) {
+				return NEW_SCHEMA;
 			}
 		}
 		return (dialect != Dialect.H2 && dropped.size() < this.usedTables.size()) ? ONE_TABLE : Duration.ZERO;
 	}
 
 	/** Remembers the tables of a connection that works. */
-	void connected(Connection connection, Dialect dialect) throws SQLException {
+	void connected(Connection connection, Dialect dialect, String schema) throws SQLException {
 		List<String> missing = Schema.missingTables(connection, dialect, this.prefix);
 		this.usedTables = Schema.tables(dialect)
 			.stream()
 			.map((table) -> this.prefix + table)
 			.filter((table) -> !missing.contains(table))
 			.toList();
-		this.usedDatabase = (dialect == Dialect.POSTGRESQL) ? signs(connection).database() : 0;
+		this.usedSchema = schema;
+		this.usedIds = (dialect == Dialect.POSTGRESQL) ? signs(connection).ids() : "";
 		this.missingSince = null;
 	}
 
-	private static Signs signs(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(SIGNS)) {
-			return row.next() ? new Signs(row.getLong(1), row.getBoolean(2)) : Signs.NONE;
+	/** Notes the incarnation that a working connection has read. */
+	void noteUse(@Nullable Incarnation incarnation) {
+		if (incarnation != null) {
+			this.hasRestartGuard = incarnation.longestLeaseMillis() > 0;
+		}
+	}
+
+	private Signs signs(Connection connection) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement(SIGNS)) {
+			statement.setString(1, this.usedSchema);
+			statement.setBoolean(2, this.hasRestartGuard);
+			try (ResultSet row = statement.executeQuery()) {
+				return row.next() ? new Signs(row.getString(1), row.getBoolean(2)) : Signs.NONE;
+			}
 		}
 		catch (SQLException ex) {
 			if (DatabaseFailure.isForbidden(ex)) {
@@ -161,12 +208,13 @@ final class RestoreWatch {
 	/**
 	 * What PostgreSQL shows of a restore.
 	 *
-	 * @param database the id of the database, which changes if it is created again
-	 * @param hasRestoringClient whether a program that restores dumps is connected
+	 * @param ids the ids of the database and the schema, which change if they are created
+	 * again
+	 * @param hasRestoringClient whether a program that restores dumps may be at work
 	 */
-	private record Signs(long database, boolean hasRestoringClient) {
+	private record Signs(String ids, boolean hasRestoringClient) {
 
-		static final Signs NONE = new Signs(0, false);
+		static final Signs NONE = new Signs("", false);
 
 	}
 

@@ -42,17 +42,21 @@ final class TableSetup {
 
 	private final JdbcNodeSettings settings;
 
+	private final RestoreWatch restoreWatch;
+
 	private final List<String> created = new ArrayList<>();
 
 	/** The tables that belong to somebody else, without their prefix. */
 	private List<String> foreign = List.of();
 
-	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, JdbcNodeSettings settings) {
+	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, JdbcNodeSettings settings,
+			RestoreWatch restoreWatch) {
 		this.connection = connection;
 		this.dialect = dialect;
 		this.tables = tables;
 		this.instances = tables.instances();
 		this.settings = settings;
+		this.restoreWatch = restoreWatch;
 	}
 
 	/**
@@ -78,6 +82,7 @@ final class TableSetup {
 			if (!Schema.isMissing(ex)) {
 				throw ex;
 			}
+			this.restoreWatch.requireMayCreate(this.connection, this.dialect, "name");
 			createTables(ex);
 			return this.tables.read(null, null);
 		}
@@ -196,7 +201,11 @@ final class TableSetup {
 				this.instances.requireKnownFormats();
 			}
 			catch (SQLException ex) {
-				if (!Schema.isMissing(ex) || !this.settings.createTables()) {
+				if (!Schema.isMissing(ex)) {
+					throw ex;
+				}
+				this.restoreWatch.requireMayCreate(this.connection, this.dialect, "instance");
+				if (!this.settings.createTables()) {
 					throw ex;
 				}
 				Schema.run(this.connection, Schema.upgradeScript(this.dialect, prefix));
@@ -206,7 +215,7 @@ final class TableSetup {
 			this.instances.requireWritable();
 			return true;
 		}
-		catch (UnknownFormatException ex) {
+		catch (UnknownFormatException | UnusableTablesException ex) {
 			throw ex;
 		}
 		catch (SQLException ex) {

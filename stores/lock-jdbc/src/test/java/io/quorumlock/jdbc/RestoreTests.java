@@ -2,11 +2,14 @@ package io.quorumlock.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Instances;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;
@@ -25,12 +28,15 @@ import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
  * An instance runs while PostgreSQL is at one of the steps of a restore. The deep area
@@ -152,17 +158,66 @@ class RestoreTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "psql", "pg_restore" })
-	@SuppressWarnings("try")
 	void droppedTablesAreLeftToARestoreForAMinute(String program) throws SQLException {
-		try (Connection ignored = Databases.dataSource(this.database.url() + "&ApplicationName=" + program)
-			.getConnection()) {
+		try (Connection restore = Databases.dataSource(this.database.url() + "&ApplicationName=" + program)
+			.getConnection(); Statement statement = restore.createStatement()) {
+			CompletableFuture<SQLException> work = CompletableFuture.supplyAsync(
+					() -> catchThrowableOfType(SQLException.class, () -> statement.execute("select pg_sleep(3600)")),
+					(task) -> new Thread(task).start());
+			Await.until("the restore is at work", () -> !this.database
+				.query("select 1 from pg_stat_activity where wait_event = 'PgSleep' and datname = current_database()")
+				.isEmpty());
 			assertTablesAreCreatedAfter(DROP, Duration.ofMinutes(1));
+			statement.cancel();
+			work.join();
 		}
 	}
 
 	@Test
 	void singleDroppedTableIsLeftToARestoreForAMoment() {
 		assertTablesAreCreatedAfter("drop table lock_name", Duration.ofSeconds(2));
+	}
+
+	@Test
+	@Tag("slow")
+	void idleConsoleIsNoRestore() throws SQLException {
+		try (Connection console = Databases.dataSource(this.database.url() + "&ApplicationName=psql").getConnection()) {
+			this.database.execute(DROP);
+			assertQuarantine();
+			assertThat(console.isClosed()).isFalse();
+		}
+	}
+
+	@Test
+	void transactionIsToldHowToRepairTheFence() throws SQLException {
+		dropKeys(List.of("lock_fence"));
+		this.database.execute("insert into lock_fence values ('shop/a', 7), ('shop/a', 9)");
+		Fence fence = new Fence("lock_");
+		try (Connection connection = this.database.dataSource().getConnection()) {
+			connection.setAutoCommit(false);
+			String message = catchThrowable(() -> fence.enter(connection, Fence.State.NEW, "shop/a", 8, 0))
+				.getMessage();
+			connection.rollback();
+			this.database.execute(message.split("\n", 2)[1]);
+			assertThat(fence.enter(connection, Fence.State.NEW, "shop/a", 8, 0)).isEqualTo(Fence.Outcome.REFUSED);
+		}
+	}
+
+	@Test
+	void newSchemaIsLeftToARestoreForTenSeconds() {
+		assertTablesAreCreatedAfter("drop schema public cascade; create schema public", Duration.ofSeconds(10));
+	}
+
+	@Test
+	void newSchemaGetsItsTablesAtOnceWithoutARestartGuard() {
+		try (PostgresDatabase other = PostgresDatabase.create();
+				DatabaseClient unguarded = new DatabaseClient(other.dataSource(), Managers.PATIENT,
+						UnaryOperator.identity(), this.ticker)) {
+			unguarded.connected().answers(new Operation.QueryStatus(0));
+			other.execute("drop schema public cascade; create schema public");
+			Await.until("the node answers", () -> unguarded.run(new Operation.QueryStatus(0)),
+					BatchResult.Answered.class::isInstance);
+		}
 	}
 
 	/** The clock stands still, so the node must not wait at all. */

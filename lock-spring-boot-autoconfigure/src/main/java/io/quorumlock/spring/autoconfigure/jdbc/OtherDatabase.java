@@ -19,12 +19,16 @@ import io.quorumlock.node.set.RegistryRules;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.spring.datasource.LockConnections;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A database of the application in which this instance keeps no locks. The instance looks
  * there for other instances that do, and never creates a table in it.
  */
 final class OtherDatabase implements OtherStore {
+
+	private static final Logger logger = LoggerFactory.getLogger(OtherDatabase.class);
 
 	/**
 	 * How long a statement waits for a lock. The server ends the wait before the client
@@ -45,6 +49,10 @@ final class OtherDatabase implements OtherStore {
 	private boolean isSupported = true;
 
 	private boolean isRegistered;
+
+	private boolean hasRead;
+
+	private boolean hasWarned;
 
 	private String identity = Instances.NO_IDENTITY;
 
@@ -71,8 +79,9 @@ final class OtherDatabase implements OtherStore {
 		try (Connection connection = connect(self)) {
 			Instances instances = instances(connection);
 			try (Instances.Restorer ignored = instances.limitWaits(WAIT_SECONDS)) {
-				readRegistry(instances, self, own);
-				return new RegisteredPeers(this.identity, peers(self, instances, this.registered));
+				this.hasRead |= readRegistry(instances, self, own);
+				return new RegisteredPeers(this.identity,
+						this.hasRead ? peers(self, instances, this.registered) : hiddenPeers(instances));
 			}
 		}
 		catch (UnsupportedDatabaseException ex) {
@@ -82,14 +91,14 @@ final class OtherDatabase implements OtherStore {
 	}
 
 	/**
-	 * While the table of instances is locked, the entries that were last read remain, and
-	 * other instances are found by the locks that they hold.
+	 * Returns {@code false} if the table of instances is locked. The entries that were
+	 * last read then remain.
 	 */
-	private void readRegistry(Instances instances, Member self, @Nullable PeerNodeSet own) throws SQLException {
+	private boolean readRegistry(Instances instances, Member self, @Nullable PeerNodeSet own) throws SQLException {
 		if (!instances.hasTable("instance")) {
 			this.identity = Instances.NO_IDENTITY;
 			this.registered = Map.of();
-			return;
+			return true;
 		}
 		try {
 			String stored = instances.storedIdentity();
@@ -98,10 +107,31 @@ final class OtherDatabase implements OtherStore {
 			}
 			this.registered = instances.registered(self, stored);
 			this.identity = stored;
+			return true;
 		}
 		catch (SQLException ex) {
 			instances.lock().requireTimeout(ex);
+			return false;
 		}
+	}
+
+	/**
+	 * The instances of this database keep their locks while their table is locked, so a
+	 * new instance must not overlook them.
+	 */
+	private List<PeerNodeSet> hiddenPeers(Instances instances) throws SQLException {
+		if (this.anotherVotes || !instances.mayHaveResidents()) {
+			return List.of();
+		}
+		if (!this.hasWarned) {
+			this.hasWarned = true;
+			logger
+				.warn("Some instances keep their locks in the database behind the bean '{}', but its table {}instance "
+						+ "is locked, so this instance cannot tell whether they belong to the same application. Until "
+						+ "the table is free, it counts them as the instance '{}'. Look for an open transaction or a "
+						+ "maintenance command on that table", this.name, this.prefix, HIDDEN);
+		}
+		return List.of(PeerNodeSet.of(HIDDEN, PeerNodeSet.TODAY, 1, Map.of(Instances.NO_IDENTITY, Instances.NODE)));
 	}
 
 	private List<PeerNodeSet> peers(Member self, Instances instances, Map<String, PeerNodeSet> registered)

@@ -19,6 +19,12 @@ import org.springframework.context.annotation.Lazy;
  */
 public interface OtherStore {
 
+	/**
+	 * The name that stands for the instances in a store that cannot list them for now. It
+	 * keeps this instance from taking locks, but not from starting.
+	 */
+	String HIDDEN = "hidden-by-a-table-lock";
+
 	/** Returns the name of the bean that connects to the store. */
 	String name();
 

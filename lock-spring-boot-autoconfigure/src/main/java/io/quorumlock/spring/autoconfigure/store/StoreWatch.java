@@ -118,7 +118,7 @@ public final class StoreWatch implements AutoCloseable {
 	 */
 	void requireSameStore(NodeSetGuard guard, String own, StoreTypes types) {
 		PeerNodeSet other = guard.obstacle();
-		if (other == null || !this.isNamed || !(other.elsewhere() || other.quorum() > 1)) {
+		if (other == null || !this.isNamed || isHidden(other) || !(other.elsewhere() || other.quorum() > 1)) {
 			return;
 		}
 		List<String> theirs = other.nodes().values().stream().map(types::entryOf).sorted().toList();
@@ -133,6 +133,10 @@ public final class StoreWatch implements AutoCloseable {
 				remedy + ". Add to each URI the password that it needs. The page 'Stores' of the reference has all "
 						+ "steps. If the other instance is the one that uses the wrong store, stop it. An instance "
 						+ "that was killed stays registered for up to three minutes");
+	}
+
+	private static boolean isHidden(PeerNodeSet peer) {
+		return peer.instance().equals(OtherStore.HIDDEN);
 	}
 
 	/** Starts the repeated search. Called once the nodes are connected. */
@@ -201,7 +205,9 @@ public final class StoreWatch implements AutoCloseable {
 				}
 				List<PeerNodeSet> present = found.others().stream().map(PeerNodeSet::foundElsewhere).toList();
 				boolean mayReturn = StoreWatch.this.ticker.nanos() - this.missingSince < REREGISTRATION_TIME.toNanos();
-				this.missing = this.missing.stream().filter((peer) -> mayReturn && !present.contains(peer)).toList();
+				this.missing = this.missing.stream()
+					.filter((peer) -> mayReturn && !present.contains(peer) && !isHidden(peer))
+					.toList();
 				this.seen = Stream.concat(present.stream(), this.missing.stream()).toList();
 			}
 			catch (Exception ex) {

@@ -16,7 +16,6 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.jdbc.JdbcLocks;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -31,6 +30,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,20 +200,27 @@ class OtherStoreTests {
 	}
 
 	@Test
-	void instancesAreFoundByTheirLocksWhileTheirTableIsLocked() throws Exception {
-		try (QuorumLockManager other = JdbcLocks.connect("shop", postgres.dataSource());
-				Lease held = other.acquire(LeaseRequest.of("held"));
-				Connection operator = postgres.dataSource().getConnection();
+	@RealTime
+	void lockedTableOfInstancesDelaysLocksOnlyWhileTheDatabaseIsInUse() throws Exception {
+		try (Connection operator = postgres.dataSource().getConnection();
 				Statement statement = operator.createStatement()) {
 			operator.setAutoCommit(false);
 			statement.execute("lock table lock_instance");
-			OtherDatabase database = new OtherDatabase("dataSource", postgres.dataSource(), "lock_", false);
-			assertThat(database.look(Member.ofApplication("shop", "new", Patience.LEASE_TIME), null).others())
-				.hasSize(1);
-			assertThat(
-					postgres.query("select 1 from pg_locks where relation = 'lock_instance'::regclass and not granted"))
-				.isEmpty();
-			held.ensureHeld();
+			this.both.run(OtherStoreTests::requireLock);
+			operator.rollback();
+			try (QuorumLockManager idle = JdbcLocks.connect("mail", postgres.dataSource())) {
+				idle.acquire(LeaseRequest.of("report")).close();
+				statement.execute("lock table lock_instance");
+				this.both.run((context) -> {
+					LockManager locks = context.getBean(LockManager.class);
+					assertThatExceptionOfType(QuorumUnavailableException.class)
+						.isThrownBy(() -> locks.tryAcquire(LeaseRequest.of("report")))
+						.withMessageContaining("not used until instance hidden-by-a-table-lock is gone");
+					operator.rollback();
+					Await.until("it has a quorum", () -> locks.health().toCompletableFuture().join().hasQuorum());
+					requireLock(context);
+				});
+			}
 		}
 	}
 

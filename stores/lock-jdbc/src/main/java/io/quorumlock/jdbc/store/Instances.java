@@ -281,6 +281,15 @@ public final class Instances {
 	}
 
 	/**
+	 * Returns whether instances of any namespace may keep their locks here. It does not
+	 * read the table of instances. Behind a pooler, no instance can show itself.
+	 */
+	public boolean mayHaveResidents() throws SQLException {
+		return (this.dialect == Dialect.POSTGRESQL && PostgresLeaseTables.isPooled(this.runner.connection))
+				|| new Presence(this.runner, this.dialect, this.prefix).isShown();
+	}
+
+	/**
 	 * Returns whether the table with a suffix such as {@code instance} exists, and is
 	 * ours.
 	 */

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeRules;
@@ -77,15 +76,11 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 */
 	private static final int MAX_KEPT = 100;
 
-	private static final int MEMBERS = 16;
-
 	/**
 	 * The URLs with which MariaDB's driver replaces a lost connection, and repeats the
 	 * statement without an exception. That would hide a restart or another server.
 	 */
 	private static final Pattern RECONNECTING = Pattern.compile("jdbc:mariadb:[\\w-]+://");
-
-	private final String prefix;
 
 	private final boolean cachesCreateTime;
 
@@ -108,7 +103,6 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
 			this.runner.bindToSession();
 		}
-		this.prefix = prefix;
 		this.texts = new MySqlTexts(this.runner, this.sql, dialect);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
@@ -264,53 +258,6 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	public StoredState readForRelease(String name, SessionId session) throws SQLException {
 		StoredState state = readUnmarked(name, session);
 		return state.name().record().queue().isEmpty() ? state : read(name, session);
-	}
-
-	/**
-	 * Takes the first free named lock of a small set. A named lock has only one owner, so
-	 * the instances cannot share a single lock.
-	 */
-	@Override
-	void showUse() throws SQLException {
-		for (int i = 1; i <= MEMBERS; i++) {
-			if (isTrueOrRefused("get_lock(" + member(i) + ", 0)")) {
-				return;
-			}
-		}
-	}
-
-	@Override
-	boolean hasOthers() throws SQLException {
-		return isTrueOrRefused(IntStream.rangeClosed(1, MEMBERS)
-			.mapToObj((i) -> "is_used_lock(" + member(i) + ") is not null")
-			.collect(Collectors.joining(" or ")));
-	}
-
-	/**
-	 * Evaluates a condition on named locks, and returns {@code true} if the cluster
-	 * refuses such locks. New tables then cannot be told from dropped tables, and are
-	 * quarantined once.
-	 */
-	private boolean isTrueOrRefused(String condition) throws SQLException {
-		try {
-			return this.runner.isTrue(condition + ServerIdentity.ON_THE_PRIMARY);
-		}
-		catch (SQLException ex) {
-			if (ServerIdentity.isRefusal(ex)) {
-				return true;
-			}
-			throw ex;
-		}
-	}
-
-	/**
-	 * Returns an expression for the name of a named lock. It contains a hash of the
-	 * tables' location, because the names are server-wide and have at most 64 characters.
-	 */
-	private String member(int number) {
-		String tables = this.prefix.contains(".") ? "'" + this.prefix.replace(".", "") + "'"
-				: "concat(database(), '" + this.prefix + "')";
-		return "concat('lock " + number + " ', left(sha2(" + tables + ", 256), 32))";
 	}
 
 	/**

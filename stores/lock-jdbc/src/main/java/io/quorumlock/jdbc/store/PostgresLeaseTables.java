@@ -91,15 +91,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			""".formatted(SealColumn.KEPT, Dialect.TIMELINE);
 
 	/**
-	 * The name of the advisory lock that all instances share. Other applications on the
-	 * server have tables with the same names, in their databases or schemas.
-	 */
-	private static final String MEMBERS = """
-			(select concat_ws('.', current_database(), c.relnamespace::regnamespace, c.relname)
-				from pg_class c where c.oid = to_regclass('lock_name'))
-			""";
-
-	/**
 	 * Shows without the table of logged texts that no text has a token above the next
 	 * grant: an earlier session has raised the tokens, or the tables are new, or the
 	 * clock has passed every token from before the incarnation.
@@ -176,7 +167,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return "listen " + NameColumn.channel(channel) + "; " + lock("'" + channel.replace("'", "''") + "'");
 	}
 
-	private static String lock(String name) {
+	static String lock(String name) {
 		return "select pg_advisory_lock_shared(hashtextextended(" + name + ", 0))";
 	}
 
@@ -232,14 +223,14 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	void showUse() throws SQLException {
 		if (!this.pooled) {
-			this.runner.prepare(lock(MEMBERS)).execute();
+			super.showUse();
 		}
 	}
 
 	/** Assumes other instances behind a pooler, where none can keep an advisory lock. */
 	@Override
 	boolean hasOthers() throws SQLException {
-		return this.pooled || this.runner.isTrue(isMarked(MEMBERS));
+		return this.pooled || super.hasOthers();
 	}
 
 	/**

@@ -41,7 +41,9 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private final Instances instances;
 
-	private long lastIncarnation;
+	private final Presence presence;
+
+	private @Nullable Incarnation lastIncarnation;
 
 	private boolean used;
 
@@ -55,6 +57,7 @@ public class SqlLeaseTables implements LeaseTables {
 		this.runner = new SqlRunner(connection, dialect, prefix);
 		this.keys = new TableKeys(this.runner, dialect, prefix);
 		this.instances = new Instances(this.runner, dialect, prefix);
+		this.presence = new Presence(this.runner, dialect, prefix);
 		this.sql = new Statements(dialect, prefix, participant != null);
 		this.status = (participant != null) ? new PostgresRollTables(this, this.sql, participant)
 				: new SqlStatusTables(this, dialect, this.sql);
@@ -109,10 +112,8 @@ public class SqlLeaseTables implements LeaseTables {
 		this.runner.isTrue("1 from lock_fence where name = ''");
 	}
 
-	/**
-	 * Returns the start of the incarnation that was last read, or 0 if there was none.
-	 */
-	public final long lastIncarnation() {
+	/** Returns the incarnation that was last read, if there was one. */
+	public final @Nullable Incarnation lastIncarnation() {
 		return this.lastIncarnation;
 	}
 
@@ -142,7 +143,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	/** Whether another connection has called {@link #showUse()}. */
 	boolean hasOthers() throws SQLException {
-		return false;
+		return this.presence.isShown();
 	}
 
 	/**
@@ -150,7 +151,7 @@ public class SqlLeaseTables implements LeaseTables {
 	 * empties or drops them.
 	 */
 	void showUse() throws SQLException {
-		// Not every database can do that
+		this.presence.show();
 	}
 
 	@Override
@@ -184,9 +185,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final StoredState state(ResultSet row) throws SQLException {
 		StoredState state = StoredRows.state(row);
-		Incarnation incarnation = state.incarnation();
-		this.used |= incarnation != null;
-		this.lastIncarnation = (incarnation != null) ? incarnation.startedAt() : 0;
+		this.lastIncarnation = state.incarnation();
+		this.used |= state.incarnation() != null;
 		return state;
 	}
 
