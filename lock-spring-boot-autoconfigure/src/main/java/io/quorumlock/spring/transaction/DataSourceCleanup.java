@@ -123,6 +123,7 @@ final class DataSourceCleanup {
 
 	private void step() {
 		long start = this.ticker.nanos();
+		long restNanos = LONGEST_REST_NANOS;
 		try {
 			// Asked this late, because the store may connect after the start
 			String shared = this.sharedSchema.get();
@@ -130,9 +131,10 @@ final class DataSourceCleanup {
 				table((shared != null) ? shared : "");
 			}
 			next(start).filter((table) -> table.nanosUntilDue(start) <= 0).ifPresent((table) -> step(table, shared));
+			restNanos = Math.min((this.ticker.nanos() - start) / 2, restNanos);
 		}
 		finally {
-			scheduleNext(Math.min((this.ticker.nanos() - start) / 2, LONGEST_REST_NANOS));
+			scheduleNext(restNanos);
 		}
 	}
 

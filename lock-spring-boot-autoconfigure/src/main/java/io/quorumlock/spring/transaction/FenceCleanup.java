@@ -15,9 +15,9 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the old rows of all fence tables in the background. An instance looks at a
- * table soon after its start, and again when a transaction uses the table and the next
- * {@link FenceSweep} is due, so an idle application sends nothing. Each
+ * Removes the old rows of all fence tables in the background. An instance looks at its
+ * main table soon after its start, and at any table when a transaction uses it and the
+ * next {@link FenceSweep} is due, so an idle application sends nothing. Each
  * {@code DataSource} has a {@link DataSourceCleanup}. Thread-safe.
  */
 public final class FenceCleanup {

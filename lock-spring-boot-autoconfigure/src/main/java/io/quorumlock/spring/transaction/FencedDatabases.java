@@ -133,6 +133,12 @@ final class FencedDatabases {
 			}
 		});
 		this.prepared.add(DataSourceIdentity.target(dataSource));
+		if (this.locks.schemaIn(dataSource) != null) {
+			cleanAfterStart(dataSource);
+		}
+	}
+
+	void cleanAfterStart(DataSource dataSource) {
 		this.cleanup.add(beanOf(dataSource));
 	}
 

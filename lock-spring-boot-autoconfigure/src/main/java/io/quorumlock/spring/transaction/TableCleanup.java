@@ -59,12 +59,14 @@ final class TableCleanup {
 
 	/** Notes that a transaction has entered, and returns whether a step is now due. */
 	boolean noteUse(long now) {
+		boolean isFirst = !this.isUsed;
 		this.isUsed = true;
-		if (this.isPending || nanosUntilDue(now) > 0) {
-			return false;
+		if (!this.isPending && nanosUntilDue(now) <= 0) {
+			this.isPending = true;
+			return true;
 		}
-		this.isPending = true;
-		return true;
+		// A new table is pending before any step has been scheduled for it
+		return isFirst && this.isPending;
 	}
 
 	boolean isPending() {
@@ -106,7 +108,7 @@ final class TableCleanup {
 		}
 		this.dueAt = now + (needsTenant ? FenceSweep.INTERVAL : SELDOM).toNanos();
 		this.isPending = false;
-		// A database that the application only reads, such as a replica, needs no cleanup
+		// A database that the application only reads needs no cleanup
 		if (this.isReported || !(this.isUsed || this.sweep.hasClaimed())) {
 			return;
 		}

@@ -139,6 +139,15 @@ public final class TransactionFence {
 	}
 
 	/**
+	 * Lets the cleanup of a database begin without waiting for a fenced transaction, as
+	 * it does in the database of the locks. The database must not be a replica, because
+	 * the cleanup writes to it.
+	 */
+	public void cleanAfterStart(DataSource dataSource) {
+		this.databases.cleanAfterStart(dataSource);
+	}
+
+	/**
 	 * Fences a new transaction with all locks of this thread. It enters in the order of
 	 * their names, so that two transactions cannot deadlock.
 	 * @throws LeaseLostException if a transaction of a later holder has begun

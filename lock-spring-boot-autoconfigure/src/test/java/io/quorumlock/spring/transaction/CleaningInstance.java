@@ -1,5 +1,6 @@
 package io.quorumlock.spring.transaction;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,13 @@ final class CleaningInstance implements Ticker {
 	private long nanos;
 
 	CleaningInstance(DataSource dataSource, @Nullable String schema) {
+		this(dataSource, dataSource, schema);
+	}
+
+	/** Creates an instance that fences all databases unless it is given the only one. */
+	CleaningInstance(DataSource dataSource, @Nullable DataSource only, @Nullable String schema) {
 		this.dataSource = dataSource;
-		this.fence = new TransactionFence(new Fence("lock_"), dataSource, (any) -> schema,
+		this.fence = new TransactionFence(new Fence("lock_"), only, (any) -> schema,
 				(lock) -> List.of("shop/" + lock.name()), this, TenantDatabase::never, null);
 		start();
 	}
@@ -42,6 +48,10 @@ final class CleaningInstance implements Ticker {
 			this.scheduled.add(next);
 			return () -> this.scheduled.remove(next);
 		});
+	}
+
+	void prepare() throws SQLException {
+		this.fence.prepare(this.dataSource);
 	}
 
 	void stop() {

@@ -233,6 +233,19 @@ class FenceCleanupTests {
 	}
 
 	@Test
+	void furtherDatabaseMayBeAReplicaUntilATransactionIsFencedInIt() throws SQLException {
+		start("h2");
+		fill("old", 3, WEEK + 10);
+		CleaningInstance instance = new CleaningInstance(this.pool, null, null);
+		instance.prepare();
+		instance.finish();
+		assertThat(this.admin.queryForList("select name from lock_fence")).hasSize(3);
+		instance.transact("order", 1);
+		instance.finish();
+		assertThat(count("old")).isZero();
+	}
+
+	@Test
 	void nothingIsInsertedWhileTheTableLacksItsKey() throws SQLException {
 		start("postgresql");
 		this.admin.execute("alter table lock_fence drop constraint lock_fence_pkey");
@@ -265,6 +278,7 @@ class FenceCleanupTests {
 			.update("insert into " + tenants.quote(each)
 					+ ".lock_fence values ('shop/old', 7, timestamp '2020-01-01 00:00:00')"));
 		CleaningInstance instance = new CleaningInstance(tenants.dataSource(), tenants.shared());
+		instance.finish();
 		tenants.choose(own);
 		instance.transact("order", 8);
 		tenants.choose(tenants.schema("bare"));

@@ -98,7 +98,12 @@ public final class TransactionFenceAutoConfiguration {
 	@Bean
 	@ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
 	SmartInitializingSingleton lockFenceTables(TransactionFence fence, ConfigurableListableBeanFactory beans) {
-		return () -> new DataSourceBeans(beans).all().forEach((dataSource) -> prepare(fence, dataSource));
+		return () -> {
+			new DataSourceBeans(beans).all().forEach((dataSource) -> prepare(fence, dataSource));
+			// Any other bean may lead to a replica, where a write could stop the
+			// replication
+			beans.getBeanProvider(DataSource.class).ifUnique((main) -> fence.cleanAfterStart(ofTransactions(main)));
+		};
 	}
 
 	private static void prepare(TransactionFence fence, DataSource dataSource) {
