@@ -22,7 +22,6 @@ import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.jdbc.store.TableLocation;
-import io.quorumlock.jdbc.store.TableLock;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
@@ -55,12 +54,6 @@ final class JdbcConnection implements WorkerConnection {
 	/** How long the test of an idle connection waits. */
 	private static final int TEST_SECONDS = 1;
 
-	/**
-	 * How many pages of texts a new connection reconciles. It leaves the rest to the
-	 * cleanup.
-	 */
-	private static final int FIRST_PAGES = 4;
-
 	private final Connection connection;
 
 	private final long number;
@@ -91,7 +84,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final NodeHistory history;
 
-	private final TextTableLog textTableLog;
+	private final RowCleanup cleanup;
 
 	private final SaveBackoff saveBackoff;
 
@@ -122,7 +115,6 @@ final class JdbcConnection implements WorkerConnection {
 		this.silence = settings.silence();
 		this.failures = failures;
 		this.history = history;
-		this.textTableLog = history.textTableLog();
 		this.saveBackoff = new SaveBackoff(ticker, this.silence.dividedBy(2));
 		if (this.tables instanceof PostgresLeaseTables postgres) {
 			postgres.limitCommits(this.silence.dividedBy(5));
@@ -131,6 +123,7 @@ final class JdbcConnection implements WorkerConnection {
 		else {
 			this.loggedTexts = null;
 		}
+		this.cleanup = new RowCleanup(this.tables.unusedRows(), this.loggedTexts, history.textTableLog(), failures);
 	}
 
 	/**
@@ -180,11 +173,11 @@ final class JdbcConnection implements WorkerConnection {
 		}
 		if (this.loggedTexts != null) {
 			setup.findTexts(this.loggedTexts.table(), this.failures);
-			this.textTableLog.found(this.loggedTexts.table().state());
+			this.history.textTableLog().found(this.loggedTexts.table().state());
 		}
 		this.location = setup.finish();
 		this.history.restoreWatch().connected(this.connection, this.dialect, this.location.schema());
-		reconcileFirstTexts();
+		this.cleanup.reconcileFirstTexts();
 		this.usedAt = this.ticker.nanos();
 	}
 
@@ -233,42 +226,6 @@ final class JdbcConnection implements WorkerConnection {
 	/** Begins an incarnation if there is none, as the first operation would. */
 	void requireIncarnation() throws SQLException {
 		this.store.requireIncarnation(this.tables.read(null, null));
-	}
-
-	/**
-	 * After an upgrade, this makes the saved texts durable. After a crash, it restores
-	 * them for version 0.4.
-	 */
-	private void reconcileFirstTexts() throws SQLException {
-		Purged page = reconcileTexts("");
-		for (int i = 1; i < FIRST_PAGES && page != null && !page.next().isEmpty(); i++) {
-			page = reconcileTexts(page.next());
-		}
-	}
-
-	/**
-	 * Returns {@code null} if there is no logged copy, or if it has to wait for the next
-	 * cleanup.
-	 */
-	private @Nullable Purged reconcileTexts(String after) throws SQLException {
-		if (this.loggedTexts == null || !hasLoggedTexts()) {
-			return null;
-		}
-		TableLock lock = this.loggedTexts.table().lock();
-		try {
-			return lock.blocksWrites() ? null : this.loggedTexts.reconcile(after);
-		}
-		catch (SQLException ex) {
-			if (DatabaseFailure.isLocked(ex)) {
-				lock.suspect();
-			}
-			// The table may be gone, and this fails too if the connection is lost
-			this.textTableLog.found(this.loggedTexts.table().look());
-			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex)
-					|| DatabaseFailure.lacksKeys(ex);
-			this.failures.failed(passes ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
-			return null;
-		}
 	}
 
 	/**
@@ -403,15 +360,10 @@ final class JdbcConnection implements WorkerConnection {
 		this.store.expectWaiter(name);
 	}
 
-	/**
-	 * Removes the unused rows from one page of names. The first page also removes expired
-	 * sessions, and notices if the table of logged texts has been added.
-	 * @param after where the page begins, empty for the first one
-	 */
 	@Override
 	public Purged purge(String after) throws SQLException {
 		try {
-			return purgePage(after);
+			return this.cleanup.purgePage(after);
 		}
 		catch (SQLException ex) {
 			throw cleanupFailed(ex);
@@ -444,18 +396,6 @@ final class JdbcConnection implements WorkerConnection {
 			abort();
 		}
 		return failure;
-	}
-
-	private Purged purgePage(String after) throws SQLException {
-		if (after.isEmpty()) {
-			this.tables.unusedRows().purgeSessions();
-			if (this.loggedTexts != null && !hasLoggedTexts()) {
-				this.textTableLog.found(this.loggedTexts.table().look());
-			}
-		}
-		Purged texts = reconcileTexts(after);
-		Purged names = this.tables.unusedRows().purgeNames(after);
-		return (texts != null) ? new Purged(texts.next(), texts.hadMany() || names.hadMany()) : names;
 	}
 
 	@Override
