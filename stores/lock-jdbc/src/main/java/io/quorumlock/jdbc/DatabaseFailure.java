@@ -130,7 +130,8 @@ final class DatabaseFailure {
 		}
 		if (Schema.isMissing(failure)) {
 			return new NodeProblem(Kind.REFUSED,
-					"a table for locks is missing, perhaps because a dump is being restored. The library reconnects, and logs what to do if the table does not return");
+					"a table for locks is missing, perhaps because a dump is being restored. "
+							+ "The library reconnects, and logs what to do if the table does not return");
 		}
 		if (isForbidden(failure)) {
 			return new NodeProblem(Kind.PERMISSION,
