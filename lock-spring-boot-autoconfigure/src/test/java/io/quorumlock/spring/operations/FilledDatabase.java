@@ -1,7 +1,5 @@
 package io.quorumlock.spring.operations;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -60,9 +58,8 @@ final class FilledDatabase implements FilledStore {
 
 	@Override
 	public void addItems(int from, int to) {
-		long keptUntil = Instant.now().plus(Duration.ofDays(7)).toEpochMilli();
-		String texts = "'item 1 1 " + keptUntil + " " + TEXT + "'";
-		add(ITEMS, from, to, texts, keptUntil);
+		String texts = "'item 1 1 " + KEPT_UNTIL + " " + TEXT + "'";
+		add(ITEMS, from, to, texts, KEPT_UNTIL);
 		if (this.product.equals("postgresql")) {
 			this.jdbc.execute("insert into lock_text (name, texts, token, kept_until) select name, texts, 1, "
 					+ "kept_until from lock_name where texts is not null on conflict do nothing");

@@ -1,7 +1,5 @@
 package io.quorumlock.spring.operations;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
@@ -42,6 +40,7 @@ final class FilledRecords implements FilledStore {
 			EtcdSettings settings = EtcdSettings.of(server.uri().toString());
 			this.stop = server::close;
 			this.instances = () -> EtcdLocks.connect(NAMESPACE, settings);
+			// Holds at any speed: this is the limit of every test
 			this.store = new EtcdRecords(settings.withTimeout(Patience.LIMIT));
 		}
 		else {
@@ -71,8 +70,7 @@ final class FilledRecords implements FilledStore {
 
 	@Override
 	public void addItems(int from, int to) {
-		add(ITEMS, from, to,
-				"v1  1 1 0 0 0 1 item 1 1 " + TEXT + " " + Instant.now().plus(Duration.ofDays(7)).toEpochMilli());
+		add(ITEMS, from, to, "v1  1 1 0 0 0 1 item 1 1 " + TEXT + " " + KEPT_UNTIL);
 	}
 
 	@Override

@@ -1,7 +1,5 @@
 package io.quorumlock.spring.operations;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,7 +37,7 @@ final class FilledRedis implements FilledStore {
 
 	@Override
 	public void addItems(int from, int to) {
-		add("t:item/" + ITEMS, from, to, "1 1 " + Instant.now().plus(Duration.ofDays(7)).toEpochMilli() + " " + TEXT);
+		add("t:item/" + ITEMS, from, to, "1 1 " + KEPT_UNTIL + " " + TEXT);
 	}
 
 	@Override

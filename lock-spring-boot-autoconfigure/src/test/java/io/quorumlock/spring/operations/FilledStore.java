@@ -19,6 +19,9 @@ interface FilledStore extends AutoCloseable {
 	/** Stands for what a job saves for an item. */
 	String TEXT = "1-1798000000000-1798000000123-ok-0-instance-1";
 
+	/** Until when the items are kept, which is the year 2100 in milliseconds. */
+	long KEPT_UNTIL = 4_102_444_800_000L;
+
 	/** Starts a server, on which an instance has run. */
 	static FilledStore start(String product) {
 		FilledStore store = switch (product) {

@@ -10,9 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 
 /** An application that holds one lock, and takes up to 100 new keys a second. */
+@RealTime
 final class NewKeys implements AutoCloseable {
 
 	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
