@@ -25,6 +25,7 @@ import io.quorumlock.spring.versions.VersionJvm;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class FencedTransactionMeasurement {
 	private static final int CALLS = Integer.getInteger("calls", 5000);
 
 	@Test
+	@OpenEnded
 	void measure() throws Exception {
 		try (PostgresServer server = PostgresServer.start()) {
 			String url = server.url() + "&socketFactory=" + CountedSockets.class.getName();
