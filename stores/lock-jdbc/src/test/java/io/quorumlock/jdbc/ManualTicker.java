@@ -3,6 +3,7 @@ package io.quorumlock.jdbc;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.quorumlock.testing.Tokens;
 import io.quorumlock.time.Ticker;
 
 /** A monotonic clock that only the test advances. */
@@ -23,7 +24,7 @@ record ManualTicker(AtomicLong time) implements Ticker {
 
 	@Override
 	public long wallMicros() {
-		return Ticker.system().wallMicros();
+		return Tokens.now();
 	}
 
 }
