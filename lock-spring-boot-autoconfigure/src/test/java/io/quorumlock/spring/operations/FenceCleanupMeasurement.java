@@ -26,6 +26,9 @@ class FenceCleanupMeasurement {
 
 	private static final int ROWS = Integer.getInteger("rows", 10_000_000);
 
+	/** Ends each of the two parts early, and leaves the remaining rows in the table. */
+	private static final int SECONDS = Integer.getInteger("seconds", Integer.MAX_VALUE);
+
 	@OpenEnded
 	@ParameterizedTest
 	@ValueSource(strings = { "postgresql", "mariadb" })
@@ -37,7 +40,7 @@ class FenceCleanupMeasurement {
 			proxy.delay(Duration.ofMillis(1));
 			measure(product + ", 1 ms away", database,
 					database.url().replace(":" + database.port() + "/", ":" + proxy.port() + "/"), database::isCleaned);
-			assertThat(database.oldRows()).isZero();
+			assertThat(database.oldRows()).isLessThan(database.isCleaned() ? 1 : ROWS);
 		}
 	}
 
@@ -53,7 +56,7 @@ class FenceCleanupMeasurement {
 			start = System.nanoTime();
 			booked = shop.booked.get();
 			shop.slowestNanos.set(0);
-			while (!isDone.getAsBoolean()) {
+			while (!isDone.getAsBoolean() && System.nanoTime() - start < SECONDS * 1e9) {
 				Thread.sleep(100);
 			}
 		}
