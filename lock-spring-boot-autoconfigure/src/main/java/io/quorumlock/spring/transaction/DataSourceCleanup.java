@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cleanup of the fence tables behind one {@code DataSource}. It takes one step at a
  * time, so it never borrows more than one connection, however many tables the tenants
- * have. After a step, it rests half as long as the step took, including the wait for the
+ * have. After a step, it rests for a quarter of its time, including the wait for the
  * connection. A busy pool or database therefore slows the cleanup down. Thread-safe.
  */
 final class DataSourceCleanup {
@@ -131,7 +131,7 @@ final class DataSourceCleanup {
 				table((shared != null) ? shared : "");
 			}
 			next(start).filter((table) -> table.nanosUntilDue(start) <= 0).ifPresent((table) -> step(table, shared));
-			restNanos = Math.min((this.ticker.nanos() - start) / 2, restNanos);
+			restNanos = Math.min((this.ticker.nanos() - start) / 4, restNanos);
 		}
 		finally {
 			scheduleNext(restNanos);

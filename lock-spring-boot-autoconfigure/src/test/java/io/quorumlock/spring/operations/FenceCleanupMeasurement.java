@@ -11,7 +11,7 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,9 +29,13 @@ class FenceCleanupMeasurement {
 	/** Ends each of the two parts early, and leaves the remaining rows in the table. */
 	private static final int SECONDS = Integer.getInteger("seconds", Integer.MAX_VALUE);
 
+	static String[] products() {
+		return System.getProperty("stores", "postgresql,mariadb").split(",");
+	}
+
 	@OpenEnded
 	@ParameterizedTest
-	@ValueSource(strings = { "postgresql", "mariadb" })
+	@MethodSource("products")
 	void measure(String product) throws SQLException, InterruptedException {
 		try (FenceBacklog database = new FenceBacklog(product, ROWS);
 				FaultProxy proxy = FaultProxy.start(database.port())) {
