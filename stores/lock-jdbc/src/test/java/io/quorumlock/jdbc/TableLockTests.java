@@ -249,8 +249,8 @@ class TableLockTests {
 		operate("lock tables " + String.join(", ",
 				Schema.tables(dialect).stream().map((table) -> "lock_" + table + " read local").toList()));
 		assertThat(slowly(acquire("a"))).asString().contains("is locked", "--single-transaction");
-		assertThat(slowly(new Operation.Renew(ANN, 2 * LONG))).asString().contains("--single-transaction");
 		assertThat(log.lines()).singleElement().asString().contains("WARN", "--single-transaction");
+		assertThat(slowly(new Operation.Renew(ANN, 2 * LONG))).asString().contains("--single-transaction");
 		this.operator.close();
 		assertLocksWork();
 		assertThat(connectionNumber()).isEqualTo(connection);
