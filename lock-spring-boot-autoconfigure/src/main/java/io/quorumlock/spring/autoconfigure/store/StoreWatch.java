@@ -65,6 +65,12 @@ public final class StoreWatch implements AutoCloseable {
 	 */
 	private static final Duration REREGISTRATION_TIME = Duration.ofSeconds(75);
 
+	/**
+	 * The time within which every running instance registers again after a table lock,
+	 * during which its entry may have expired.
+	 */
+	private static final Duration UNBLOCKING_TIME = Duration.ofSeconds(15);
+
 	private final List<Watched> stores;
 
 	private final LockProperties properties;
@@ -204,9 +210,8 @@ public final class StoreWatch implements AutoCloseable {
 					expectReturn();
 				}
 				List<PeerNodeSet> present = found.others().stream().map(PeerNodeSet::foundElsewhere).toList();
-				boolean mayReturn = StoreWatch.this.ticker.nanos() - this.missingSince < REREGISTRATION_TIME.toNanos();
 				this.missing = this.missing.stream()
-					.filter((peer) -> mayReturn && !present.contains(peer) && !isHidden(peer))
+					.filter((peer) -> mayReturn(peer) && !present.contains(peer))
 					.toList();
 				this.seen = Stream.concat(present.stream(), this.missing.stream()).toList();
 			}
@@ -218,6 +223,11 @@ public final class StoreWatch implements AutoCloseable {
 					skip(ex.getClass().getSimpleName());
 				}
 			}
+		}
+
+		private boolean mayReturn(PeerNodeSet peer) {
+			Duration time = isHidden(peer) ? UNBLOCKING_TIME : REREGISTRATION_TIME;
+			return StoreWatch.this.ticker.nanos() - this.missingSince < time.toNanos();
 		}
 
 		/** Keeps counting the known instances while they may have to register again. */

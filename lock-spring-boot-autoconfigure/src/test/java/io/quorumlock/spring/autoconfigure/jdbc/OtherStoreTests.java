@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -216,8 +217,11 @@ class OtherStoreTests {
 					assertThatExceptionOfType(QuorumUnavailableException.class)
 						.isThrownBy(() -> locks.tryAcquire(LeaseRequest.of("report")))
 						.withMessageContaining("not used until instance hidden-by-a-table-lock is gone");
+					long freedAt = System.nanoTime();
 					operator.rollback();
 					Await.until("it has a quorum", () -> locks.health().toCompletableFuture().join().hasQuorum());
+					assertThat(Duration.ofNanos(System.nanoTime() - freedAt)).as("time for the others to register")
+						.isGreaterThanOrEqualTo(Duration.ofSeconds(15));
 					requireLock(context);
 				});
 			}
