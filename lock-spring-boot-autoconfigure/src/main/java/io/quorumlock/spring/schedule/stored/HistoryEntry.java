@@ -34,6 +34,9 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 
 	static final int MAX_ERROR_BYTES = 200;
 
+	/** How much of a message is searched for passwords, before it is cut. */
+	private static final int MAX_SEARCHED_BYTES = 4000;
+
 	/**
 	 * The prefix of a round's error if the scheduled method itself has failed, rather
 	 * than an item.
@@ -53,7 +56,7 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 		dueAt = dueAt.truncatedTo(ChronoUnit.MILLIS);
 		startedAt = startedAt.truncatedTo(ChronoUnit.MILLIS);
 		instance = firstLine(instance, MAX_INSTANCE_BYTES);
-		error = (error != null && !error.isBlank()) ? firstLine(error, MAX_ERROR_BYTES) : null;
+		error = (error != null && !error.isBlank()) ? errorLine(error) : null;
 	}
 
 	public HistoryEntry(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration, Outcome outcome,
@@ -81,7 +84,15 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 		return line.flip().toString().strip();
 	}
 
-	/** Describes an exception and its root cause in one line. */
+	/**
+	 * Returns an error as it is saved and shown. Its passwords are masked, also if an
+	 * earlier version has saved it.
+	 */
+	static String errorLine(String error) {
+		return firstLine(Passwords.mask(firstLine(error, MAX_SEARCHED_BYTES)), MAX_ERROR_BYTES);
+	}
+
+	/** Describes an exception and its root cause in one line, without passwords. */
 	public static String describe(Throwable failure) {
 		Throwable thrown = Futures.cause(failure);
 		Throwable root = thrown;
@@ -94,8 +105,8 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	}
 
 	private static String name(Throwable failure) {
-		return ClassUtils.getShortName(failure.getClass())
-				+ ((failure.getMessage() != null) ? ": " + failure.getMessage().strip() : "");
+		return errorLine(ClassUtils.getShortName(failure.getClass())
+				+ ((failure.getMessage() != null) ? ": " + failure.getMessage().strip() : ""));
 	}
 
 	public boolean isSameRun(HistoryEntry other) {

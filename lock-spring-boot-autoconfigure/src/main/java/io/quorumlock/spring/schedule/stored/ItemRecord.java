@@ -32,7 +32,7 @@ public record ItemRecord(SavedRun run, @Nullable Instant attempt, @Nullable Inst
 	public static final int MAX_STEPS = 30;
 
 	public ItemRecord {
-		error = (error != null) ? HistoryEntry.firstLine(error, HistoryEntry.MAX_ERROR_BYTES) : null;
+		error = (error != null) ? HistoryEntry.errorLine(error) : null;
 	}
 
 	public static ItemRecord parse(String text) {

@@ -45,7 +45,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 					new Counts((int) head[2], (int) head[3], (int) head[4], (int) head[5], (int) head[6]),
 					lines.stream()
 						.filter((line) -> line[0].equals("failed"))
-						.map((line) -> new ItemProgress.Failure(line[1], line[2]))
+						.map((line) -> new ItemProgress.Failure(line[1], HistoryEntry.errorLine(line[2])))
 						.toList(),
 					lines.stream().filter((line) -> line[0].equals("running")).map(Worker::read).toList());
 		}
@@ -77,7 +77,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 		Stream<ItemProgress.Failure> added = report.failures()
 			.stream()
 			.map((failure) -> new ItemProgress.Failure(HistoryEntry.firstLine(failure.item(), MAX_ITEM_BYTES),
-					HistoryEntry.firstLine(failure.error(), HistoryEntry.MAX_ERROR_BYTES)));
+					HistoryEntry.errorLine(failure.error())));
 		return new RoundProgress(round.startedAt(), round.dueAt(),
 				(same != null) ? same.counts.with(report.counts()) : report.counts(),
 				Stream.concat((same != null) ? same.failures.stream() : Stream.empty(), added)
