@@ -25,6 +25,8 @@ final class JobObserver {
 	/** What the last refresh has found out about the holder of the job's lock. */
 	private volatile @Nullable OwnerReport owner;
 
+	private final HolderActivity activity = new HolderActivity();
+
 	JobObserver(JobState job, JobHost host) {
 		this.job = job;
 		this.host = host;
@@ -51,13 +53,11 @@ final class JobObserver {
 	}
 
 	/**
-	 * Returns the instance that held the job's lock at the last refresh, if that is
-	 * known.
+	 * Returns the instance that held the job's lock at the last refresh, if it has shown
+	 * within the given time that it is alive.
 	 */
-	@Nullable String holder() {
-		OwnerReport report = this.owner;
-		Claim holder = (report != null) ? report.holder() : null;
-		return (holder != null) ? holder.instanceId() : null;
+	@Nullable String livingHolder(Duration within) {
+		return this.activity.holderActiveSince(this.host.time().nanos() - within.toNanos());
 	}
 
 	/** Returns whether the last refresh has found the job's lock free. */
@@ -82,6 +82,7 @@ final class JobObserver {
 		CompletableFuture<JobLedger.Sighting> runs = this.job.ledger().queryRuns(lock);
 		return this.host.store().owner(lock).thenCompose((report) -> {
 			this.owner = report.orElse(null);
+			this.activity.reported(report.orElse(null), this.host.time().nanos());
 			return runs.thenApply(this::conclude).thenCompose((view) -> {
 				boolean isDoubtful = view.history().isRunning() && report.isPresent()
 						&& hasLeft(view.history().runs().get(0), report.get());

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.schedule.watch;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,17 +45,21 @@ public final class JobWaits {
 			waits.add(startup.waitOf("The catch-up of missed runs"));
 		}
 		scheduled.stream()
-			.filter((watch) -> watch.hasBegun() && watch.job().type().mayRunHere() && watch.status().overdue() != null)
+			.filter((watch) -> watch.hasBegun() && watch.job().type().mayRunHere())
 			.flatMap((watch) -> Stream.ofNullable(ofOverdue(watch)))
 			.forEach(waits::add);
 		return waits;
 	}
 
 	/**
-	 * Returns the wait of an overdue job, unless the cause lies in the store or in a run
-	 * elsewhere.
+	 * Returns the wait of a job if it is overdue, unless the cause lies in the store or
+	 * in a run elsewhere.
 	 */
 	private @Nullable Wait ofOverdue(JobWatch watch) {
+		Duration overdue = watch.status().overdue();
+		if (overdue == null) {
+			return null;
+		}
 		JobState job = watch.job();
 		String subject = "Job " + job.name();
 		if (job.view().history().isRunning()) {
@@ -68,12 +73,16 @@ public final class JobWaits {
 					+ ". Raise spring.task.scheduling.pool.size, or make those tasks shorter");
 		}
 		// A busy job holds the lock itself, until the store has confirmed its run
-		String holder = (!job.isBusy() && job.type().role() == null && job.definition().onMissed() == OnMissed.RUN)
-				? watch.lastSeenHolder() : null;
+		if (job.isBusy() || job.type().role() != null || job.definition().onMissed() != OnMissed.RUN) {
+			return null;
+		}
+		// Nobody has to act if the holder has died, because its lease expires
+		String holder = watch.livingHolder(overdue);
 		return (holder == null) ? null
 				: new Wait(subject, "its lock",
 						"Instance " + holder + " holds that lock without running the job. If other code uses the lock, "
-								+ "release it sooner, or give the job a lock of its own");
+								+ "release it sooner, or give the job a lock of its own. If the lock has a minHold, "
+								+ "make that shorter than the time between two runs");
 	}
 
 	private List<String> runningTasks() {

@@ -134,8 +134,8 @@ public final class JobWatch {
 		return this.calling;
 	}
 
-	@Nullable String lastSeenHolder() {
-		return this.observer.holder();
+	@Nullable String livingHolder(Duration within) {
+		return this.observer.livingHolder(within);
 	}
 
 	public JobStatus status() {

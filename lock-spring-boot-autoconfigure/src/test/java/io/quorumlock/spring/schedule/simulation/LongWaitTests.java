@@ -80,6 +80,36 @@ class LongWaitTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void jobWaitsForTheLockOfAnotherLivingInstance() {
+		List<Instance> instances = this.deployment.start(2, Reports.class);
+		Instance holder = instances.get(0);
+		holder.call(() -> holder.bean(LockManager.class).acquire(LeaseRequest.of("report")));
+		this.deployment.runTo("08:12");
+		assertReported(instances.get(1), LongWaits.OF_JOBS, "Instance pod-0 holds that lock");
+	}
+
+	/** The instance dies in its run, or with the lock but before it has saved a run. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void killedInstanceIsNotBlamedForHoldingTheLock(boolean isRunning) {
+		this.deployment.takes("report", seconds(20));
+		Instance killed = this.deployment.start(Reports.class, "lock.lease-time=2m");
+		if (isRunning) {
+			this.deployment.runTo("08:10:05");
+		}
+		else {
+			this.deployment.runTo("08:09:59");
+			killed.call(() -> killed.bean(LockManager.class).acquire(LeaseRequest.of("report")));
+		}
+		killed.kill();
+		Instance successor = this.deployment.start(Reports.class, "lock.lease-time=2m");
+		this.deployment.runTo("08:11:20");
+		assertThat(shown(successor, LongWaits.OF_JOBS)).isEmpty();
+		assertThat(this.deployment.runUntilNext("report").instance()).isSameAs(successor);
+		assertThat(warnings(successor)).isEmpty();
+	}
+
+	@Test
 	void jobWaitsForItsPreviousRunOnlyOnceItIsOverdue() {
 		this.deployment.takes("report", minutes(15));
 		Instance instance = this.deployment.start(Reports.class);
