@@ -14,7 +14,9 @@
  * {@code @Scheduled}. While another instance runs a job, no thread of the scheduler waits
  * for it. A missed run has to wait for a free thread.</li>
  * <li>The scheduler's {@code Clock}, and its time zone unless {@code @Scheduled} names a
- * {@code zone}. Daylight saving time has the same effect as without the lock.</li>
+ * {@code zone}. Spring also decides what happens when the clocks change. If a time comes
+ * twice and the job has run the first time, the library does not catch up the second
+ * time, unless the job runs in every hour.</li>
  * <li>The {@code TaskDecorator}, the security context, the {@code ErrorHandler} and the
  * observation.</li>
  * <li>The graceful shutdown, including
@@ -48,6 +50,19 @@
  * the task is cancelled does not run the job. While no instance has a task, the job's
  * runs count as missed. On Spring Boot 3.5, the former tasks of a proxied
  * {@code @RefreshScope} bean end when the bean is created again.
+ *
+ * <h2>If the store loses the state of a job</h2>
+ * <ul>
+ * <li>Instances that keep running remember the last run of each job, and continue as
+ * usual.</li>
+ * <li>An instance that starts before the next run is saved knows of no earlier run. It
+ * runs a {@code cron} job at the next scheduled time, and a {@code fixedRate} or
+ * {@code fixedDelay} job at once.</li>
+ * <li>Instances that know of a pause save it again. Only an instance that starts during
+ * the loss may run a paused job once.</li>
+ * <li>If a round is in progress, items that have already finished may run again.</li>
+ * <li>Checkpoints are gone, so the next run starts from the beginning.</li>
+ * </ul>
  *
  * <h2>Tasks that are registered in code</h2>
  * <p>

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.JobPause;
@@ -28,6 +29,7 @@ import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -234,7 +236,8 @@ final class ItemQueue implements Rounds {
 		}
 		catch (InterruptedException | RuntimeException ex) {
 			if (!this.host.isEnding() && this.job.recordFailure()) {
-				logger.atWarn()
+				// An unavailable store has a warning of its own
+				logger.atLevel((ex instanceof QuorumUnavailableException) ? Level.INFO : Level.WARN)
 					.addKeyValue("job", this.job.name())
 					.log("Item {} waits until an instance can run it: {}", turn.name(), ex.getMessage());
 			}

@@ -36,7 +36,7 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 				this.decision.decided(timing);
 				return CompletableFuture.completedFuture(view);
 			}
-			this.decision.logIfCatchUp(due, timing.now());
+			this.decision.logIfCatchUp(due, timing);
 			Instant now = startOfRound(view, timing.now());
 			SavedRun opened = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(),
 					this.host.store().instance());

@@ -1,14 +1,21 @@
 package io.quorumlock.spring.schedule.run;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.LockException;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
@@ -22,6 +29,7 @@ import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides whether one call of a job begins a run, and tells the {@link JobWatch} and the
@@ -32,6 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class RunDecision {
 
 	private static final Logger logger = LoggerFactory.getLogger(RunDecision.class);
+
+	/** A delay that outlasts an ordinary restart or failover of the store. */
+	private static final Duration LONG_DELAY = Duration.ofMinutes(1);
 
 	private final JobHost host;
 
@@ -125,16 +136,41 @@ public final class RunDecision {
 		this.watch.decided();
 	}
 
-	/** Logs that a run begins, if it catches up a missed time. */
-	public void logIfCatchUp(DueRun due, Instant now) {
-		Instant since = due.run().missedSince().orElse(due.run().dueAt());
-		if (this.reason == CallReason.CATCH_UP && since.isBefore(now.minus(Schedule.TOLERANCE))) {
+	/** Logs that a run begins, if it catches up a run that was missed or cut short. */
+	public void logIfCatchUp(DueRun due, JobTiming timing) {
+		HistoryEntry unfinished = timing.unfinished();
+		if (unfinished != null && this.reason != CallReason.OPERATOR && timing.job().onMissed() == OnMissed.RUN) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
-				.log("Scheduled method {} was due at {} and no instance ran it, so it runs now.{}", this.job.name(),
-						since.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.systemDefault()).toOffsetDateTime(),
-						this.job.type().isAnnotated() ? " To skip missed runs instead, set onMissed = SKIP" : "");
+				.log("Scheduled method {} runs again, because its run for {} on instance '{}' was cut short",
+						this.job.name(), local(unfinished.dueAt()), unfinished.instance());
 		}
+		else if (this.reason == CallReason.CATCH_UP) {
+			logIfMissed(due.run(), timing);
+		}
+	}
+
+	/** A poll is late after each restart, so its line has the level debug. */
+	private void logIfMissed(ScheduledRun run, JobTiming timing) {
+		if (!run.missedSince().orElse(run.dueAt()).isBefore(timing.now().minus(Schedule.TOLERANCE))) {
+			return;
+		}
+		List<Schedule> schedules = timing.job().schedules();
+		boolean isPoll = schedules.stream().anyMatch((schedule) -> schedule.isPoll(run.dueAt()));
+		// Spring calls a method with a rate or a delay after each start in any case
+		boolean canSkip = this.job.type().isAnnotated() && schedules.stream().noneMatch(Schedule::isRelative);
+		logger.atLevel(isPoll ? Level.DEBUG : Level.INFO)
+			.addKeyValue("job", this.job.name())
+			.log("Scheduled method {} was due at {} and no instance ran it, so it runs now{}{}", this.job.name(),
+					local(run.dueAt()),
+					run.missedSince()
+						.map((since) -> ". This run also catches up the missed runs since " + local(since))
+						.orElse(""),
+					canSkip ? ". To skip missed runs instead, set onMissed = SKIP" : "");
+	}
+
+	private static OffsetDateTime local(Instant time) {
+		return time.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.systemDefault()).toOffsetDateTime();
 	}
 
 	/**
@@ -149,7 +185,7 @@ public final class RunDecision {
 			return;
 		}
 		SkipLog.skipped(this.job, String.valueOf(refusal.getMessage()));
-		if (!(refusal instanceof LockNotAcquiredException) && this.job.recordFailure()) {
+		if (needsAttention(refusal) && this.job.recordFailure()) {
 			logger.atWarn()
 				.addKeyValue("job", this.job.name())
 				.log("Scheduled method {} waits until an instance can run it: {}", this.job.name(),
@@ -162,6 +198,18 @@ public final class RunDecision {
 		else {
 			this.watch.refused();
 		}
+	}
+
+	/**
+	 * An unavailable store has a warning of its own. A job adds one only if its run is
+	 * lost, or has been delayed for long.
+	 */
+	private boolean needsAttention(LockException refusal) {
+		if (refusal instanceof QuorumUnavailableException && this.job.definition().onMissed() == OnMissed.RUN) {
+			Duration overdue = this.watch.status().overdue();
+			return overdue != null && overdue.compareTo(LONG_DELAY) > 0;
+		}
+		return !(refusal instanceof LockNotAcquiredException);
 	}
 
 	/**

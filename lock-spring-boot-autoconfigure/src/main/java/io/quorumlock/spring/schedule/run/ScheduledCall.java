@@ -237,7 +237,7 @@ public final class ScheduledCall {
 			return null;
 		}
 		if (!isRetry) {
-			this.decision.logIfCatchUp(due, timing.now());
+			this.decision.logIfCatchUp(due, timing);
 		}
 		this.lease = new ScheduledLease(acquired, this.watch, this.host, ledger, view.settled(), due);
 		return this.lease;

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * Several missed times are caught up by a single run, which has the latest of them as its
  * scheduled time. With {@code onMissed = RUN}, a run that was cut short is due again,
  * whereas a run that failed is not. Times from before a schedule came into force are
- * never caught up.
+ * never caught up, and neither is a time that came twice when the clocks were set back,
+ * if the job has run the first time.
  * <p>
  * A decision to run is only binding if the view was read by the holder of the job's lock,
  * or of its control locks for a job with items. The {@code JobWatch} uses {@link #callAt}
@@ -71,11 +72,16 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 	}
 
 	private @Nullable Instant next(Schedule schedule) {
+		return next(schedule, false);
+	}
+
+	private @Nullable Instant next(Schedule schedule, boolean isTick) {
 		SavedRun.Last last = this.view.last();
 		if (last == null) {
 			return schedule.first(Objects.requireNonNullElse(this.inForceSince, this.now));
 		}
-		return inForce(schedule, schedule.next(last, this.now));
+		Instant next = schedule.next(last, this.now);
+		return inForce(schedule, (next == null || isTick) ? next : schedule.withoutRepeats(next, last.run(), this.now));
 	}
 
 	/**
@@ -183,7 +189,7 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 	}
 
 	/** Returns the latest run if it was cut short. */
-	private @Nullable HistoryEntry unfinished() {
+	public @Nullable HistoryEntry unfinished() {
 		return this.kind.unsaved(this.view, HistoryEntry.Outcome.CUT_SHORT);
 	}
 
@@ -195,7 +201,7 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 		Instant due = null;
 		Instant skipped = null;
 		for (Schedule schedule : this.job.schedules()) {
-			Instant next = next(schedule);
+			Instant next = next(schedule, isTick);
 			boolean mayBeEarly = isTick && !this.kind.needsExactTime(schedule);
 			Instant limit = this.now.plus(mayBeEarly ? schedule.tolerance() : Duration.ZERO);
 			if (next != null && !next.isAfter(limit)) {

@@ -2,9 +2,11 @@ package io.quorumlock.spring.schedule.timing;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -36,11 +38,27 @@ public sealed interface Schedule {
 	 */
 	Duration LONG = Duration.ofSeconds(10);
 
+	/** A job whose scheduled times are at most this far apart counts as a poll. */
+	Duration POLL = Duration.ofMinutes(5);
+
 	/**
 	 * Returns the next scheduled time after a run, which lies in the past if the job is
 	 * due, or {@code null} if there is none.
 	 */
 	@Nullable Instant next(SavedRun.Last last, Instant now);
+
+	/**
+	 * Returns the first scheduled time, from the given one on, that has not passed or is
+	 * worth catching up.
+	 */
+	default @Nullable Instant withoutRepeats(Instant time, SavedRun last, Instant now) {
+		return time;
+	}
+
+	/** Returns whether the next scheduled time follows soon after the given one. */
+	default boolean isPoll(Instant due) {
+		return false;
+	}
 
 	/** Returns the first scheduled time after the schedule has come into force. */
 	@Nullable Instant first(Instant since);
@@ -109,6 +127,34 @@ public sealed interface Schedule {
 			return after(covered(last, now));
 		}
 
+		/**
+		 * Leaves out the times that came a second time when the clocks were set back, if
+		 * the job has run the first time. A job that runs in each hour repeats nothing in
+		 * that night, which simply has one more hour.
+		 */
+		@Override
+		public @Nullable Instant withoutRepeats(Instant time, SavedRun last, Instant now) {
+			LocalDateTime local = LocalDateTime.ofInstant(time, this.zone);
+			ZoneOffsetTransition change = this.zone.getRules().getTransition(local);
+			if (change == null || time.isBefore(change.getInstant()) || !time.isBefore(now)
+					|| (names(local.minusHours(1)) && names(local.plusHours(1)))) {
+				return time;
+			}
+			Instant doneUntil = Collections.min(List.of(last.dueAt(), change.getInstant().minusMillis(1)));
+			Instant repeatedUntil = doneUntil.plus(change.getDuration().abs());
+			return time.isAfter(repeatedUntil) ? time
+					: after(Collections.min(List.of(repeatedUntil, now.minusNanos(1))));
+		}
+
+		private boolean names(LocalDateTime time) {
+			return time.equals(this.expression.next(time.minusSeconds(1)));
+		}
+
+		@Override
+		public boolean isPoll(Instant due) {
+			return isUpTo(after(due), due.plus(POLL));
+		}
+
 		@Override
 		public @Nullable Instant first(Instant since) {
 			return after(since);
@@ -172,7 +218,8 @@ public sealed interface Schedule {
 
 		@Override
 		public @Nullable Instant missed(SavedRun last, Instant due) {
-			Instant first = after(last.dueAt());
+			Instant next = after(last.dueAt());
+			Instant first = (next != null) ? withoutRepeats(next, last, due) : null;
 			return (first != null && first.isBefore(due)) ? first : null;
 		}
 
@@ -207,6 +254,11 @@ public sealed interface Schedule {
 		Duration SLACK = Duration.ofSeconds(3);
 
 		Duration period();
+
+		@Override
+		default boolean isPoll(Instant due) {
+			return period().compareTo(POLL) <= 0;
+		}
 
 		@Override
 		default Instant first(Instant since) {

@@ -8,6 +8,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,23 @@ class SchedulerClockTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:11");
 		this.deployment.start(Reports.class, offset);
 		assertThat(this.deployment.runUntilNext("report").startedAt()).isBetween(at("08:12"), at("08:12:02"));
+	}
+
+	/** The instances' clocks show 02:29:30 in Berlin, before they are set back. */
+	@Test
+	void secondHalfPastTwoIsNotCaughtUp() {
+		String[] properties = { "pool-size=4", "cron=0 30 2 * * *", "zone=Europe/Berlin",
+				"clock-offset=" + Duration.between(Deployment.START, Instant.parse("2030-10-27T00:29:30Z")) };
+		Instance first = this.deployment.start(AllKinds.class, properties);
+		this.deployment.runFor(minutes(2));
+		first.stop();
+		this.deployment.runFor(minutes(70));
+		Instance restarted = this.deployment.start(AllKinds.class, properties);
+		this.deployment.runFor(minutes(2));
+		for (String job : List.of("unlocked", "locked", "leader", "item")) {
+			assertThat(starts(job)).as(job).hasSize(1);
+		}
+		assertThat(restarted.status("locked").state()).isEqualTo(JobStatus.State.WAITING);
 	}
 
 	private List<Instant> starts(String work) {

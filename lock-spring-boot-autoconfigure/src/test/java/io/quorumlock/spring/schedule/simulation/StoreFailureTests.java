@@ -55,11 +55,23 @@ class StoreFailureTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void shortOutageWarnsOnlyOfTheRunThatIsLost() {
+		Instance catchingUp = this.deployment.start(Reports.class, "spring.application.name=one");
+		Instance skipping = this.deployment.start(SkippingReports.class, "spring.application.name=two");
+		this.deployment.runTo("08:09:50");
+		this.deployment.store().goDown(seconds(40));
+		this.deployment.runTo("08:12");
+		assertThat(catchingUp.log()).anyMatch((line) -> line.contains("so it runs now"))
+			.noneMatch((line) -> line.startsWith("WARN Scheduled method"));
+		assertThat(skipping.log()).anyMatch((line) -> line.startsWith("WARN Scheduled method"));
+	}
+
+	@Test
 	void roundThatCannotBeSavedIsLoggedOnce() {
 		Instance instance = this.deployment.start(Tenants.class);
 		this.deployment.runTo("08:09:50");
-		this.deployment.store().refuseSaves(minutes(1));
-		this.deployment.runTo("08:10:45");
+		this.deployment.store().refuseSaves(minutes(2));
+		this.deployment.runTo("08:11:45");
 		assertThat(instance.log()).filteredOn((line) -> line.contains("waits until an instance can run it")).hasSize(1);
 		this.deployment.runTo("08:15");
 		assertThat(this.deployment.executions("sync/a")).hasSize(1);

@@ -91,6 +91,52 @@ class JobTimingTests {
 		}
 	}
 
+	/** At 01:00 UTC on 25 October 2026, Berlin's clocks go back from 03:00 to 02:00. */
+	@ParameterizedTest(name = "{6}")
+	@CsvSource(delimiter = '|', textBlock = """
+			0 30 2 * * *   | 25T00:30 | TICK     | 25T01:30 | 25T01:30 |          | Spring calls twice
+			0 30 2 * * *   | 25T00:30 | TICK     | 25T01:45 | 25T01:30 |          | its second call is late
+			0 30 2 * * *   | 25T00:30 | CATCH_UP | 25T01:31 |          |          | the second time is missed
+			0 30 2 * * *   | 25T00:30 | CATCH_UP | 25T12:00 |          |          | and stays missed
+			0 30 2 * * *   | 25T00:30 | TICK     | 26T01:30 | 26T01:30 |          | the next night stands alone
+			0 30 2 * * *   | 25T00:30 | CATCH_UP | 27T12:00 | 27T01:30 | 26T01:30 | later nights are caught up
+			0 30 2 * * *   | 24T00:30 | CATCH_UP | 25T00:45 | 25T00:30 |          | the first time is missed
+			0 30 2 * * *   | 24T00:30 | CATCH_UP | 25T12:00 | 25T01:30 | 25T00:30 | both times are missed
+			0 0,30 2 * * * | 25T00:30 | CATCH_UP | 25T12:00 |          |          | two times come twice
+			0 0,30 2 * * * | 25T01:00 | CATCH_UP | 25T12:00 |          |          | one of them has run twice
+			0 0,30 2 * * * | 25T00:00 | CATCH_UP | 25T12:00 | 25T01:30 | 25T00:30 | one of them has never run
+			0 30 2,3 * * * | 25T00:30 | CATCH_UP | 25T12:00 | 25T02:30 |          | a later time is missed
+			0 30 * * * *   | 25T00:30 | CATCH_UP | 25T01:45 | 25T01:30 |          | an hourly job has one more hour
+			""")
+	void timeThatComesTwiceIsNotCaughtUpIfItHasRun(String expression, String ran, CallReason reason, String now,
+			String due, String missed, String what) {
+		Function<String, Instant> october = (time) -> Instant.parse("2026-10-" + time + ":00Z");
+		Instant last = october.apply(ran);
+		JobTiming timing = timing(cron(expression), OnMissed.RUN,
+				new SavedRun.Last(new SavedRun(last, last, last, last, "a"), Duration.ZERO), october.apply(now));
+		DueRun run = timing.due(reason);
+		if (due == null) {
+			assertThat(run).isNull();
+			assertThat(timing.next()).isAfter(october.apply("26T00:00"));
+			assertThat(timing.overdue(last, Duration.ZERO)).isNull();
+		}
+		else {
+			assertThat(run.run())
+				.isEqualTo(new ScheduledRun(october.apply(due), Optional.ofNullable(missed).map(october)));
+		}
+	}
+
+	/** On 29 March 2026, Berlin's clocks go from 02:00 to 03:00. */
+	@Test
+	void timeThatDoesNotExistHasNoRun() {
+		Instant last = Instant.parse("2026-03-28T01:30:00Z");
+		JobTiming timing = timing(cron("0 30 2 * * *"), OnMissed.RUN,
+				new SavedRun.Last(new SavedRun(last, last, last, last, "a"), Duration.ZERO),
+				Instant.parse("2026-03-29T12:00:00Z"));
+		assertThat(timing.due(CallReason.CATCH_UP)).isNull();
+		assertThat(timing.next()).isEqualTo("2026-03-30T00:30:00Z");
+	}
+
 	@ParameterizedTest(name = "{4}")
 	@CsvSource({ "09:00:00, 09:00:05, 09:10:00, false, a restart ten minutes later",
 			"09:00:00, 09:00:05, 09:59:59.500, true, a timer that is early",
