@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.spring.method.BeanMethods;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
@@ -80,12 +81,25 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 					ProxyReach.RUN_ON_GRANT));
 		}
 		checkListener(definition, InvalidAnnotation.describe(type, method));
+		if (BeanMethods.createsFunction(method) || BeanMethods.runsAtStartup(type, method)) {
+			this.warnings.add(onBeanMethod(type, method).toString());
+		}
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",
 					InvalidAnnotation.ADD_STORE + ", define a LeaderElection bean, or set lock.enabled=false to run "
 							+ "the method on every instance. If you have set lock.nodes, begin each address with "
 							+ "its scheme"));
 		}
+	}
+
+	/** Describes the mistake of putting {@code @LeaderOnly} on a {@code @Bean} method. */
+	public static InvalidAnnotation onBeanMethod(Class<?> type, Method method) {
+		return InvalidAnnotation.of(type, method,
+				"it is a @Bean method, so @LeaderOnly applies to the creation of the bean and not to its work. No "
+						+ "instance leads while the application starts, so the bean is not created",
+				"Move the work into a method of another bean, put @LeaderOnly on that method, and call it from the "
+						+ "bean, as in '(input) -> service.work(input)'. For work at startup, as in a "
+						+ "CommandLineRunner, remove the @Bean method and use @LeaderOnly(runOnGrant = true)");
 	}
 
 	private void checkListener(LeaderDefinition definition, String name) {

@@ -18,6 +18,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
 import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.quorum.LockPolicy;
+import io.quorumlock.spring.method.BeanMethods;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
@@ -169,6 +170,14 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 				.addKeyValue("bean", bean)
 				.log("Bean '{}': {} returns a {}, which is evaluated only after the lock has been released. "
 						+ "Collect the elements inside the method, and return a List", bean,
+						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
+		}
+		if (BeanMethods.createsFunction(method)) {
+			logger.atWarn()
+				.addKeyValue("bean", bean)
+				.log("{} is a @Bean method, so its @DistributedLock protects only the creation of the {}, which then "
+						+ "runs without the lock. Move the work into a method of another bean, put @DistributedLock "
+						+ "on that method, and call it from the function, as in '(input) -> service.work(input)'",
 						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
 		if (JobDefinitionReader.isAsync(type, method)) {

@@ -29,7 +29,7 @@ public final class AnnotationLookup {
 				? AnnotatedElementUtils.findMergedAnnotation(type, annotationType) : own;
 	}
 
-	static boolean isPresent(Class<? extends Annotation> annotationType, Class<?> type, Method method) {
+	public static boolean isPresent(Class<? extends Annotation> annotationType, Class<?> type, Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, annotationType) || isInherited(annotationType, type, method);
 	}
 
