@@ -22,6 +22,8 @@ package io.quorumlock;
  * or if both calls are shared. A reader cannot upgrade: its exclusive call throws an
  * {@code IllegalStateException} at once. That includes a transaction that still keeps the
  * lock of an earlier shared call.
+ * <li>There is no downgrade. A writer that calls {@link LockManager#acquire} for the
+ * shared side of its own lock waits for itself, until its wait time ends.
  * </ul>
  * <p>
  * A read-write lock has these limits:
@@ -30,8 +32,9 @@ package io.quorumlock;
  * neither {@code minHold} nor checkpoints.
  * <li>At most 32 instances can read one key at the same time, each with any number of
  * readers. The readers of a further instance wait until one of the 32 has no reader of
- * that key left, and their {@link LockNotAcquiredException} names this limit. An instance
- * counts once for each lease time that its readers use.
+ * that key left, so they starve if those 32 read all the time. Their
+ * {@link LockNotAcquiredException} names this limit. An instance counts once for each
+ * lease time that its readers use.
  * <li>Each instance reads under one of 32 seats, and two instances that have never read
  * one key at the same time may both choose the same seat. If both wait for a writer, one
  * of them then has to wait for the next writer too. If one of them freezes in a

@@ -40,18 +40,18 @@ public final class LockNotAcquiredException extends LockException {
 	 * unknown
 	 */
 	public LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder) {
-		this(lock, elapsed, holder, null, List.of());
+		this(lock, null, elapsed, holder, null, List.of());
 	}
 
-	private LockNotAcquiredException(LockName lock, Duration elapsed, @Nullable String holder,
-			@Nullable String explanation, List<LockName> held) {
-		super(message(lock, elapsed, holder, explanation, held), lock, elapsed);
+	private LockNotAcquiredException(LockName lock, @Nullable Duration minHold, Duration elapsed,
+			@Nullable String holder, @Nullable String explanation, List<LockName> held) {
+		super(message(lock, minHold, elapsed, holder, explanation, held), lock, elapsed);
 		this.holder = holder;
 	}
 
 	/**
 	 * Creates an exception with all that is known about a call. This method is internal.
-	 * @param lock the requested lock
+	 * @param request the request of the call
 	 * @param elapsed how long the caller waited
 	 * @param holder the id of the instance that holds the lock, or {@code null} if it is
 	 * unknown
@@ -59,15 +59,15 @@ public final class LockNotAcquiredException extends LockException {
 	 * @param held the locks that the call held while it waited
 	 * @return the exception
 	 */
-	public static LockNotAcquiredException ofCall(LockName lock, Duration elapsed, @Nullable String holder,
+	public static LockNotAcquiredException ofCall(LeaseRequest request, Duration elapsed, @Nullable String holder,
 			@Nullable String explanation, List<LockName> held) {
-		return new LockNotAcquiredException(lock, elapsed, holder, explanation, held);
+		return new LockNotAcquiredException(request.lock(), request.minHold(), elapsed, holder, explanation, held);
 	}
 
-	private static String message(LockName lock, Duration elapsed, @Nullable String holder,
+	private static String message(LockName lock, @Nullable Duration minHold, Duration elapsed, @Nullable String holder,
 			@Nullable String explanation, List<LockName> held) {
 		List<String> sentences = new ArrayList<>();
-		sentences.add("Lock '" + lock + "' is held by another caller; gave up after " + elapsed.toMillis() + " ms");
+		sentences.add("Lock '" + lock + "' " + state(minHold) + "; gave up after " + elapsed.toMillis() + " ms");
 		if (holder != null) {
 			sentences.add("The holder is on instance '" + holder + "'");
 		}
@@ -79,6 +79,13 @@ public final class LockNotAcquiredException extends LockException {
 		}
 		sentences.add(advice(lock, held));
 		return String.join(". ", sentences);
+	}
+
+	/** The store does not tell a running call from a lock that is only kept. */
+	private static String state(@Nullable Duration minHold) {
+		return (minHold == null || minHold.isZero()) ? "is held by another caller"
+				: "is still taken, because an earlier call began less than its minHold of " + minHold.toMillis()
+						+ " ms ago or has not ended";
 	}
 
 	/** A long list may be incomplete, because a thread remembers only its last locks. */

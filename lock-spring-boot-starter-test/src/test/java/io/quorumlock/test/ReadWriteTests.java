@@ -37,6 +37,16 @@ class ReadWriteTests {
 	}
 
 	@Test
+	void writerCannotDowngradeButItsNestedReaderSharesItsLease() throws Exception {
+		this.manager.execute(WRITE, (writer) -> {
+			assertThatExceptionOfType(LockNotAcquiredException.class)
+				.isThrownBy(() -> this.manager.acquire(READ.withWaitTime(Duration.ofSeconds(5))))
+				.withMessageContaining("It has requested a lock that it already holds");
+			return assertThat(this.manager.execute(READ, Lease::fencingToken)).isEqualTo(writer.fencingToken());
+		});
+	}
+
+	@Test
 	void readerElsewhereKeepsOnlyWritersOut() throws Exception {
 		Lease writer = this.manager.acquire(WRITE);
 		this.locks.shareElsewhere("tenant/7");

@@ -23,9 +23,16 @@ record Look(long sentAt, FreeLockFinder.Survey survey) {
 
 	private static final int GATE = 1;
 
+	private static final String LIMIT = "A read-write lock can have readers on at most " + LockParts.SEATS
+			+ " instances at a time for each key, and ";
+
 	private static final AcquireResult NO_SEAT = new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
-			"A read-write lock can have readers on at most " + LockParts.SEATS + " instances at a time for each key, "
-					+ "and that many are reading now");
+			LIMIT + "that many are reading now. If they read all the time, waiting does not help, so use more keys "
+					+ "or fewer instances");
+
+	/** The refusal for a reader whose time runs out while it goes from seat to seat. */
+	static final AcquireResult SEATS_TAKEN = new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
+			LIMIT + "the places that this instance has tried were taken");
 
 	/**
 	 * Asks the nodes, and later calls exactly one of the consumers on the engine thread.

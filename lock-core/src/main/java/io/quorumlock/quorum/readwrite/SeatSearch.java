@@ -108,6 +108,7 @@ final class SeatSearch implements RoundListener {
 		}
 		else if (this.number > 0) {
 			withdraw();
+			this.share.delayedBy(Look.SEATS_TAKEN);
 			choose(0);
 		}
 		else {

@@ -112,8 +112,8 @@ final class Share {
 			return;
 		}
 		if (this.callers.size() == 0) {
-			// Nobody has kept the former obstacle up to date
-			this.obstacle = null;
+			// Only a search that still goes on has kept the former obstacle up to date
+			this.obstacle = (this.search != null) ? this.obstacle : null;
 			this.stopped = false;
 			this.pause.reset();
 		}

@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.Call;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * A lock that is released early stays taken until its shortest hold is over.
@@ -38,6 +40,18 @@ class MinHoldTests {
 		assertThat(tryAgain()).isInstanceOf(AcquireResult.Contended.class);
 		this.cluster.pass(Duration.ofSeconds(1));
 		assertThat(tryAgain()).isInstanceOf(AcquireResult.Acquired.class);
+	}
+
+	@Test
+	void exceptionNamesTheMinHoldInsteadOfAnotherCaller() {
+		Call call = new Call(this.cluster.client(), REPORT);
+		this.cluster.pass(ROUND_TRIP);
+		call.lease().release();
+		CompletionStage<?> refused = call.client().manager().acquireAsync(REPORT.withWaitTime(Duration.ZERO));
+		this.cluster.pass(Duration.ofSeconds(1));
+		assertThatException().isThrownBy(() -> refused.toCompletableFuture().getNow(null))
+			.withMessageContaining("an earlier call began less than its minHold of 60000 ms ago")
+			.withMessageNotContaining("another caller");
 	}
 
 	@Test
