@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -22,7 +24,10 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a test control the locks and roles of the application under test. For example, a
@@ -73,11 +78,15 @@ public final class TestLocks implements AutoCloseable {
 	@Deprecated(since = "0.3.0")
 	public static final String SOMEBODY_ELSE = OTHER_INSTANCE;
 
+	private static final Logger logger = LoggerFactory.getLogger(TestLocks.class);
+
 	private final VirtualTime time = new VirtualTime();
 
 	private final Effects effects = new Effects();
 
 	private final List<MemoryNode> nodes;
+
+	private final VirtualWaiter waiter;
 
 	private final QuorumLockManager lockManager;
 
@@ -108,8 +117,8 @@ public final class TestLocks implements AutoCloseable {
 			.toList();
 		VirtualEntropy entropy = new VirtualEntropy();
 		LockEngine engine = engine(settings, entropy);
-		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(), new VirtualWaiter(this.time, engine),
-				policy);
+		this.waiter = new VirtualWaiter(this.time, engine);
+		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(), this.waiter, policy);
 		this.leaderElection = new QuorumLeaderElection(this.lockManager, election, listener, this.effects.events());
 		this.election = election;
 		this.others = new Others(engine(Others.settings(settings), entropy));
@@ -309,10 +318,16 @@ public final class TestLocks implements AutoCloseable {
 
 	/**
 	 * Makes another instance the leader of a role, so that the application is a follower.
-	 * This advances virtual time by the role's retry interval.
+	 * This advances virtual time by the role's retry interval. If the application has
+	 * roles, but not this one, a warning lists them.
 	 * @param role the role
 	 */
 	public void follow(String role) {
+		Collection<String> roles = this.leaderElection.roles();
+		if (!roles.isEmpty() && !roles.contains(role)) {
+			logger.warn("follow(\"{}\") names a role that the application does not have, so the application goes on "
+					+ "leading its roles {}. Pass one of these roles", role, new TreeSet<>(roles));
+		}
 		holdElsewhere(LockName.ofRole(role));
 		advance(this.election.apply(role).retryInterval());
 	}
@@ -361,7 +376,8 @@ public final class TestLocks implements AutoCloseable {
 	/**
 	 * Restores the initial state: all locks are free, the store is available, and the
 	 * application leads the roles that it campaigns for. Virtual time does not go back,
-	 * and fencing tokens keep rising.
+	 * and fencing tokens keep rising. A scheduled method that is running keeps its locks
+	 * until it ends.
 	 */
 	public void reset() {
 		restoreQuorum();
@@ -369,9 +385,13 @@ public final class TestLocks implements AutoCloseable {
 		advance(this.lockManager.engine().settings().waitTime());
 		cause(() -> {
 			this.others.letAllGo();
-			leases().stream().filter((lease) -> held().contains(lease.lock())).forEach(Lease::release);
+			leases().stream()
+				.filter((lease) -> !lease.lock().isRole() && !this.waiter.isOfJob(lease))
+				.forEach(Lease::release);
 			// Also frees locks that are kept for their minimum hold time
-			this.nodes.forEach((node) -> node.free((name) -> !name.contains(LockName.ofRole("any").name())));
+			Set<String> inUse = leases().stream().flatMap(TestLocks::storedNames).collect(Collectors.toSet());
+			this.nodes.forEach((node) -> node
+				.free((name) -> !inUse.contains(name) && !name.contains(LockName.ofRole("any").name())));
 		});
 		this.leaderElection.roles()
 			.stream()
@@ -393,6 +413,11 @@ public final class TestLocks implements AutoCloseable {
 	public void close() {
 		this.lockManager.close(Duration.ZERO);
 		this.effects.close();
+	}
+
+	private static Stream<String> storedNames(Lease lease) {
+		CallerLease held = (CallerLease) lease;
+		return Stream.concat(Stream.of(held.lease()), held.seats().stream()).flatMap((part) -> part.names().stream());
 	}
 
 	private static LockName parse(String lock, String... keys) {

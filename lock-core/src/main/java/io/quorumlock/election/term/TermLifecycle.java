@@ -14,6 +14,7 @@ import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.OnGrantedFailure;
 import io.quorumlock.election.RevokeCause;
+import io.quorumlock.quorum.lease.CallerLease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -348,7 +349,12 @@ public final class TermLifecycle {
 		if (!this.over) {
 			boolean heldUp = this.context.engine().monitor().lossCause(this.gate.lease()) == LossCause.HELD_UP;
 			RevokeCause cause = heldUp ? RevokeCause.EXPIRED : RevokeCause.QUORUM_LOST;
-			this.log.lost(cause);
+			if (this.gate.lease() instanceof CallerLease lease && lease.isLossSimulated()) {
+				this.log.lostInTest(cause);
+			}
+			else {
+				this.log.lost(cause);
+			}
 			to(LeadershipState.LOST, cause.name());
 			end(cause, false, Duration.ZERO);
 		}

@@ -49,6 +49,11 @@ record TermLog(String role, long term, String instanceId) {
 								+ "collections, or raise lock.leader.lease-time. A breakpoint has the same effect");
 	}
 
+	void lostInTest(RevokeCause cause) {
+		line(logger.atInfo(), cause).log("Lost role '{}' in term {}, because a test has taken it away", this.role,
+				this.term);
+	}
+
 	private LoggingEventBuilder line(LoggingEventBuilder line, Enum<?> cause) {
 		return line(line).addKeyValue("cause", cause.name().toLowerCase(Locale.ROOT));
 	}

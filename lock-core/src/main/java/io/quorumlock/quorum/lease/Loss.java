@@ -17,6 +17,9 @@ import io.quorumlock.time.Ticker;
  */
 record Loss(LossCause cause, String detail) {
 
+	/** The loss that a test causes. */
+	static final Loss SIMULATED = new Loss(LossCause.NOT_RENEWED, "simulated by a test");
+
 	private static final String NEWCOMER = "the lease lasted only " + RollRules.SHORT_TIME.toSeconds()
 			+ " s, because this instance was new and no running instance had admitted it in the roll call";
 
