@@ -18,7 +18,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.Waiter;
 import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 /**
  * Advances virtual time while a thread waits, so that the wait ends at once. If another
@@ -33,7 +33,7 @@ final class VirtualWaiter implements Waiter {
 
 	private final Map<Lease, Thread> holders = new WeakHashMap<>();
 
-	/** The leases that were requested on a thread of Spring's scheduler. */
+	/** The leases that scheduled methods and their items have requested. */
 	private final Set<Lease> scheduled = Collections.newSetFromMap(new WeakHashMap<>());
 
 	VirtualWaiter(VirtualTime time, LockEngine engine) {
@@ -64,7 +64,7 @@ final class VirtualWaiter implements Waiter {
 			AcquireResult outcome = result.get();
 			if (outcome instanceof AcquireResult.Acquired acquired) {
 				this.holders.put(acquired.lease(), Thread.currentThread());
-				if (TaskCall.current() != null) {
+				if (JobCoordinator.isInScheduledWork()) {
 					this.scheduled.add(acquired.lease());
 				}
 			}

@@ -1,6 +1,7 @@
 package io.quorumlock.test.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
@@ -127,6 +128,18 @@ class ResetTests {
 		assertThat(isFree("cleanup")).isTrue();
 	}
 
+	@Test
+	@Order(7)
+	void runningItemKeepsItsLock(@Autowired Jobs jobs) {
+		CompletableFuture<?> run = CompletableFuture.supplyAsync(() -> jobs.runAndWait("bill", Duration.ofDays(1)));
+		Lease item = this.shop.itemHasBegun().join();
+		this.locks.reset();
+		boolean isHeld = item.isHeld();
+		this.shop.itemMayEnd().complete(null);
+		run.join();
+		assertThat(isHeld).isTrue();
+	}
+
 	private boolean isFree(String lock) throws Exception {
 		return this.locks.lockManager().tryAcquire(LeaseRequest.of(lock)).map(Lease::release).isPresent();
 	}
@@ -164,6 +177,13 @@ class ResetTests {
 
 		private final CompletableFuture<Void> jobMayEnd = new CompletableFuture<>();
 
+		private final CompletableFuture<Lease> itemHasBegun = new CompletableFuture<>();
+
+		private final CompletableFuture<Void> itemMayEnd = new CompletableFuture<>();
+
+		@Autowired
+		private Jobs jobs;
+
 		@Autowired
 		private DataSource dataSource;
 
@@ -191,6 +211,22 @@ class ResetTests {
 			this.jobHasBegun.complete(null);
 			this.jobMayEnd.join();
 			Lease.current().checkpoint("page").save("1", Duration.ofDays(1));
+		}
+
+		@Scheduled(cron = "-")
+		void bill() {
+			this.jobs.forEach("bill", List.of("ann"), (account) -> {
+				this.itemHasBegun.complete(Lease.current());
+				this.itemMayEnd.join();
+			});
+		}
+
+		CompletableFuture<Lease> itemHasBegun() {
+			return this.itemHasBegun;
+		}
+
+		CompletableFuture<Void> itemMayEnd() {
+			return this.itemMayEnd;
 		}
 
 		CompletableFuture<Void> jobHasBegun() {

@@ -226,8 +226,17 @@ public final class JobCoordinator
 	 */
 	public static boolean isStandingBy() {
 		TaskCall taskCall = TaskCall.current();
-		return LeaseScope.all().isEmpty() && ((taskCall != null && taskCall.reason() != CallReason.TICK)
-				|| Thread.currentThread().getName().startsWith(JobHost.THREADS));
+		return LeaseScope.all().isEmpty()
+				&& ((taskCall != null && taskCall.reason() != CallReason.TICK) || isOnOwnThread());
+	}
+
+	/** Returns whether the calling thread runs a scheduled method or one of its items. */
+	public static boolean isInScheduledWork() {
+		return TaskCall.current() != null || isOnOwnThread();
+	}
+
+	private static boolean isOnOwnThread() {
+		return Thread.currentThread().getName().startsWith(JobHost.THREADS);
 	}
 
 	/**
