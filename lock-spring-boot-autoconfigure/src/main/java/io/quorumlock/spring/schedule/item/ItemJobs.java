@@ -187,7 +187,8 @@ public final class ItemJobs implements SmartInitializingSingleton {
 			logger.atWarn()
 				.addKeyValue("job", job.watch().job().name())
 				.log("{} has @JobName and no lock, but has returned without calling forEach(). Unless it only had no "
-						+ "items, it runs on every instance and ignores pauses. Add @DistributedLock", method);
+						+ "items, it runs on every instance and ignores pauses. " + "Add @DistributedLock(\"{}\")",
+						method, job.watch().job().definition().explicitName());
 		}
 	}
 

@@ -96,10 +96,10 @@ public final class JobPauses {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (current() != null && !stored.mentions(latest)) {
-			logger.atWarn()
+			logger.atInfo()
 				.addKeyValue("job", this.name)
-				.log("The store has lost the pause of job {}, so this instance saves it again. The job stays paused, "
-						+ "and you need not do anything", this.name);
+				.log("The store has lost the pause of job {}, so this instance saves it again. The job stays paused",
+						this.name);
 		}
 		return write(latest, this.scope, stored.lacking(latest), leases);
 	}

@@ -70,7 +70,8 @@ public final class JobWaits {
 		TaskSlot slot = job.origin().slot();
 		if (!job.isBusy() && (watch.isCalling() || (slot != null && slot.lateness().toSeconds() > 0))) {
 			return new Wait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
-					+ ". Raise spring.task.scheduling.pool.size, or make those tasks shorter");
+					+ ". Make those tasks shorter, or raise spring.task.scheduling.pool.size. With virtual threads, "
+					+ "Spring ignores that size, so define a ThreadPoolTaskScheduler bean with more threads");
 		}
 		// A busy job holds the lock itself, until the store has confirmed its run
 		if (job.isBusy() || job.type().role() != null || job.definition().onMissed() != OnMissed.RUN) {

@@ -35,10 +35,17 @@ class CatchUpLogTests extends AbstractScenarioTests {
 		assertThat(linesOfJobs(restarted)).isEmpty();
 	}
 
+	/** The first call of the new instance finds that the store is not ready for it. */
 	@ParameterizedTest
 	@ValueSource(classes = { Poll.class, PollOfLeader.class, CronPoll.class })
 	void pollLogsNothingAfterARestart(Class<?> poll) {
-		Instance restarted = restart(poll, "08:01:02", "08:02:07");
+		Instance first = this.deployment.start(poll);
+		this.deployment.runTo("08:01:02");
+		first.stop();
+		this.deployment.runTo("08:02:07");
+		this.deployment.store().goDown(seconds(1));
+		Instance restarted = this.deployment.start(poll);
+		this.deployment.runFor(seconds(30));
 		assertThat(this.deployment.executions("poll")).anyMatch((run) -> run.instance() == restarted);
 		assertThat(linesOfJobs(restarted)).isEmpty();
 	}
@@ -77,7 +84,7 @@ class CatchUpLogTests extends AbstractScenarioTests {
 
 	static class Poll extends JobBean {
 
-		@Scheduled(initialDelay = 3000, fixedDelay = 5000)
+		@Scheduled(fixedDelay = 5000)
 		@DistributedLock("poll")
 		void poll() {
 			this.work.perform("poll");
