@@ -17,11 +17,12 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * The life of the connection to a node: its status, the first attempt to connect, and the
  * attempts after a failure. The node makes each attempt and reports the outcome here.
- * This class logs when the connection is made or lost.
+ * This class logs when the connection is lost, and when it is made again or late.
  * <p>
  * Any thread may start the node, set its listeners and read its status. All other methods
  * belong to the engine's thread.
@@ -63,6 +64,9 @@ public final class NodeLifecycle {
 
 	/** The reasons that have been logged since the last connection. */
 	private final Set<String> told = new HashSet<>();
+
+	/** Whether the next connection is news, unlike a first one that comes in time. */
+	private boolean isAwaited;
 
 	/**
 	 * Creates the lifecycle of a node that has not been started.
@@ -143,7 +147,10 @@ public final class NodeLifecycle {
 		this.problem = null;
 		this.told.clear();
 		this.reconnect.succeeded();
-		this.logger.atInfo().addKeyValue("node", this.node).log("Connected to the lock store '{}'", this.node);
+		this.logger.atLevel(this.isAwaited ? Level.INFO : Level.DEBUG)
+			.addKeyValue("node", this.node)
+			.log("Connected to the lock store '{}'", this.node);
+		this.isAwaited = true;
 	}
 
 	/** Tells the engine about a new connection, which it may use at once. */
@@ -161,6 +168,7 @@ public final class NodeLifecycle {
 		}
 		this.status = reason.reason();
 		this.problem = reason;
+		this.isAwaited = true;
 		boolean isNews = this.told.isEmpty() || (!NO_REFUSALS.contains(reason.kind()) && this.told.size() < MAX_TOLD);
 		if (isNews && this.told.add(reason.reason())) {
 			this.logger.atWarn()
@@ -186,6 +194,7 @@ public final class NodeLifecycle {
 	/** Answers a batch for which there is no connection, but not within this call. */
 	public void reject(List<Operation> operations, Consumer<BatchResult> result) {
 		Answer.NotSent notSent = new Answer.NotSent(whyNotSent());
+		this.isAwaited = true;
 		this.thread.later(() -> {
 			this.reconnect.notSent(operations);
 			result.accept(notSent);

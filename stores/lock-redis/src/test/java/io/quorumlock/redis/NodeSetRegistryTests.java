@@ -198,7 +198,7 @@ class NodeSetRegistryTests {
 						.anyMatch((line) -> line.contains("no answer for too long"));
 				});
 				Await.until("it is connected anew", () -> Collections.frequency(log.lines("io.quorumlock"),
-						"INFO Connected to the lock store 'node-0'"), (seen) -> seen == 2);
+						"INFO Connected to the lock store 'node-0'"), (seen) -> seen == 1);
 			}
 		}
 	}

@@ -146,7 +146,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		StoreReason reason = this.stores.get(0).reason(choice);
 		String names = this.nodes.stream().map(LeaseNode::name).collect(Collectors.joining(", "));
 		String remarks = this.connections.stream().map(Store.Connection::remarks).collect(Collectors.joining());
-		logger.info("Locks: {}, because {}{}. Namespace: {}", names, reason.text(), remarks, this.settings.namespace());
+		logger.info("Locks: {}, because {}{}. Namespace: {}. Instance: {}", names, reason.text(), remarks,
+				this.settings.namespace(), this.settings.instanceId());
 		if (reason.isImplicit()) {
 			StoreType first = choice.stores().get(0);
 			this.watch.requireSameStore(this.context.guard(),

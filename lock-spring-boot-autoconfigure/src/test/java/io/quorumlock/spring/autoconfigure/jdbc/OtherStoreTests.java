@@ -270,11 +270,11 @@ class OtherStoreTests {
 	@Test
 	void oneLineSaysWhereLocksAreAndWhy() {
 		try (RecordedLog log = new RecordedLog(ConnectedNodes.class.getName())) {
-			this.database.run(OtherStoreTests::requireLock);
+			this.database.withPropertyValues("lock.instance-id=shop-1").run(OtherStoreTests::requireLock);
 			assertThat(log.lines())
 				.containsExactly("INFO Locks: postgresql://127.0.0.1:" + postgres.port() + "/" + postgres.name()
 						+ ", because the application has a DataSource and no Redis. To keep them elsewhere, "
-						+ "set 'lock.nodes'. Namespace: shop");
+						+ "set 'lock.nodes'. Namespace: shop. Instance: shop-1");
 		}
 	}
 
