@@ -363,10 +363,15 @@ final class ConnectionSource {
 					". Connections come from the DataSource itself, because " + reason);
 		}
 
-		/** Returns the connection that was borrowed for comparison to its pool. */
+		/** Returns whether the connection belongs to the application. */
 		@SuppressWarnings("ReferenceEquality")
+		boolean isBorrowed() {
+			return this.lent == this.connection;
+		}
+
+		/** Returns the connection that was borrowed for comparison to its pool. */
 		void endComparison() {
-			if (this.lent != this.connection) {
+			if (!isBorrowed()) {
 				JdbcUtils.closeConnection(this.lent);
 			}
 		}

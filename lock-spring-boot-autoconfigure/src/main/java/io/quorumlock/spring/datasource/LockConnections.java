@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.jdbc.store.ConnectionName;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.node.set.Member;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +140,9 @@ public final class LockConnections extends AbstractDataSource {
 			connection.setAutoCommit(true);
 			if (this.areKept) {
 				connection.setNetworkTimeout(Runnable::run, (int) this.timeout.toMillis());
+				if (!opened.isBorrowed()) {
+					ConnectionName.give(connection);
+				}
 			}
 			else {
 				this.schema.forget();

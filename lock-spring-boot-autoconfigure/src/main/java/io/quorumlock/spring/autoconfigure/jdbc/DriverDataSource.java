@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.jdbc.store.ConnectionName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,9 @@ final class DriverDataSource implements DataSource {
 			}
 		});
 		properties.putAll(this.target.properties());
-		return this.driver.connect(url, properties);
+		Connection opened = this.driver.connect(url, properties);
+		ConnectionName.give(opened);
+		return opened;
 	}
 
 	@Override
