@@ -116,12 +116,12 @@ final class Campaign {
 		});
 	}
 
-	private void beginTerm(Lease lease) {
+	private void beginTerm(Lease lease, @Nullable String expired) {
 		TermLifecycle begun = new TermLifecycle(this.context, this.transitions, lease, new TermEndListener(this));
 		String previous = this.leaders.previous();
 		GrantCause cause = this.leaders.vacancy();
 		this.term = begun;
-		begun.begin(previous, cause);
+		begun.begin(previous, cause, expired);
 		this.firstAttempt.end();
 		long number = begun.gate().number();
 		this.leaders.saw(this.context.self(), number);

@@ -2,13 +2,14 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
+import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.Transitions;
@@ -43,11 +44,14 @@ final class RoleAcquirer {
 
 	private final LeaderWatch leaders;
 
+	private final ExpiryWatch expiry;
+
 	private final BooleanSupplier eligible;
 
 	private final LongSupplier standBackNanos;
 
-	private final Consumer<Lease> won;
+	/** Receives the lease, and the instance whose lease is known to have expired. */
+	private final BiConsumer<Lease, @Nullable String> won;
 
 	private final FirstAttempt firstAttempt;
 
@@ -73,10 +77,11 @@ final class RoleAcquirer {
 	private Timers.@Nullable Timer cooldown;
 
 	RoleAcquirer(RoleContext context, Transitions transitions, LeaderWatch leaders, BooleanSupplier eligible,
-			LongSupplier standBackNanos, Consumer<Lease> won, FirstAttempt firstAttempt) {
+			LongSupplier standBackNanos, BiConsumer<Lease, @Nullable String> won, FirstAttempt firstAttempt) {
 		this.context = context;
 		this.transitions = transitions;
 		this.leaders = leaders;
+		this.expiry = new ExpiryWatch(context);
 		this.eligible = eligible;
 		this.standBackNanos = standBackNanos;
 		this.won = won;
@@ -205,6 +210,8 @@ final class RoleAcquirer {
 
 	private void leaderReported(OwnerReport report) {
 		this.leaders.saw(report);
+		// A leader that has stepped down may let its lease expire
+		this.expiry.saw(report, mayTry() && this.leaders.vacancy() != GrantCause.HANDOFF);
 		if (!report.quorum() || !report.remaining().isZero()) {
 			this.firstAttempt.end();
 		}
@@ -256,7 +263,7 @@ final class RoleAcquirer {
 
 	private void attempted(AcquireResult result) {
 		if (result instanceof AcquireResult.Acquired acquired) {
-			this.won.accept(acquired.lease());
+			this.won.accept(acquired.lease(), this.expiry.takeOver());
 			return;
 		}
 		to(LeadershipState.STANDBY, "");
@@ -271,6 +278,9 @@ final class RoleAcquirer {
 
 	private void contended(AcquireResult.Contended contended) {
 		this.leaders.saw(contended.holder());
+		if (contended.holder() != null) {
+			this.expiry.saw(contended.holder(), contended.remaining(), false);
+		}
 		if (this.again || contended.holder() == null) {
 			// The role was just released, or the candidates have split the votes among
 			// them

@@ -117,14 +117,15 @@ public final class TermLifecycle {
 	/**
 	 * Opens the gate and publishes {@link LeadershipGranted}. With warm-up, the gate
 	 * opens only after the listeners have handled that event.
+	 * @param expired the instance whose lease was seen to expire, if any
 	 */
-	public void begin(@Nullable String previous, GrantCause cause) {
+	public void begin(@Nullable String previous, GrantCause cause, @Nullable String expired) {
 		boolean warmUp = this.context.settings().warmUp();
 		if (!warmUp) {
 			this.gate.open();
 		}
 		to(warmUp ? LeadershipState.WARMING : LeadershipState.LEADING, cause.name());
-		this.log.began(cause);
+		this.log.began(cause, previous, expired);
 		this.context.events()
 			.post(this.gate.number(), this.context.self(), () -> !isEnding() && this.gate.lease().isHeld(),
 					(stamp) -> new LeadershipGranted(stamp, previous, cause),
@@ -164,7 +165,7 @@ public final class TermLifecycle {
 		int backers = this.context.engine().backers(this.gate.lease());
 		LeadershipState state = atRisk ? LeadershipState.AT_RISK : LeadershipState.LEADING;
 		if (atRisk) {
-			this.log.atRisk(remaining, backers);
+			this.log.atRisk(remaining);
 		}
 		else {
 			this.log.recovered(remaining);

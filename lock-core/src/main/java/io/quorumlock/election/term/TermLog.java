@@ -5,6 +5,7 @@ import java.util.Locale;
 
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.RevokeCause;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -14,15 +15,24 @@ record TermLog(String role, long term, String instanceId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(TermLog.class);
 
-	void began(GrantCause cause) {
-		line(logger.atInfo(), cause).log("Became leader of role '{}' in term {}", this.role, this.term);
+	/** Says how the last term has ended only if a message or the store has shown it. */
+	void began(GrantCause cause, @Nullable String previous, @Nullable String expired) {
+		String reason = "";
+		if (cause == GrantCause.HANDOFF) {
+			reason = ", because " + previous + " has stepped down";
+		}
+		else if (expired != null) {
+			reason = ", because the lease of " + expired
+					+ " has expired. That instance was killed, paused or cut off from the store";
+		}
+		line(logger.atInfo(), cause).log("Became leader of role '{}' in term {}{}", this.role, this.term, reason);
 	}
 
-	void atRisk(Duration remaining, int backers) {
-		line(logger.atWarn()).log(
-				"Lease of role '{}' was not renewed in time: this instance loses the role in {} ms unless a renewal "
-						+ "succeeds (servers that back the lease: {}). Check the connection to the store",
-				this.role, remaining.toMillis(), backers);
+	void atRisk(Duration remaining) {
+		line(logger.atWarn())
+			.log("Lease of role '{}' was not renewed in time: this instance loses the role in {} ms unless a renewal "
+					+ "succeeds. Unless another warning names the cause, check the store, the connection to it, "
+					+ "and whether this process was paused", this.role, remaining.toMillis());
 	}
 
 	void recovered(Duration remaining) {
@@ -39,13 +49,21 @@ record TermLog(String role, long term, String instanceId) {
 	}
 
 	void ended(RevokeCause cause) {
-		line(logger.atInfo(), cause).log("Stepped down from role '{}' in term {}", this.role, this.term);
+		String reason = switch (cause) {
+			case SHUTDOWN -> "this instance shuts down";
+			case TENURE -> "it has led for lock.leader.max-tenure";
+			case PREEMPTED -> "another instance has a higher priority or leads fewer roles";
+			case UNHEALTHY -> "the application is not ready";
+			default -> "it was told to, or a listener has failed";
+		};
+		line(logger.atInfo(), cause).log("Stepped down from role '{}' in term {}, because {}", this.role, this.term,
+				reason);
 	}
 
 	void lost(RevokeCause cause) {
 		line(logger.atWarn(), cause).log("Lost role '{}' in term {}: {}", this.role, this.term,
 				(cause == RevokeCause.QUORUM_LOST) ? "the store did not confirm its lease in time. Check the store"
-						: "this process was paused for longer than the lease time. Look for long garbage "
+						: "this process was paused until its lease had expired. Look for long garbage "
 								+ "collections, or raise lock.leader.lease-time. A breakpoint has the same effect");
 	}
 

@@ -1,8 +1,8 @@
 package io.quorumlock.quorum.session;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -29,7 +29,7 @@ public final class Watchdog {
 
 	private final Consumer<Duration> late;
 
-	private final Map<Watched, Alarm> entries = new HashMap<>();
+	private final Map<Watched, Alarm> entries = new ConcurrentHashMap<>();
 
 	/** The latest recorded delay. */
 	private volatile long lateNanos;
@@ -92,7 +92,7 @@ public final class Watchdog {
 	 * delay, which is that of the first renewal.
 	 */
 	private void noteLate(long late) {
-		if (late >= lateWithin(late)) {
+		if (late >= recordedWithin(late)) {
 			this.lateAt = this.ticker.nanos();
 			this.lateNanos = late;
 		}
@@ -100,11 +100,19 @@ public final class Watchdog {
 
 	/**
 	 * Returns how late the watchdog recently woke up, for example after a pause of the
-	 * process. Any thread may call this method.
+	 * process. A wake-up that is overdue counts too, because other threads may run first
+	 * after a pause. Any thread may call this method.
 	 * @param nanos how far to look back
 	 * @return the delay in nanoseconds, or zero if the watchdog was on time
 	 */
 	public long lateWithin(long nanos) {
+		long now = this.ticker.nanos();
+		// Read first, because a wake-up records its delay before it replaces its alarm
+		long overdue = this.entries.values().stream().mapToLong((alarm) -> now - alarm.due()).max().orElse(0);
+		return Math.max((overdue >= LATE_NANOS) ? overdue : 0, recordedWithin(nanos));
+	}
+
+	private long recordedWithin(long nanos) {
 		return (this.ticker.nanos() - this.lateAt <= nanos) ? this.lateNanos : 0;
 	}
 

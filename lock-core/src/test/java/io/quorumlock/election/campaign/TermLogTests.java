@@ -45,7 +45,8 @@ class TermLogTests {
 		this.cluster.pass(Duration.ofSeconds(1));
 		assertThat(this.log.lines()).hasSize(2)
 			.last()
-			.isEqualTo("INFO Stepped down from role 'reports' in term " + this.term);
+			.isEqualTo("INFO Stepped down from role 'reports' in term " + this.term
+					+ ", because this instance shuts down");
 		assertThat(this.log.lastFields())
 			.isEqualTo(Map.of("role", "reports", "term", this.term, "instance", "client-1", "cause", "shutdown"));
 	}
@@ -61,6 +62,20 @@ class TermLogTests {
 		assertThat(this.log.lines().get(1)).startsWith("WARN Lease of role 'reports' was not renewed in time: ");
 		assertThat(this.log.lastFields())
 			.isEqualTo(Map.of("role", "reports", "term", this.term, "instance", "client-1", "cause", "quorum_lost"));
+	}
+
+	@Test
+	void pauseIsBlamedAlsoIfAnotherThreadNoticesTheLossFirst() {
+		Duration remaining = this.candidate.leadership().status().trustRemaining();
+		this.candidate.client.process().pause();
+		this.cluster.pass(remaining.plusMillis(100));
+		assertThat(this.candidate.leads()).isFalse();
+		this.candidate.client.process().resume();
+		this.cluster.pass(Duration.ofMillis(1));
+		assertThat(this.log.lines()).filteredOn((line) -> line.startsWith("WARN Lost role"))
+			.singleElement()
+			.asString()
+			.contains("this process was paused");
 	}
 
 	@Test
