@@ -16,8 +16,8 @@ public enum QuarantineCause {
 	 */
 	NEW("is new"),
 
-	/** The server was restarted, and may have lost its latest writes. */
-	RESTARTED("was restarted"),
+	/** The server was restarted or replaced, and may have lost its latest writes. */
+	RESTARTED("was restarted or replaced"),
 
 	/** All or part of the lock data was deleted. */
 	EMPTIED("was emptied"),
@@ -42,7 +42,7 @@ public enum QuarantineCause {
 
 	/**
 	 * Returns a description of the cause for messages.
-	 * @return a phrase that follows the name of the node, such as "was restarted"
+	 * @return a phrase that follows the name of the node, such as "was emptied"
 	 */
 	public String phrase() {
 		return this.phrase;

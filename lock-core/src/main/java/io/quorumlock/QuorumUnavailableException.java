@@ -92,8 +92,10 @@ public final class QuorumUnavailableException extends LockException {
 		return switch (vote) {
 			case QUARANTINED -> "A quarantine lets earlier locks expire and ends by itself, so try again later. "
 					+ "Only in tests, set lock.restart-guard=0 to skip it, as two instances could then hold a lock";
-			case NOT_ASKED, UNREACHABLE, PENDING, GRANTED ->
+			case NOT_ASKED, GRANTED ->
 				"Check that the store is running, that this instance can connect to it, and that neither is overloaded";
+			case UNREACHABLE, PENDING -> "The store may be down, cut off or overloaded, or in a database a table for "
+					+ "locks may be locked. Look for a warning that says which, or else check the store";
 			case UNABLE -> "Correct this problem, then try again";
 			case REFUSED, TAKEN -> "Try again";
 		};

@@ -24,7 +24,8 @@ class QuorumUnavailableExceptionTests {
 	void singleStoreIsNamedWithoutVotesOrNodes() {
 		assertThat(message(new NodeVote("database", Vote.UNREACHABLE, "no answer in time")))
 			.startsWith("Lock 'orders' could not be acquired within 0 ms, because the store 'database' did not "
-					+ "answer: no answer in time. Check that the store is running");
+					+ "answer: no answer in time. The store may be down, cut off or overloaded, or in a database a "
+					+ "table for locks may be locked");
 		for (Vote vote : Vote.values()) {
 			assertThat(message(new NodeVote("database", vote, ""))).contains("the store 'database'")
 				.doesNotContain("vote", "node");

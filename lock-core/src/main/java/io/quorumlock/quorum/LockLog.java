@@ -1,6 +1,8 @@
 package io.quorumlock.quorum;
 
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -39,6 +41,9 @@ final class LockLog implements LockListener {
 	/** Whether the store was reported as unavailable, and has granted nothing since. */
 	private final AtomicBoolean quorumLost = new AtomicBoolean();
 
+	/** The nodes whose quarantine has been logged, and has not ended. */
+	private final Set<String> quarantined = ConcurrentHashMap.newKeySet();
+
 	LockLog(String instanceId, Ticker ticker) {
 		this.ticker = ticker;
 		this.mayWarnAt = ticker.nanos();
@@ -61,15 +66,18 @@ final class LockLog implements LockListener {
 			}
 		}
 		else if (event instanceof NodeEvent.Restarted restarted) {
+			this.quarantined.add(restarted.node());
 			logger.atWarn()
 				.addKeyValue("node", restarted.node())
 				.addKeyValue("cause", restarted.cause().code())
 				.log("Lock store {} {}, so it may have forgotten locks. It is quarantined and grants no new locks "
 						+ "for up to {} s, until earlier locks have expired or been registered again. The quarantine "
-						+ "ends by itself; its greatest length is lock.restart-guard", restarted.node(),
-						restarted.cause().phrase(), restarted.guard().toSeconds());
+						+ "ends by itself; its greatest length is lock.restart-guard. Unless you expected this, "
+						+ "look for the cause in the log of the store", restarted.node(), restarted.cause().phrase(),
+						restarted.guard().toSeconds());
 		}
 		else if (event instanceof NodeEvent.QuarantineEnded admitted) {
+			this.quarantined.remove(admitted.node());
 			logger.atInfo()
 				.addKeyValue("node", admitted.node())
 				.log("Lock store {} has left its quarantine, and grants locks again", admitted.node());
@@ -107,15 +115,16 @@ final class LockLog implements LockListener {
 	}
 
 	private void refused(LeaseEvent.Refused refusal) {
-		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.ticker.nanos() - this.mayWarnAt >= 0
-				&& this.quorumLost.compareAndSet(false, true)) {
+		// The warning of a quarantine has said why calls fail, and that it will end
+		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.quarantined.isEmpty()
+				&& this.ticker.nanos() - this.mayWarnAt >= 0 && this.quorumLost.compareAndSet(false, true)) {
 			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
 			logger.atWarn()
 				.addKeyValue("instance", this.instanceId)
 				.log("The lock store is unavailable, because it is down, too slow, overloaded or quarantined, or "
 						+ "because it refuses this instance. Until it is back, calls for locks fail with a "
 						+ "QuorumUnavailableException that gives the details. "
-						+ "Check the store, or each of its servers, and the connection to it");
+						+ "Unless another warning names the cause, check the store and the connection to it");
 		}
 		about(logger.atDebug(), refusal.lock()).addKeyValue("instance", this.instanceId)
 			.addKeyValue("outcome", value(refusal.reason()))

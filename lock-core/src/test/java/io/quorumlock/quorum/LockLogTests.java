@@ -111,8 +111,22 @@ class LockLogTests {
 					"WARN The lock store is unavailable, because it is down, too slow, overloaded or quarantined, "
 							+ "or because it refuses this instance. "
 							+ "Until it is back, calls for locks fail with a QuorumUnavailableException that gives the "
-							+ "details. Check the store, or each of its servers, and the connection to it",
+							+ "details. Unless another warning names the cause, check the store and the "
+							+ "connection to it",
 					"INFO The lock store is available again, and grants locks");
+	}
+
+	@Test
+	void callsThatFailInAQuarantineAddNoWarning() {
+		new Call(this.client);
+		this.cluster.pass(SECOND);
+		this.cluster.hosts().forEach((host) -> host.node().wipe());
+		this.cluster.pass(Duration.ofSeconds(12));
+		new Call(this.client, LeaseRequest.of("other"), SECOND);
+		this.cluster.pass(SECOND.multipliedBy(3));
+		assertThat(this.log.lines()).anyMatch((line) -> line.endsWith(" ms: unavailable"))
+			.anyMatch((line) -> line.contains("It is quarantined"))
+			.noneMatch((line) -> line.contains("The lock store is unavailable"));
 	}
 
 	@Test
@@ -150,7 +164,8 @@ class LockLogTests {
 		assertThat(this.log.lines()).containsExactly(
 				"WARN Lock store " + node + " is new, so it may have forgotten locks. It is quarantined and grants no "
 						+ "new locks for up to 21 s, until earlier locks have expired or been registered again. The "
-						+ "quarantine ends by itself; its greatest length is lock.restart-guard",
+						+ "quarantine ends by itself; its greatest length is lock.restart-guard. Unless you expected "
+						+ "this, look for the cause in the log of the store",
 				"INFO Lock store " + node + " has left its quarantine, and grants locks again");
 		assertThat(this.log.lastFields()).isEqualTo(Map.of("node", node));
 	}

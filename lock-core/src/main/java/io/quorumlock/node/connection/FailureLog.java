@@ -64,13 +64,16 @@ public final class FailureLog {
 	}
 
 	/**
-	 * Logs a failure from which the connection recovers by itself.
+	 * Logs a failure after which the node goes on.
+	 * @param level a warning only if somebody has to remove the cause
 	 * @param activity what has failed, such as "removing unused rows"
 	 */
 	public void failed(Level level, String activity, Throwable failure) {
-		log(this.isOutage.test(failure) ? Level.DEBUG : level, "Failure while {} (store '{}', occurrence {}). The "
-				+ "library recovers by itself, and logs only the occurrences 1, 10, 100 and so on. If that number "
-				+ "keeps rising, look at the stack trace and at the log of the store", activity, failure);
+		Level shown = this.isOutage.test(failure) ? Level.DEBUG : level;
+		String advice = (shown != Level.WARN) ? "The library recovers by itself"
+				: "Find the cause in the stack trace and in the log of the store, and remove it. No restart is needed";
+		log(shown, "Failure while {} (store '{}', occurrence {}). " + advice
+				+ ". Only the occurrences 1, 10, 100 and so on are logged", activity, failure);
 	}
 
 	/**

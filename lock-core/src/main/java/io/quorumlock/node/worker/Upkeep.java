@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -46,6 +45,9 @@ final class Upkeep {
 	/** Even on a slow store, a pass must be faster than names are added ahead of it. */
 	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/** After how many rounds in a row a failure no longer counts as passing. */
+	private static final int LASTING_ROUNDS = 10;
+
 	private final Timers thread;
 
 	private final Executor worker;
@@ -54,7 +56,7 @@ final class Upkeep {
 
 	private final Supplier<@Nullable WorkerConnection> connection;
 
-	private final Consumer<Exception> failures;
+	private final Failures failures;
 
 	/** The timer of the next first page. Engine thread only. */
 	private Timers.@Nullable Timer interval;
@@ -71,12 +73,18 @@ final class Upkeep {
 	/** When this instance last wrote the bookmark. Worker only. */
 	private long bookmarkedAt;
 
+	/** How many rounds in a row have failed before the present one. Worker only. */
+	private int failedRounds;
+
+	/** Whether the present round has failed. Worker only. */
+	private boolean hasFailed;
+
 	/**
 	 * Creates the cleanup of one node.
 	 * @param nanos a monotonic clock
 	 */
 	Upkeep(Timers thread, Executor worker, LongSupplier nanos, Supplier<@Nullable WorkerConnection> connection,
-			Consumer<Exception> failures) {
+			Failures failures) {
 		this.thread = thread;
 		this.worker = worker;
 		this.nanos = nanos;
@@ -111,6 +119,8 @@ final class Upkeep {
 		if (current == null) {
 			return;
 		}
+		this.failedRounds = this.hasFailed ? this.failedRounds + 1 : 0;
+		this.hasFailed = false;
 		try {
 			String second = current.purge("").next();
 			if (!second.isEmpty() && this.next.isEmpty()) {
@@ -123,7 +133,7 @@ final class Upkeep {
 			}
 		}
 		catch (Exception ex) {
-			this.failures.accept(ex);
+			failed(ex);
 		}
 	}
 
@@ -150,8 +160,13 @@ final class Upkeep {
 			}
 		}
 		catch (Exception ex) {
-			this.failures.accept(ex);
+			failed(ex);
 		}
+	}
+
+	private void failed(Exception failure) {
+		this.hasFailed = true;
+		this.failures.failed(failure, this.failedRounds + 1 >= LASTING_ROUNDS);
 	}
 
 	private void pause(long pauseNanos) {
@@ -160,6 +175,17 @@ final class Upkeep {
 				this.pause = this.thread.schedule(pauseNanos, () -> this.worker.execute(this::purgeNextPage));
 			}
 		});
+	}
+
+	/** Receives the failures of the cleanup. */
+	interface Failures {
+
+		/**
+		 * Is called on the worker.
+		 * @param isLasting whether the cleanup has failed in many rounds in a row
+		 */
+		void failed(Exception failure, boolean isLasting);
+
 	}
 
 }

@@ -94,7 +94,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.failures = new FailureLog(name, logger);
 		this.lifecycle = new NodeLifecycle(name, logger, timers, PAUSES, () -> execute(this::connect));
 		this.upkeep = new Upkeep(timers, this.worker::execute, ticker::nanos, () -> this.connection,
-				(failure) -> log(Level.WARN, "removing unused records", failure));
+				this::upkeepFailed);
 	}
 
 	/**
@@ -122,6 +122,11 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 */
 	protected Level levelOf(Throwable failure) {
 		return Level.DEBUG;
+	}
+
+	/** Returns whether the cause of a failure usually ends without anybody's help. */
+	protected boolean mayPass(Throwable failure) {
+		return false;
 	}
 
 	/** Is called on the engine's thread when a connection has been taken into use. */
@@ -360,6 +365,10 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		NodeProblem problem = log(levelOf(failure), activity, failure);
 		lost(problem);
 		return problem;
+	}
+
+	private void upkeepFailed(Exception failure, boolean isLasting) {
+		log((mayPass(failure) && !isLasting) ? Level.DEBUG : Level.WARN, "removing unused records", failure);
 	}
 
 	private NodeProblem log(Level level, String activity, Throwable failure) {

@@ -71,8 +71,8 @@ public final class RenewalRisk {
 			logger.atWarn()
 				.addKeyValue("lock", first.lock().name())
 				.log("The locks of this instance are at risk, because the store has not renewed them (held: {}, among "
-						+ "them '{}'). They are lost in {} ms unless a renewal succeeds. Check the connection to the "
-						+ "store", locks.size(), first.lock(),
+						+ "them '{}'). They are lost in {} ms unless a renewal succeeds. Unless another warning names "
+						+ "the cause, check the store and the connection to it", locks.size(), first.lock(),
 						Math.max(0, TimeUnit.NANOSECONDS.toMillis(first.lease().remainingNanos())));
 		}
 		this.isLogged = !locks.isEmpty();

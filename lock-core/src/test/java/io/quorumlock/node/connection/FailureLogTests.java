@@ -46,8 +46,8 @@ class FailureLogTests {
 			this.log.failed(Level.WARN, "purging", new SQLException("row " + i, "42501"));
 		}
 		this.log.unexpected("purging", new IllegalStateException());
-		String advice = ". The library recovers by itself, and logs only the occurrences 1, 10, 100 and so on. "
-				+ "If that number keeps rising, look at the stack trace and at the log of the store";
+		String advice = ". Find the cause in the stack trace and in the log of the store, and remove it. No restart is "
+				+ "needed. Only the occurrences 1, 10, 100 and so on are logged";
 		assertThat(this.entries.list).extracting(ILoggingEvent::getFormattedMessage)
 			.containsExactly("Failure while purging (store 'database', occurrence 1)" + advice,
 					"Failure while purging (store 'database', occurrence 10)" + advice,

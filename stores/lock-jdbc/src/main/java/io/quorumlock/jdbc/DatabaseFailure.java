@@ -64,6 +64,14 @@ final class DatabaseFailure {
 	}
 
 	static NodeProblem problem(SQLException failure) {
+		return problem(failure, false);
+	}
+
+	/**
+	 * Describes a failure.
+	 * @param wasReached whether an earlier connection has shown that the URL is right
+	 */
+	static NodeProblem problem(SQLException failure, boolean wasReached) {
 		if (failure instanceof UnusableTablesException tables) {
 			return tables.problem();
 		}
@@ -83,17 +91,17 @@ final class DatabaseFailure {
 		if (failure instanceof ReadWriteSplittingException) {
 			return new NodeProblem(Kind.REPLICA, String.valueOf(failure.getMessage()));
 		}
-		return describe(ServerMessage.origin(failure));
+		return describe(ServerMessage.origin(failure), wasReached);
 	}
 
-	private static NodeProblem describe(SQLException failure) {
+	private static NodeProblem describe(SQLException failure, boolean wasReached) {
 		if (isOutage(failure)) {
 			return switch (String.valueOf(failure.getSQLState())) {
 				case "57P03" -> NodeProblem.unreachable("the database is starting or stopping");
 				case "57P01", "57P02", "57P05", "70100" ->
 					NodeProblem.unreachable("the database closed the connection");
 				default -> NodeProblem.unreachable("no connection to the database" + ServerMessage.of(failure)
-						+ ". Check its URL and the firewalls");
+						+ (wasReached ? "" : ". Check its URL and the firewalls"));
 			};
 		}
 		NodeProblem refusal = refusal(failure);
@@ -177,6 +185,15 @@ final class DatabaseFailure {
 	/** Whether a statement has given up waiting for a lock, and can be repeated. */
 	static boolean isLocked(SQLException failure) {
 		return LockedRows.isTimeout(failure) && !isOutage(failure);
+	}
+
+	/**
+	 * Whether a statement has met other work, such as a transaction, a backup or a
+	 * restore, and will succeed when that has ended.
+	 */
+	static boolean mayPass(SQLException failure) {
+		return LockedRows.isTimeout(failure) || isRolledBack(failure) || lacksKeys(failure)
+				|| Schema.isMissing(failure);
 	}
 
 	/** Names the usual reasons for a locked table, in a sentence without a period. */

@@ -53,7 +53,8 @@ final class InstanceListing {
 				throw ex;
 			}
 			this.pausedUntil = this.ticker.nanos() + PAUSE_NANOS;
-			this.failures.failed(Level.WARN, "listing the instances for the console", ex);
+			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN,
+					"listing the instances for the console", ex);
 			return Optional.empty();
 		}
 	}

@@ -184,6 +184,7 @@ final class JdbcConnection implements WorkerConnection {
 	/** Makes sure that the tables without which no lock works can be used. */
 	private StoredState join(TableSetup setup) throws SQLException {
 		this.history.restoreWatch().requireNoRestore(this.connection, this.dialect, this.tables.keys());
+		long sentAt = this.ticker.nanos();
 		StoredState state = setup.requireTables();
 		if (this.dialect == Dialect.POSTGRESQL && this.connection.isReadOnly()) {
 			// By default, the driver applies the option 'readOnly' to transactions only
@@ -196,6 +197,7 @@ final class JdbcConnection implements WorkerConnection {
 			this.registry.resume();
 		}
 		this.tables.join(this.number > 1);
+		this.history.failoverLog().reached(this.tables, state, sentAt);
 		return state;
 	}
 
@@ -317,8 +319,10 @@ final class JdbcConnection implements WorkerConnection {
 	 */
 	@Override
 	public void run(List<Request> requests) throws SQLException {
+		long sentAt = this.ticker.nanos();
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
+		this.history.failoverLog().served(sentAt);
 		this.usedAt = this.ticker.nanos();
 		noteIncarnation();
 	}

@@ -66,7 +66,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		this.notifications = new Notifications(dataSource, settings.silence(), timers, failures(),
 				this::testConnection);
 		this.participant = new Participant(guard.member(), settings.rollCall());
-		this.history = new NodeHistory(settings.tablePrefix(), ticker);
+		this.history = new NodeHistory(name, settings.tablePrefix(), ticker);
 		failures().leaveToStatus((failure) -> failure instanceof SQLException sql && DatabaseFailure.isOutage(sql));
 	}
 
@@ -196,7 +196,12 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		if (explained != null) {
 			return explained;
 		}
-		return (failure instanceof SQLException sql) ? DatabaseFailure.problem(sql) : null;
+		return (failure instanceof SQLException sql) ? DatabaseFailure.problem(sql, this.url != null) : null;
+	}
+
+	@Override
+	protected boolean mayPass(Throwable failure) {
+		return failure instanceof SQLException sql && DatabaseFailure.mayPass(sql);
 	}
 
 	/** The status explains failures of the database, but not of the DataSource. */

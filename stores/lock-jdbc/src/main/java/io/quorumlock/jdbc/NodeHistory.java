@@ -24,6 +24,8 @@ final class NodeHistory {
 
 	private final RestoreWatch restoreWatch;
 
+	private final FailoverLog failoverLog;
+
 	private final Ticker ticker;
 
 	/** The incarnation in which this instance was last registered, if any. */
@@ -31,7 +33,8 @@ final class NodeHistory {
 
 	private @Nullable Long lockedAt;
 
-	NodeHistory(String prefix, Ticker ticker) {
+	NodeHistory(String node, String prefix, Ticker ticker) {
+		this.failoverLog = new FailoverLog(node, ticker);
 		this.textTableLog = new TextTableLog(prefix);
 		this.restoreWatch = new RestoreWatch(prefix, ticker);
 		this.ticker = ticker;
@@ -39,6 +42,10 @@ final class NodeHistory {
 
 	TextTableLog textTableLog() {
 		return this.textTableLog;
+	}
+
+	FailoverLog failoverLog() {
+		return this.failoverLog;
 	}
 
 	RestoreWatch restoreWatch() {

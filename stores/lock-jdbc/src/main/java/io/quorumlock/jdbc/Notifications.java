@@ -186,7 +186,7 @@ final class Notifications {
 		PGNotification[] notifications = awaitNotifications(opened);
 		if (notifications.length == 0 && this.used.getAndSet(false)
 				&& !ConnectionOpener.isValid(opened, this.readTimeout)) {
-			throw new SQLException("The connection is lost");
+			throw new SQLException("The connection is lost", "08006");
 		}
 		for (PGNotification each : notifications) {
 			this.doubted = null;

@@ -2,7 +2,6 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 
-import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.LoggedTexts;
 import io.quorumlock.jdbc.store.TableLock;
 import io.quorumlock.jdbc.store.UnusedRows;
@@ -85,9 +84,7 @@ final class RowCleanup {
 			}
 			// The table may be gone, and this fails too if the connection is lost
 			this.textTableLog.found(this.loggedTexts.table().look());
-			boolean passes = LockedRows.isTimeout(ex) || DatabaseFailure.isRolledBack(ex)
-					|| DatabaseFailure.lacksKeys(ex);
-			this.failures.failed(passes ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
+			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
 			return null;
 		}
 	}

@@ -8,8 +8,10 @@ import javax.sql.DataSource;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.set.Member;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,16 @@ class OwnErrorsTests {
 	}
 
 	@Test
+	void firstConnectionIsNoNews() {
+		try (RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName());
+				DatabaseClient client = new DatabaseClient(dataSource("first")).connected()) {
+			client.answers(new Operation.QueryStatus(0));
+			assertThat(log.lines()).filteredOn((line) -> line.contains("Connected to"))
+				.containsExactly("DEBUG Connected to the lock store 'database'");
+		}
+	}
+
+	@Test
 	void failedPurgeIsLogged() {
 		try (DatabaseClient client = new DatabaseClient(dataSource("failed-purge")).connected();
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
@@ -50,6 +62,35 @@ class OwnErrorsTests {
 			assertThat(client.answers(new Operation.QueryOwner("a"))).hasOnlyElementsOfType(Answer.Free.class);
 			assertThat(log.lines()).anyMatch((line) -> line
 				.startsWith("WARN Failure while removing unused records (store 'database', occurrence 1). "));
+		}
+	}
+
+	@Test
+	void purgeThatMeetsALockIsAWarningOnlyIfThatLasts() {
+		try (DatabaseClient client = new DatabaseClient(dataSource("locked-purge")).connected();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+			client.answers(new Operation.QueryStatus(0));
+			for (int round = 1; round <= 10; round++) {
+				assertThat(log.lines()).noneMatch((line) -> line.startsWith("WARN"));
+				this.statements.failNext("last_name", new SQLException(SECRET, "55P03"));
+				client.beginCleanup();
+				client.answers(new Operation.QueryOwner("a"));
+			}
+			assertThat(log.lines()).anyMatch((line) -> line.startsWith("WARN Failure while removing unused records"));
+		}
+	}
+
+	@Test
+	void listingThatMeetsALockIsNoWarning() {
+		try (DatabaseClient client = new DatabaseClient(dataSource("locked-listing")).connected();
+				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
+			client.answers(new Operation.QueryStatus(0));
+			Member member = Member.madeByHand("shop", "client", Patience.LEASE_TIME);
+			client.node.ask((connection) -> {
+				this.statements.failNext("lock_instance", new SQLException(SECRET, "55P03"));
+				return connection.members(member);
+			}).toCompletableFuture().join();
+			assertThat(log.lines()).anyMatch((line) -> line.startsWith("DEBUG Failure while listing the instances"));
 		}
 	}
 

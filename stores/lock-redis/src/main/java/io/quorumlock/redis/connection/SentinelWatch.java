@@ -110,6 +110,9 @@ final class SentinelWatch implements SentinelConnection.Listener {
 	void connectedTo(@Nullable SocketAddress server) {
 		String address = (server instanceof InetSocketAddress host) ? host.getHostString() + ":" + host.getPort() : "";
 		if (!address.equals(this.current)) {
+			if (!this.sentinels.isEmpty() && !this.current.isEmpty()) {
+				logger.info("The lock store '{}' has failed over from {} to {}", this.primary, this.current, address);
+			}
 			this.left = this.current;
 			this.current = address;
 		}
