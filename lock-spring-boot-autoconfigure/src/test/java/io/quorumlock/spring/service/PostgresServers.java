@@ -2,6 +2,7 @@ package io.quorumlock.spring.service;
 
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.PostgresServer;
+import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL behind an address that can move to a lagging standby server. */
 final class PostgresServers implements Servers {
@@ -9,6 +10,13 @@ final class PostgresServers implements Servers {
 	private PostgresServer primary = PostgresServer.start();
 
 	private final FaultProxy address = FaultProxy.start(this.primary.port());
+
+	private @Nullable PostgresServer standby;
+
+	/** Starts the server for the next failover, which otherwise starts only then. */
+	void addStandby() {
+		this.standby = this.primary.standby();
+	}
 
 	@Override
 	public String addresses() {
@@ -26,7 +34,8 @@ final class PostgresServers implements Servers {
 			case DROP_CONNECTIONS -> server.execute("select pg_terminate_backend(pid) from pg_stat_activity "
 					+ "where pid <> pg_backend_pid() and backend_type = 'client backend'");
 			case FAILOVER -> {
-				this.primary = server.standby();
+				this.primary = (this.standby != null) ? this.standby : server.standby();
+				this.standby = null;
 				// It gets nothing of what the former primary writes from now on
 				this.primary.promote();
 				server.crash();
@@ -44,6 +53,9 @@ final class PostgresServers implements Servers {
 	public void close() {
 		this.address.close();
 		this.primary.close();
+		if (this.standby != null) {
+			this.standby.close();
+		}
 	}
 
 }
