@@ -125,7 +125,7 @@ class UpkeepTests {
 
 	private Upkeep start() {
 		Upkeep upkeep = new Upkeep(this.timers, this.timers::execute, () -> this.nanos, () -> this.store,
-				this.failures::add);
+				(failure, isLasting) -> this.failures.add(failure));
 		upkeep.start();
 		return upkeep;
 	}

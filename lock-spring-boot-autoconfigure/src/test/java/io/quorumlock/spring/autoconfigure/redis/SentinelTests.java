@@ -14,7 +14,7 @@ import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
-import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisSentinel;
@@ -52,9 +52,9 @@ class SentinelTests {
 		try (RedisServer master = RedisServer.start();
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(master.port()));
 				RedisSentinel sentinel = RedisSentinel.watch("shop", master);
-				Warnings warnings = new Warnings(RedisLeaseNodes.class)) {
+				RecordedLog log = new RecordedLog(RedisLeaseNodes.class.getName())) {
 			runner(sentinel).run((context) -> {
-				assertThat(warnings.messages()).singleElement().asString().contains("can lose locks");
+				assertThat(log.lines()).singleElement().asString().startsWith("INFO").contains("can lose locks");
 				LockManager locks = context.getBean(LockManager.class);
 				Lease lease = locks.acquire(ORDER);
 
