@@ -87,6 +87,17 @@ class LightStarterTests {
 						+ "Use 'lock-spring-boot-starter'");
 	}
 
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "postgresql", "datasource,database", "jdbc:postgresql://127.0.0.1:1/shop?password=p1anted" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void wordForADatabaseLeadsToTheDatabase(String nodes, CapturedOutput output) {
+		assertThatRuntimeException()
+			.isThrownBy(() -> SpringApplication.run(Application.class, "--lock.nodes=" + nodes));
+		assertThat(output).contains("APPLICATION FAILED TO START", "write 'datasource'", "'lock.jdbc.url'")
+			.doesNotContain("Redis", "p1anted");
+	}
+
 	@Test
 	void applicationThatNeedsNoLockStartsWithoutAStore() {
 		this.withoutStore.run((context) -> assertThatRuntimeException()

@@ -44,6 +44,10 @@ final class NodeUri {
 
 	private static final Pattern SURELY_A_HOST = Pattern.compile("localhost|(redis|valkey)(-?\\d)?|\\d+(\\.\\d+){3}");
 
+	/** Matches what users write if they mean a database: a word for it, or its URL. */
+	private static final Pattern RELATIONAL = Pattern
+		.compile("(?is)(jdbc|r2dbc|postgres(ql)?|pg|mysql|mariadb|h2|sql|db|data-?(base|source))(:.*)?");
+
 	private static final int LARGEST_PORT = 65535;
 
 	private static final String MASK = "******";
@@ -89,6 +93,10 @@ final class NodeUri {
 		if (this.text.isEmpty()) {
 			throw refused("the list has an empty entry", "Remove the comma, or give its placeholder a value");
 		}
+		if (RELATIONAL.matcher(this.text).matches()) {
+			throw refused("it names no known store",
+					knownEntries() + ". For a Redis server, write 'redis://' before its host");
+		}
 		if (this.text.matches("[\\w.-]+(:\\d+)?")) {
 			throw refused("the scheme must be 'redis' or 'rediss'", mask(this.text).equals(MASK)
 					? "Write 'redis://' before a host, or 'datasource' for the database. The value is hidden, as it "
@@ -112,6 +120,10 @@ final class NodeUri {
 		}
 		String[] credentials = credentials(uri.getRawUserInfo());
 		return new Node(uri.getHost(), port, database(uri.getPath()), credentials[0], credentials[1], sslBundle(uri));
+	}
+
+	private static String knownEntries() {
+		return StoreTypes.load(ClassUtils.getDefaultClassLoader()).adviceOnEntries();
 	}
 
 	// A bundle enables TLS whatever the scheme, as elsewhere in Spring Boot

@@ -96,7 +96,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		}
 		for (StoreType type : known.listed(properties.nodes())) {
 			if (choice.stores().stream().noneMatch(type.getClass()::isInstance)) {
-				throw type.missing();
+				throw MissingStore.failure(type, known, properties.nodes());
 			}
 		}
 		Map<Store, StoreType> types = new LinkedHashMap<>();

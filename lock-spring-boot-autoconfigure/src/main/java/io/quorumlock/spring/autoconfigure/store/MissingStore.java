@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.store;
 
+import java.util.List;
 import java.util.stream.Collectors;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
@@ -56,13 +57,26 @@ public final class MissingStore {
 						"the application has no store for locks, or several of the same kind", advice);
 	}
 
+	/** Returns the failure for a type that {@code lock.nodes} names without its bean. */
+	static InvalidLockPropertyException failure(StoreType type, StoreTypes types, @Nullable List<String> nodes) {
+		StoreTypes.Entry stray = type.isFallback() ? types.stray(nodes) : null;
+		// The value is hidden, because it may be a URL with a password
+		return (stray != null) ? new InvalidLockPropertyException(stray.property(), "******", "it names no known store",
+				types.adviceOnEntries()) : type.missing();
+	}
+
 	/**
 	 * Says why an application has got no store. With the light starter, it may have asked
-	 * for the fallback and lack only its client. Otherwise, the text is the general
-	 * {@linkplain #advice() advice}.
+	 * for the fallback and lack only its client, or it may have listed an unknown store.
+	 * Otherwise, the text is the general {@linkplain #advice() advice}.
 	 */
 	public static String advice(@Nullable BeanFactory factory, @Nullable Environment environment) {
 		if (factory instanceof ConfigurableListableBeanFactory beans && environment != null && !hasFallback(beans)) {
+			StoreTypes types = StoreTypes.load(beans.getBeanClassLoader());
+			StoreTypes.Entry stray = types.stray(StoreTypes.nodes(environment));
+			if (stray != null) {
+				return "'%s' names no known store. %s".formatted(stray.property(), types.adviceOnEntries());
+			}
 			StoreChoice choice = StoreChoice.choose(beans, environment);
 			StoreType fallback = choice.stores().stream().filter(StoreType::isFallback).findFirst().orElse(null);
 			if (fallback != null && choice.reason() != StoreReason.LAST_RESORT) {

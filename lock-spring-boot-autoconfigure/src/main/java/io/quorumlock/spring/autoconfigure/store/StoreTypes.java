@@ -111,6 +111,25 @@ public final class StoreTypes {
 	}
 
 	/**
+	 * Says what to write instead of an entry that no type claims. The database comes
+	 * first, because users tend to write its product or its URL.
+	 */
+	public String adviceOnEntries() {
+		return "For locks in a database, write 'datasource', which stands for the application's DataSource, or for "
+				+ "the URL in 'lock.jdbc.url' if you set that. These entries are known: " + examples();
+	}
+
+	/**
+	 * Returns the entry for which alone the fallback is chosen, although it does not
+	 * claim that entry, or {@code null} if there is none.
+	 */
+	@Nullable Entry stray(@Nullable List<String> nodes) {
+		List<Entry> entries = entries(nodes, this.fallback.getClass());
+		return (entries.isEmpty() || entries.stream().map(Entry::text).anyMatch(this.fallback::claims)) ? null
+				: entries.get(0);
+	}
+
+	/**
 	 * An entry of {@code lock.nodes}.
 	 *
 	 * @param property the name of the property, with the index

@@ -32,10 +32,7 @@ class NodeUriTests {
 			"user:p1anted@redis-1:6379", "p1anted", "http://user:p1anted", "redis://us er:p1anted@redis-1",
 			"redis://user:p1anted\n@redis-1", "redis://user:99999p1anted", "redis://user:p1:anted" })
 	void refusalDoesNotShowWhatCouldBeACredential(String value) {
-		NodeDefaults defaults = new NodeDefaults(
-				Binder.get(new MockEnvironment()).bindOrCreate("lock", RedisLockProperties.class), null);
-		assertThatExceptionOfType(InvalidLockPropertyException.class)
-			.isThrownBy(() -> new PropertiesLockConnectionDetails(List.of(value), defaults))
+		assertThatExceptionOfType(InvalidLockPropertyException.class).isThrownBy(() -> parse(value))
 			.satisfies((ex) -> assertThat(ex.getMessage()).doesNotContain("p1anted", "p1an/ted", "p1an?ted", "p1an#ted",
 					"p1an ted", "p1:anted"));
 	}
@@ -47,6 +44,28 @@ class NodeUriTests {
 			"redis://user:p1anted@redis-1?ssl-bundle=a, redis://******@redis-1?ssl-bundle=a", "redis://, redis://" })
 	void whatCanBeReadIsShown(String value, String shown) {
 		assertThat(NodeUri.mask(value)).isEqualTo(shown);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "postgresql", "postgres", "PostgreSQL", "mysql", "mariadb", "h2", "jdbc", "db", "database",
+			"DataSource", "postgres:5432", "postgres://shop:p1anted@db/shop", "jdbc:h2:mem:shop;PASSWORD=p1anted",
+			"jdbc:postgresql://db/shop?password=p1anted", "jdbc:mysql://shop:p1anted@db:3306/shop" })
+	void wordForADatabaseLeadsToTheDatabase(String value) {
+		assertThatExceptionOfType(InvalidLockPropertyException.class).isThrownBy(() -> parse(value))
+			.withMessageContainingAll("write 'datasource'", "'lock.jdbc.url'")
+			.withMessageNotContaining("p1anted");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "postgresql", "database", "db", "jdbc" })
+	void redisHostMayHaveTheNameOfADatabase(String host) {
+		assertThat(parse("redis://" + host).getNodes()).singleElement()
+			.satisfies((node) -> assertThat(node.host()).isEqualTo(host));
+	}
+
+	private static LockConnectionDetails parse(String value) {
+		return new PropertiesLockConnectionDetails(List.of(value), new NodeDefaults(
+				Binder.get(new MockEnvironment()).bindOrCreate("lock", RedisLockProperties.class), null));
 	}
 
 	@Test
