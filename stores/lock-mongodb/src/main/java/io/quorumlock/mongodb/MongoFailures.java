@@ -167,8 +167,8 @@ final class MongoFailures {
 	private NodeProblem ofConnection(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof CertificateException) {
-				return new NodeProblem(Kind.TLS, "the certificate of MongoDB is not trusted or does not name its "
-						+ "host; check the trust store or the SSL bundle");
+				return new NodeProblem(Kind.TLS,
+						"the certificate of MongoDB is not trusted or does not name its " + "host; " + whatMustTrust());
 			}
 		}
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -196,6 +196,12 @@ final class MongoFailures {
 				"MongoDB closed the connection; if that persists, " + (this.settings.getSslSettings().isEnabled()
 						? "check that the server uses TLS, and whether it requires a client certificate"
 						: "check whether the server requires TLS ('tls=true')"));
+	}
+
+	/** An SSL bundle arrives as an {@code SSLContext}, which no URI can name. */
+	private String whatMustTrust() {
+		return (this.settings.getSslSettings().getContext() != null) ? "check the SSL bundle or the SSLContext"
+				: "this connection has no SSL bundle, so the JVM's trust store must contain its issuer";
 	}
 
 	private NodeProblem ofAnswer(MongoServerException answer) {

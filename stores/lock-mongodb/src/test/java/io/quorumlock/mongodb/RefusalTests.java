@@ -109,7 +109,9 @@ class RefusalTests {
 
 	@Test
 	void wrongTlsIsExplained() throws Exception {
-		assertRefused(withTls(server.uri(), SSLContext.getDefault()), Kind.TLS, "is not trusted");
+		assertRefused(withTls(server.uri(), SSLContext.getDefault()), Kind.TLS, "check the SSL bundle");
+		assertRefused(Stores.settings("mongodb://" + server.address() + "/?tls=true"), Kind.TLS,
+				"has no SSL bundle, so the JVM's trust store");
 		assertRefused(Stores.settings(server.uri()), Kind.UNREACHABLE, "whether the server requires TLS");
 		// The kind depends on whether the alert or the end of the connection comes first
 		assertThat(failure(withTls(server.uri(), certificates.context(null)), Patience.LIMIT))

@@ -117,8 +117,12 @@ final class MongoStoreType implements StoreType {
 					+ "('spring.data.mongodb' on Spring Boot 3.5), or in the URI in 'lock.nodes'";
 			case PERMISSION -> "Grant the MongoDB user the role 'readWrite' on the database of the locks, or name "
 					+ "another database in 'lock.mongodb.database'";
-			case TLS -> "Write 'tls=true' in the URI if MongoDB uses TLS. Its certificate must name its host, and the "
-					+ "SSL bundle of the application's MongoDB, or else the JVM, must trust it";
+			case TLS -> "Write 'tls=true' in the URI if MongoDB uses TLS. Its certificate must name its host. "
+					+ "With 'lock.nodes=mongodb', the bundle in 'spring.mongodb.ssl.bundle' "
+					+ "('spring.data.mongodb.ssl.bundle' on Spring Boot 3.5) must trust it. A URI in 'lock.nodes' "
+					+ "cannot use an SSL bundle: import the issuer's certificate into a copy of the JVM's 'cacerts', "
+					+ "and start the JVM with -Djavax.net.ssl.trustStore and -Djavax.net.ssl.trustStorePassword. "
+					+ "For a client certificate, add -Djavax.net.ssl.keyStore and -Djavax.net.ssl.keyStorePassword";
 			case REPLICA -> "Name all members of the replica set in the URI, and remove 'directConnection'";
 			case UNSUPPORTED -> "Keep the locks in MongoDB 4.4 or later without a load balancer, whose URI you can "
 					+ "list in 'lock.nodes', or choose another store";
