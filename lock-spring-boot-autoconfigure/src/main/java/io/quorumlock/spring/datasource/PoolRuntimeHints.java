@@ -27,7 +27,7 @@ class PoolRuntimeHints implements RuntimeHintsRegistrar {
 			"com.mchange.v2.c3p0.impl.NewPooledConnection", "com.mchange.v2.c3p0.impl.NewProxyConnection",
 			"com.mchange.v2.c3p0.impl.NewProxyConnectionJdbc43Full", "com.alibaba.druid.pool.DruidConnectionHolder",
 			"com.alibaba.druid.pool.DruidAbstractDataSource$PhysicalConnectionInfo",
-			"com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl");
+			"com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl", Agroal.HANDLE, Agroal.HANDLER);
 
 	private static final String SPRING = "org.springframework.jdbc.datasource.";
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -22,16 +23,29 @@ final class ReleasingConnection implements InvocationHandler {
 
 	private final BooleanSupplier hasEnded;
 
+	/** The statements to close before the release, or {@code null} to leave them open. */
+	private final @Nullable OpenStatements statements;
+
 	private final AtomicBoolean released = new AtomicBoolean();
 
-	private ReleasingConnection(Connection target, Release release, BooleanSupplier hasEnded) {
+	private ReleasingConnection(Connection target, Release release, BooleanSupplier hasEnded,
+			@Nullable OpenStatements statements) {
+		this.statements = statements;
 		this.target = target;
 		this.release = release;
 		this.hasEnded = hasEnded;
 	}
 
 	static Connection of(Connection target, Release release) {
-		return new ReleasingConnection(target, release, () -> false).proxy();
+		return new ReleasingConnection(target, release, () -> false, null).proxy();
+	}
+
+	/**
+	 * Returns a view of a connection that goes back to a pool. Closing it first closes
+	 * its statements. An abort leaves them to the pool, unless that is {@link Agroal}.
+	 */
+	static Connection borrowed(Connection target, Release release) {
+		return new ReleasingConnection(target, release, () -> false, new OpenStatements()).proxy();
 	}
 
 	/**
@@ -39,7 +53,7 @@ final class ReleasingConnection implements InvocationHandler {
 	 * work, so that a batch that has begun can finish.
 	 */
 	static Connection until(BooleanSupplier hasEnded, Connection target) {
-		return new ReleasingConnection(target, target::close, hasEnded).proxy();
+		return new ReleasingConnection(target, target::close, hasEnded, null).proxy();
 	}
 
 	private Connection proxy() {
@@ -61,7 +75,10 @@ final class ReleasingConnection implements InvocationHandler {
 	private @Nullable Object end(boolean abort) throws SQLException {
 		if (this.released.compareAndSet(false, true)) {
 			try {
-				if (abort) {
+				if (this.statements != null && (!abort || Agroal.abort(this.target))) {
+					this.statements.close();
+				}
+				else if (abort) {
 					this.target.abort(Runnable::run);
 				}
 			}
@@ -78,7 +95,11 @@ final class ReleasingConnection implements InvocationHandler {
 			throw new SQLException("The connection is closed", "08003");
 		}
 		try {
-			return method.invoke(this.target, arguments);
+			Object result = method.invoke(this.target, arguments);
+			if (this.statements != null && result instanceof Statement statement) {
+				this.statements.add(statement);
+			}
+			return result;
 		}
 		catch (InvocationTargetException ex) {
 			throw ex.getTargetException();

@@ -43,7 +43,7 @@ final class SessionSettings {
 	 */
 	static Connection restoredOnClose(Connection borrowed, boolean subscribes) throws SQLException {
 		SessionSettings settings = new SessionSettings(borrowed);
-		return ReleasingConnection.of(borrowed, () -> {
+		return ReleasingConnection.borrowed(borrowed, () -> {
 			try (borrowed) {
 				settings.restoreOrAbort(subscribes);
 			}
@@ -57,7 +57,9 @@ final class SessionSettings {
 			}
 		}
 		catch (SQLException ex) {
-			this.connection.abort(Runnable::run);
+			if (!Agroal.abort(this.connection)) {
+				this.connection.abort(Runnable::run);
+			}
 		}
 	}
 
