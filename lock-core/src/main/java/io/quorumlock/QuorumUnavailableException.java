@@ -91,7 +91,8 @@ public final class QuorumUnavailableException extends LockException {
 	private static String remedy(NodeVote.Vote vote) {
 		return switch (vote) {
 			case QUARANTINED -> "A quarantine lets earlier locks expire and ends by itself, so try again later. "
-					+ "Only in tests, set lock.restart-guard=0 to skip it, as two instances could then hold a lock";
+					+ "Never skip it in production, as two instances could then hold a lock. "
+					+ "In tests, set lock.restart-guard=0";
 			case NOT_ASKED, GRANTED ->
 				"Check that the store is running, that this instance can connect to it, and that neither is overloaded";
 			case UNREACHABLE, PENDING -> "The store may be down, cut off or overloaded, or in a database a table for "

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
@@ -44,7 +45,19 @@ final class LockLog implements LockListener {
 	/** The nodes whose quarantine has been logged, and has not ended. */
 	private final Set<String> quarantined = ConcurrentHashMap.newKeySet();
 
+	private final BooleanSupplier isDisconnected;
+
 	LockLog(String instanceId, Ticker ticker) {
+		this(instanceId, ticker, () -> false);
+	}
+
+	/**
+	 * Creates a log.
+	 * @param isDisconnected tells whether too few nodes are connected, of which the nodes
+	 * warn themselves
+	 */
+	LockLog(String instanceId, Ticker ticker, BooleanSupplier isDisconnected) {
+		this.isDisconnected = isDisconnected;
 		this.ticker = ticker;
 		this.mayWarnAt = ticker.nanos();
 		this.instanceId = instanceId;
@@ -115,8 +128,7 @@ final class LockLog implements LockListener {
 	}
 
 	private void refused(LeaseEvent.Refused refusal) {
-		// The warning of a quarantine has said why calls fail, and that it will end
-		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.quarantined.isEmpty()
+		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && !isExplained()
 				&& this.ticker.nanos() - this.mayWarnAt >= 0 && this.quorumLost.compareAndSet(false, true)) {
 			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
 			logger.atWarn()
@@ -130,6 +142,11 @@ final class LockLog implements LockListener {
 			.addKeyValue("outcome", value(refusal.reason()))
 			.log("Could not acquire lock '{}' within {} ms: {}", refusal.lock(), refusal.waited().toMillis(),
 					value(refusal.reason()));
+	}
+
+	/** Returns whether another warning has said why the store grants no locks. */
+	private boolean isExplained() {
+		return !this.quarantined.isEmpty() || this.isDisconnected.getAsBoolean();
 	}
 
 	private static LoggingEventBuilder about(LoggingEventBuilder line, LockName lock) {

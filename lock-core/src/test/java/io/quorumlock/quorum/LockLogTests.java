@@ -6,6 +6,7 @@ import java.util.Map;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
+import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
@@ -127,6 +128,13 @@ class LockLogTests {
 		assertThat(this.log.lines()).anyMatch((line) -> line.endsWith(" ms: unavailable"))
 			.anyMatch((line) -> line.contains("It is quarantined"))
 			.noneMatch((line) -> line.contains("The lock store is unavailable"));
+	}
+
+	@Test
+	void callsThatFailForLackOfAConnectionAddNoWarning() {
+		new LockLog("one", this.client.process().clock(), () -> true)
+			.onEvent(new LeaseEvent.Refused(LockName.of("report"), SECOND, LeaseEvent.Reason.UNAVAILABLE));
+		assertThat(this.log.lines()).singleElement().asString().startsWith("DEBUG");
 	}
 
 	@Test

@@ -23,14 +23,25 @@ final class RenewalWatch {
 
 	private final Consumer<Boolean> atRisk;
 
+	private final Consumer<Boolean> overdue;
+
 	private Runnable stopObserving = () -> {
 	};
 
 	private boolean risky;
 
+	private boolean isOverdue;
+
 	private boolean stopped;
 
-	RenewalWatch(LockEngine engine, Lease lease, Duration leaseTime, Consumer<Boolean> atRisk) {
+	/**
+	 * Creates a watch.
+	 * @param overdue is told when half of the lease time has passed, and when such a
+	 * lease is out of risk again. A short outage ends before that
+	 */
+	RenewalWatch(LockEngine engine, Lease lease, Duration leaseTime, Consumer<Boolean> atRisk,
+			Consumer<Boolean> overdue) {
+		this.overdue = overdue;
 		this.engine = engine;
 		this.lease = lease;
 		this.leaseNanos = leaseTime.toNanos();
@@ -65,7 +76,12 @@ final class RenewalWatch {
 		if (!isWatched()) {
 			return;
 		}
-		boolean now = this.engine.isAtRisk(this.lease) || this.lease.remaining().toNanos() <= this.leaseNanos / 2;
+		boolean isLate = this.lease.remaining().toNanos() <= this.leaseNanos / 2;
+		boolean now = isLate || this.engine.isAtRisk(this.lease);
+		if (this.isOverdue ? !now : isLate) {
+			this.isOverdue = isLate;
+			this.overdue.accept(isLate);
+		}
 		if (now != this.risky) {
 			this.risky = now;
 			this.atRisk.accept(now);

@@ -97,7 +97,8 @@ public final class TermLifecycle {
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
 		this.begunAt = context.engine().ticker().nanos();
 		this.preparation = new TermPreparation(context, this.gate);
-		this.renewals = new RenewalWatch(context.engine(), lease, context.leaseTime(), this::riskChanged);
+		this.renewals = new RenewalWatch(context.engine(), lease, context.leaseTime(), this::riskChanged,
+				this::logOverdue);
 	}
 
 	public LeaderGate gate() {
@@ -157,6 +158,18 @@ public final class TermLifecycle {
 		}
 	}
 
+	private void logOverdue(boolean isOverdue) {
+		if (this.draining || this.over) {
+			return;
+		}
+		if (isOverdue) {
+			this.log.atRisk(this.gate.lease().remaining());
+		}
+		else {
+			this.log.recovered(this.gate.lease().remaining());
+		}
+	}
+
 	private void riskChanged(boolean atRisk) {
 		if (this.draining || this.over || !this.transitions.state().isLeading()) {
 			return;
@@ -164,12 +177,6 @@ public final class TermLifecycle {
 		Duration remaining = this.gate.lease().remaining();
 		int backers = this.context.engine().backers(this.gate.lease());
 		LeadershipState state = atRisk ? LeadershipState.AT_RISK : LeadershipState.LEADING;
-		if (atRisk) {
-			this.log.atRisk(remaining);
-		}
-		else {
-			this.log.recovered(remaining);
-		}
 		to(state, atRisk ? "not renewed in time" : "renewed again");
 		this.context.events()
 			.post(this.gate.number(), this.context.self(),

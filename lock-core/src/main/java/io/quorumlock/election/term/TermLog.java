@@ -18,14 +18,16 @@ record TermLog(String role, long term, String instanceId) {
 	/** Says how the last term has ended only if a message or the store has shown it. */
 	void began(GrantCause cause, @Nullable String previous, @Nullable String expired) {
 		String reason = "";
+		LoggingEventBuilder level = logger.atInfo();
 		if (cause == GrantCause.HANDOFF) {
 			reason = ", because " + previous + " has stepped down";
 		}
 		else if (expired != null) {
-			reason = ", because the lease of " + expired
-					+ " has expired. That instance was killed, paused or cut off from the store";
+			level = logger.atWarn();
+			reason = ", because the lease of " + expired + " has expired. That instance was killed, paused or cut off "
+					+ "from the store. Find out why, and check the work that it was doing";
 		}
-		line(logger.atInfo(), cause).log("Became leader of role '{}' in term {}{}", this.role, this.term, reason);
+		line(level, cause).log("Became leader of role '{}' in term {}{}", this.role, this.term, reason);
 	}
 
 	void atRisk(Duration remaining) {

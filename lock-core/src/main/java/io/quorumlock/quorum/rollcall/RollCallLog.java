@@ -62,8 +62,8 @@ final class RollCallLog {
 			case CALLING ->
 				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
 						: "the roll call is waiting for " + awaited + " of " + this.standing.roll().members()
-								+ " instances. Those that are missing may be paused, cut off or killed, and may still "
-								+ "hold locks";
+								+ " instances. Those that are missing may be reconnecting, paused, cut off or killed, "
+								+ "and may still hold locks";
 		};
 	}
 

@@ -45,7 +45,7 @@ class TakeoverLogTests {
 		this.cluster.pass(MINUTE);
 		leader.client.process().kill();
 		this.cluster.pass(MINUTE);
-		assertThat(lines(EXPIRED)).hasSize(1);
+		assertThat(lines(EXPIRED)).singleElement().asString().startsWith("WARN");
 		assertThat(lines(WAITING)).isEmpty();
 	}
 

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.quorumlock.election.term.TermLifecycle;
 import io.quorumlock.simulation.Cluster;
+import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +77,15 @@ class TermLogTests {
 			.singleElement()
 			.asString()
 			.contains("this process was paused");
+	}
+
+	@Test
+	void shortOutageIsNoNewsOfTheRole() {
+		this.candidate.client.connections().forEach(SimulatedConnection::refuse);
+		this.cluster.pass(Duration.ofSeconds(2));
+		this.candidate.client.connections().forEach(SimulatedConnection::reconnect);
+		this.cluster.pass(Duration.ofMinutes(1));
+		assertThat(this.log.lines()).singleElement().asString().contains("Became leader");
 	}
 
 	@Test

@@ -117,6 +117,7 @@ class IncidentLogTests {
 		assertThat(scene.lines("Lock store", "was restarted", "quarantined")).isNotEmpty();
 		assertThat(scene.lines(FAILED_OVER)).isEmpty();
 		assertThat(scene.lines("Check its URL")).isEmpty();
+		assertThat(scene.lines("check the host and the port")).isEmpty();
 	}
 
 	@ParameterizedTest

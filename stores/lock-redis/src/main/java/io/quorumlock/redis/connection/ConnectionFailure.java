@@ -33,6 +33,8 @@ final class ConnectionFailure {
 
 	private static final String LOST = "connection lost";
 
+	private static final String REFUSED = "connection refused";
+
 	private static final String SILENT = "no answer in time";
 
 	private ConnectionFailure() {
@@ -40,6 +42,12 @@ final class ConnectionFailure {
 
 	static String reason(Throwable failure) {
 		return problem(failure).reason();
+	}
+
+	/** Describes a failure to reach a server whose address has worked before. */
+	static NodeProblem problemOfKnownServer(Throwable failure) {
+		NodeProblem problem = problem(failure);
+		return problem.reason().startsWith(REFUSED) ? new NodeProblem(problem.kind(), REFUSED) : problem;
 	}
 
 	static NodeProblem problem(@Nullable Throwable failure, boolean encrypted) {
@@ -144,7 +152,7 @@ final class ConnectionFailure {
 
 	private static @Nullable String unreachable(Throwable cause) {
 		if (cause instanceof ConnectException) {
-			return "connection refused; check the host and the port";
+			return REFUSED + "; check the host and the port";
 		}
 		if (cause instanceof UnknownHostException) {
 			return "unknown host; check the host name";

@@ -215,7 +215,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		if (opened == null) {
 			// A server that has worked before is merely down if the connection ends at
 			// once, as it does behind a proxy
-			failed((this.latest != null && failure != null) ? ConnectionFailure.problem(failure)
+			failed((this.latest != null && failure != null) ? ConnectionFailure.problemOfKnownServer(failure)
 					: ConnectionFailure.problem(failure, this.login.isEncrypted()), failure);
 		}
 		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
