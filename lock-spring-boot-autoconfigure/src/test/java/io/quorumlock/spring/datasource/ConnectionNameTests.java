@@ -1,6 +1,7 @@
 package io.quorumlock.spring.datasource;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 
 import javax.sql.DataSource;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,12 +56,13 @@ class ConnectionNameTests {
 
 	@Test
 	@Installed("pgbouncer")
-	void nameDoesNotReachOtherClientsOfAPooler() throws Exception {
+	void sessionThatAPoolerSharesIsNotNamed() throws Exception {
 		try (InstalledServer pooler = InstalledServer.pgBouncer(postgres);
-				Pool.Running pool = start(Pool.HIKARI, pooler.url(), null);
-				Connection own = forLocks(pool.dataSource()).getConnection()) {
-			assertThat(nameOf(own)).isNotEqualTo(OURS);
-			assertThat(nameOf(pool.dataSource())).isNotEqualTo(OURS);
+				// The driver hears of its default name only if the session had another
+				Connection other = DriverManager.getConnection(pooler.url() + "&ApplicationName=other");
+				Connection own = forLocks(new DriverManagerDataSource(pooler.url())).getConnection()) {
+			assertThat(nameOf(own)).isEqualTo(UNNAMED);
+			assertThat(nameOf(other)).isEqualTo("other");
 		}
 	}
 
