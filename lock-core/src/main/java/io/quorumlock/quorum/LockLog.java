@@ -112,9 +112,10 @@ final class LockLog implements LockListener {
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} still held lock '{}' with token {} when the lock manager was closed: the lock is no "
 					+ "longer renewed, and stays taken for {} s unless it is released. Let work under a lock end "
-					+ "before the application closes, for example by letting executors await their tasks",
-					callerLease.holder(), callerLease.lock(), callerLease.token(),
-					callerLease.lease().leaseTime().toSeconds());
+					+ "before the application closes. In Spring Boot, set both 'await-termination' to true and "
+					+ "'await-termination-period' to more than the work takes, under 'spring.task.execution.shutdown' "
+					+ "for @Async methods and under 'spring.task.scheduling.shutdown' for jobs", callerLease.holder(),
+					callerLease.lock(), callerLease.token(), callerLease.lease().leaseTime().toSeconds());
 	}
 
 	/** Logs a lock whose thread has ended without releasing it. */

@@ -19,8 +19,11 @@
  * time, unless the job runs in every hour.</li>
  * <li>The {@code TaskDecorator}, the security context, the {@code ErrorHandler} and the
  * observation.</li>
- * <li>The graceful shutdown, including
- * {@code spring.task.scheduling.shutdown.await-termination}.</li>
+ * <li>The graceful shutdown. With virtual threads, Spring waits for a running
+ * {@code cron} or {@code fixedRate} job only if you set both {@code await-termination}
+ * and {@code await-termination-period} under {@code spring.task.scheduling.shutdown}.
+ * Never set the flag alone, because Spring then does not wait on platform threads
+ * either.</li>
  * <li>The {@code initialDelay}. Until that delay has passed, the job runs on this
  * instance only if you start it by hand.</li>
  * </ul>
