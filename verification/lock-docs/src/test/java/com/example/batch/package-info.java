@@ -1,0 +1,4 @@
+/**
+ * The example for Spring Batch.
+ */
+package com.example.batch;
