@@ -21,6 +21,15 @@
  * writing the token has to be the first statement of the transaction. Use the
  * {@code isolation} attribute of {@code Transactional}, or
  * {@code TransactionTemplate.setIsolationLevel}, instead.
+ * <p>
+ * On PostgreSQL, the first transaction of a leader or a reader commits its token before
+ * the work begins. That commit ends the settings that a {@code DataSource} or a
+ * transaction manager has made with {@code set local}, except for {@code search_path} and
+ * {@code role}. Make other such settings inside the transactional method.
+ * <p>
+ * If fencing fails in a running transaction, that transaction usually cannot commit. On
+ * PostgreSQL, you can go on after a rollback to a savepoint of your own, unless the wait
+ * for a former holder has timed out.
  *
  * <h2>Waiting for a former holder</h2>
  * <p>
