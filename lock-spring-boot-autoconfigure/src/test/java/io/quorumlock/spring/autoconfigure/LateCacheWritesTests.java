@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.LateCacheWrites;
+import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +83,36 @@ class LateCacheWritesTests {
 		assertThat(warnings((factory) -> RedisCacheManager
 			.builder(RedisCacheWriter.create(factory, (writer) -> writer.immediateWrites()))
 			.build(), (locked, balances) -> locked.alone(() -> balances.put(1, balances.read(1) + 1)))).isEmpty();
+	}
+
+	@Test
+	void onlyImmediateWritesReachRedisBeforeTheRelease() {
+		try (FaultProxy proxy = FaultProxy.start(redis.servers().get(0).port())) {
+			LettuceConnectionFactory distant = new LettuceConnectionFactory(
+					new RedisStandaloneConfiguration("127.0.0.1", proxy.port()),
+					LettuceClientConfiguration.builder().commandTimeout(Patience.LIMIT).build());
+			distant.start();
+			try {
+				warnings((factory) -> RedisCacheManager.create(distant), (locked, balances) -> {
+					// Connects, which waits for Redis
+					balances.put(7, 0);
+					proxy.stall();
+					locked.alone(() -> balances.put(8, 1));
+					assertThat(redis.servers().get(0).execute("EXISTS balance::8")).isEqualTo(":0");
+					proxy.heal();
+				});
+				warnings((factory) -> RedisCacheManager
+					.builder(RedisCacheWriter.create(distant, (writer) -> writer.immediateWrites()))
+					.build(), (locked, balances) -> {
+						proxy.delay(Duration.ofMillis(100));
+						locked.alone(() -> balances.put(9, 1));
+						assertThat(redis.servers().get(0).execute("EXISTS balance::9")).isEqualTo(":1");
+					});
+			}
+			finally {
+				distant.destroy();
+			}
+		}
 	}
 
 	@Test

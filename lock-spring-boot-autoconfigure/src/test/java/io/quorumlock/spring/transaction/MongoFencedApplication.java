@@ -5,6 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
+import com.mongodb.ReadConcern;
+import com.mongodb.TransactionOptions;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -63,6 +65,12 @@ final class MongoFencedApplication implements AutoCloseable {
 	MongoFencedApplication prepared() {
 		this.context.getBean(MongoTransactionFence.class).prepare(this.factory);
 		return this;
+	}
+
+	/** Sets the read concern of all further transactions. */
+	void use(ReadConcern readConcern) {
+		this.context.getBean(MongoTransactionManager.class)
+			.setOptions(TransactionOptions.builder().readConcern(readConcern).build());
 	}
 
 	/** Runs a transaction without a lock. */

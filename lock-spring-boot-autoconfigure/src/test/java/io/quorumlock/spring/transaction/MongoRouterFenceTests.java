@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import com.mongodb.ReadConcern;
 import com.mongodb.client.model.Indexes;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.testkit.MongoShardedCluster;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -200,6 +202,26 @@ class MongoRouterFenceTests {
 					}
 
 				}));
+	}
+
+	@Test
+	void onlyTheReadConcernSnapshotShowsThatReadsBeforeTheLockAreOutdated() {
+		shard("bookings", "1");
+		moveBookingsTo(1);
+		this.second.underLock(1, this.second::book);
+		readBeforeAnotherHolderWrites(2);
+		this.second.use(ReadConcern.SNAPSHOT);
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> readBeforeAnotherHolderWrites(4))
+			.withMessageContaining("WriteConflict");
+	}
+
+	private void readBeforeAnotherHolderWrites(long othersToken) {
+		this.second.inTransaction(() -> {
+			long outdated = this.second.bookings();
+			inOtherThread(() -> this.first.underLock(othersToken, this.first::book)).join();
+			this.second.lock(othersToken + 1);
+			assertThat(this.second.bookings()).isEqualTo(outdated);
+		});
 	}
 
 	private void assertFencedFrom(long token, Order order, long bookingsBefore) {
