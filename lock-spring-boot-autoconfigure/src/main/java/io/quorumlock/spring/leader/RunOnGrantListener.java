@@ -95,7 +95,8 @@ public final class RunOnGrantListener
 				.addKeyValue("role", run.role())
 				.setCause(ex)
 				.log("{} failed when role '{}' was granted. The library does not repeat the call until this instance "
-						+ "is elected again", run.method(), run.role());
+						+ "is elected again. Handle the exception in the method, and retry there if the work "
+						+ "must be done", run.method(), run.role());
 		}
 	}
 

@@ -65,8 +65,8 @@ final class ContainerStop {
 			logger.atWarn()
 				.addKeyValue("role", this.container.role())
 				.setCause(ex)
-				.log("Could not stop {}. The library tries again for as long as the container keeps running",
-						this.container.name());
+				.log("Could not stop {}. The library tries again for as long as the container keeps running. If that "
+						+ "lasts, look at the cause, and restart this instance", this.container.name());
 			this.reported = true;
 		}
 	}

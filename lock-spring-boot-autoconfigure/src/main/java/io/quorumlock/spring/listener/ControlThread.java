@@ -75,7 +75,8 @@ final class ControlThread {
 			step.accept(this.control);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.error("Could not start or stop {}", this.control.container().name(), ex);
+			logger.error("Could not start or stop {}. Look at the cause, and restart this instance if the container "
+					+ "does not follow its role", this.control.container().name(), ex);
 		}
 	}
 

@@ -94,7 +94,7 @@ public final class RegistryLifecycle<R extends SmartLifecycle> implements BeanPo
 			container.stop(() -> done.complete(null));
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Could not stop {}", container, ex);
+			logger.warn("Could not stop {}, so it may still receive messages. Look at the cause", container, ex);
 			done.complete(null);
 		}
 		return done;

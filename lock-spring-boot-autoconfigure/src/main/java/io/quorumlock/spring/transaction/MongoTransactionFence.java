@@ -239,7 +239,8 @@ public final class MongoTransactionFence implements FurtherFence {
 		Runnable cancel = this.later.run(() -> logger
 			.warn("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
 					+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'. It "
-					+ "may also be waiting for a new primary", entry.lease().lock()));
+					+ "may also be waiting for a new primary. If that happens often, look for instances that "
+					+ "freeze, and for transactions that outlast their lock", entry.lease().lock()));
 		try {
 			if (!isLatest.test(wait.secondsLeft())) {
 				throw lost(entry.lease());
