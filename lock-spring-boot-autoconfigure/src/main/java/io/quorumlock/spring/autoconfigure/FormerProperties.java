@@ -25,7 +25,8 @@ class FormerProperties implements BeanFactoryPostProcessor {
 	private static final String NEW_SERVERS = "A new server is quarantined in the same way as a restarted "
 			+ "server. In tests that start a server, set 'lock.restart-guard' to 0.";
 
-	private static final String AUDIT_EVENTS = "Use the endpoint 'auditevents'.";
+	private static final String AUDIT_EVENTS = "Use the endpoint 'auditevents', and add it to "
+			+ "'management.endpoints.web.exposure.include'.";
 
 	/** Former names that still work, each with the current name. */
 	static final Map<String, String> RENAMED = Map.of("lock.allow-sentinel", "lock.allow-failover");
@@ -55,7 +56,8 @@ class FormerProperties implements BeanFactoryPostProcessor {
 		String kind = advice.isEmpty() ? "without an effect" : "of an earlier version";
 		if (binder.bind(AUDIT, Bindable.mapOf(String.class, Object.class)).isBound()
 				&& !binder.bind("lock.audit.type", Object.class).isBound()) {
-			advice.add("'lock.audit.*' has no effect without 'lock.audit.type'. Set it to memory, file or redis.");
+			advice.add("'lock.audit.*' has no effect without 'lock.audit.type'. Set it to memory, to file with a "
+					+ "path in 'lock.audit.file', or to redis if the application has Spring Data Redis.");
 		}
 		if (!advice.isEmpty()) {
 			// Added with the lowest precedence, so that the current name wins if both are

@@ -46,8 +46,10 @@ public record RoleCheck(Function<String, RoleSettings> settings, Set<String> con
 			logger.atWarn()
 				.addKeyValue("role", role)
 				.log("On shutdown, work of the leader of role '{}' may take lock.leader.drain-timeout = {} ms, but "
-						+ "the application waits only for spring.lifecycle.timeout-per-shutdown-phase = {} ms: lower "
-						+ "the first or raise the second", role, drainTimeout.toMillis(), this.phaseTimeout.toMillis());
+						+ "the application waits only for spring.lifecycle.timeout-per-shutdown-phase = {} ms: "
+						+ "lower the first or raise the second. If the role has a drain-timeout of its own under "
+						+ "lock.leader.roles, lower that one", role, drainTimeout.toMillis(),
+						this.phaseTimeout.toMillis());
 		}
 	}
 

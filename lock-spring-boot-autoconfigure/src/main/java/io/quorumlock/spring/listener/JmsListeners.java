@@ -55,7 +55,8 @@ public final class JmsListeners implements JmsListenerConfigurer {
 		public void inspect(SmartLifecycle container, Consumer<String> warnings) {
 			if (!(container instanceof DefaultMessageListenerContainer polling)) {
 				warnings.accept("has a " + container.getClass().getSimpleName() + ", which may keep or lose messages "
-						+ "on a follower. Use a DefaultJmsListenerContainerFactory");
+						+ "on a follower. Use a DefaultJmsListenerContainerFactory, and call "
+						+ "setSessionTransacted(true) on it");
 				return;
 			}
 			int mode = polling.getSessionAcknowledgeMode();

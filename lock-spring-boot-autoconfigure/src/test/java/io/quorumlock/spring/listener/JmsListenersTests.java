@@ -141,7 +141,7 @@ class JmsListenersTests extends AbstractBrokerTests {
 		assertThat(warningsOf(application(Orders.class).withUserConfiguration(Caching.class)
 			.withPropertyValues("spring.jms.cache.consumers=true"))).singleElement()
 			.asString()
-			.contains("CachingConnectionFactory");
+			.contains("CachingConnectionFactory", "ConnectionFactoryUnwrapper.unwrapCaching(connectionFactory)");
 	}
 
 	static class WithoutAnnotation {

@@ -161,7 +161,9 @@ final class DatabaseFailure {
 		}
 		if (words.contains("unsupported startup parameter")) {
 			return new NodeProblem(Kind.REFUSED, "the pooler refuses an option of the connection" + words
-					+ ". Remove it from the URL, or add it to 'ignore_startup_parameters' of PgBouncer");
+					+ ". Remove it from the URL, or add it to 'ignore_startup_parameters' of PgBouncer. Either way, "
+					+ "the option has no effect, so name the schema of the locks in 'lock.jdbc.table-prefix' "
+					+ "instead of the URL");
 		}
 		return (state.startsWith("08") || state.equals("S1009")) ? refusalOfDriver(failure) : null;
 	}

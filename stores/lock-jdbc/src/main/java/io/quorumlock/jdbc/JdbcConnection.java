@@ -221,8 +221,10 @@ final class JdbcConnection implements WorkerConnection {
 
 	private static void warnOfCharacterSet(String name) {
 		logger.warn("The connection for locks has the character set {}, so the driver replaces all other characters "
-				+ "in lock names and checkpoints with question marks. Remove 'characterEncoding' from the URL, or "
-				+ "set 'lock.jdbc.url' to a URL without it and 'lock.fence-transactions' to true", name);
+				+ "in lock names and checkpoints with question marks. Remove 'characterEncoding' from the URL. "
+				+ "If lock names contain such characters, stop all instances for that change. If none does, you "
+				+ "can instead set 'lock.jdbc.url' to a URL without it, with 'lock.jdbc.username' and "
+				+ "'lock.jdbc.password', and 'lock.fence-transactions' to true", name);
 	}
 
 	/** Begins an incarnation if there is none, as the first operation would. */

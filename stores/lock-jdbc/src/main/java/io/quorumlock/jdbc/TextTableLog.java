@@ -16,6 +16,9 @@ final class TextTableLog {
 
 	private static final Logger logger = LoggerFactory.getLogger(TextTableLog.class);
 
+	private static final String OTHER_PREFIX = ". Alternatively, stop all instances and choose another "
+			+ "'lock.jdbc.table-prefix'";
+
 	private final String prefix;
 
 	private TextTable.@Nullable State last;
@@ -29,22 +32,23 @@ final class TextTableLog {
 		if (remedy != null && state != this.last) {
 			logger.atLevel((this.last == TextTable.State.USABLE) ? Level.WARN : Level.INFO)
 				.log("A crash or a failover of PostgreSQL loses checkpoints, and the pauses and last runs of jobs. "
-						+ "To keep them, {}. No restart is needed", remedy);
+						+ "To keep them, {}. No restart is needed{}", remedy,
+						(state == TextTable.State.FOREIGN) ? OTHER_PREFIX : "");
 		}
 		this.last = state;
 	}
 
 	private @Nullable String remedy(TextTable.State state) {
 		String name = this.prefix + "text";
-		String script = "run " + Schema.TEXTS_FILE + " from the jar of lock-jdbc";
+		String script = "run " + Schema.TEXTS_FILE + " from the jar of lock-jdbc"
+				+ (this.prefix.equals("lock_") ? "" : " (with '" + this.prefix + "' in place of 'lock_')");
 		return switch (state) {
 			case USABLE -> null;
 			case MISSING, MISSING_AND_MANAGED ->
 				script + " as the owner of " + this.prefix + "name, and let this user read and write " + name;
 			case MISSING_AND_PUBLISHED -> script + ", first on the subscribers of this database's logical replication";
 			case FORBIDDEN -> "grant this user select, insert, update and delete on " + name;
-			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script
-					+ ", or choose another 'lock.jdbc.table-prefix' for all instances";
+			case FOREIGN -> "rename the table " + name + ", which does not belong to these locks, and " + script;
 		};
 	}
 

@@ -22,10 +22,11 @@ final class UnusableTablesException extends SQLException {
 	}
 
 	static UnusableTablesException missing(String script, String reason, SQLException cause) {
-		return new UnusableTablesException(
-				new NodeProblem(NodeProblem.Kind.TABLES, "the tables for locks are missing, and " + reason
-						+ ". Create them with the script from the jar of lock-jdbc", script),
-				cause);
+		return new UnusableTablesException(new NodeProblem(NodeProblem.Kind.TABLES,
+				"the tables for locks are missing, and " + reason
+						+ ". Create them with all scripts for this database in the folder io/quorumlock/jdbc of the "
+						+ "jar of lock-jdbc, in which 'lock_' stands for 'lock.jdbc.table-prefix'",
+				script), cause);
 	}
 
 	static UnusableTablesException forbidden(String grants, SQLException cause) {

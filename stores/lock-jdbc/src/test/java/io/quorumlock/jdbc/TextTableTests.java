@@ -121,6 +121,7 @@ class TextTableTests {
 		connectAndSave(true).close();
 		assertThat(this.database.query("select name from lock_text")).isEmpty();
 		assertToldOnce("rename the table lock_text");
+		assertToldOnce("stop all instances and choose another");
 	}
 
 	private String useOtherUser() {

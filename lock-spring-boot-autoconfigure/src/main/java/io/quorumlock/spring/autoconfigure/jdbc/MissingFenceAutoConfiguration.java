@@ -10,6 +10,7 @@ import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.transaction.MissingFence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -61,14 +62,18 @@ public final class MissingFenceAutoConfiguration {
 			}
 		}
 		else if (wanted && !hasDataSource && !BeanNames.has(beans, MONGODB)) {
-			logger.warn("'lock.fence-transactions' is true, but no transaction is fenced, because the application has "
-					+ "no DataSource and no MongoTransactionManager. Reactive transactions cannot be fenced. Compare "
-					+ "the fencing token in your statements, and remove the setting");
+			logger.warn("'lock.fence-transactions' is true, but no transaction is fenced, because the application "
+					+ "has no DataSource and no MongoTransactionManager. Reactive transactions cannot be fenced. "
+					+ "Compare the fencing token in your statements, and set the property to false");
 		}
 		else if (wanted && BeanNames.has(beans, REACTIVE)) {
-			logger.warn("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA, "
-					+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
-					+ "so compare the fencing token in their statements");
+			// Nobody has to act unless a reactive transaction is known to run under a
+			// lock
+			Level level = new UnfencedMethods(beans).unfenceable().isEmpty() ? Level.INFO : Level.WARN;
+			logger.atLevel(level)
+				.log("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA, "
+						+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
+						+ "so compare the fencing token in their statements");
 		}
 	}
 

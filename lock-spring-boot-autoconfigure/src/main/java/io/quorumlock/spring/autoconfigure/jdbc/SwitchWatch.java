@@ -64,10 +64,11 @@ final class SwitchWatch {
 			return;
 		}
 		if (!target.equals(locks) && !target.equals(this.reported)) {
-			logger.warn("The DataSource now connects to '{}', but the locks are still in '{}'. If these are different "
-					+ "databases, this instance does not exclude the instances whose locks have moved, and updates can "
-					+ "be lost. Restart this instance to move its locks, or set 'lock.jdbc.url' on all instances to "
-					+ "keep the locks in one database", target, locks);
+			logger.warn("The DataSource now connects to '{}', but the locks are still in '{}'. If these are "
+					+ "different databases, this instance does not exclude the instances whose locks have moved, "
+					+ "and updates can be lost. Restart this instance to move its locks, or keep the locks in "
+					+ "one database: set 'lock.jdbc.url', 'lock.jdbc.username' and 'lock.jdbc.password' on all "
+					+ "instances, and 'lock.fence-transactions' to true", target, locks);
 		}
 		this.reported = target.equals(locks) ? null : target;
 	}

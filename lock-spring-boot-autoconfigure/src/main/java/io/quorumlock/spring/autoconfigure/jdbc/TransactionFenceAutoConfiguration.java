@@ -120,8 +120,10 @@ public final class TransactionFenceAutoConfiguration {
 				return;
 			}
 			logger.warn("The fence table for 'lock.fence-transactions' cannot be prepared (SQL state {}). "
-					+ "Transactions under a lock are rolled back until the table can be used. Start the database, "
-					+ "or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc", ex.getSQLState());
+					+ "Transactions under a lock are rolled back until the table can be used. Start the "
+					+ "database, or run the script 'io/quorumlock/jdbc/fence-….sql' from the jar of lock-jdbc, "
+					+ "in which 'lock_' stands for 'lock.jdbc.table-prefix', and grant the application's user "
+					+ "select, insert, update and delete on the table", ex.getSQLState());
 		}
 		catch (IllegalStateException ex) {
 			logger.info("The table for 'lock.fence-transactions' is not created at startup for a DataSource that "

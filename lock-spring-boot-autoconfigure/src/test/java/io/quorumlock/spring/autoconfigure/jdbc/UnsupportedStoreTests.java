@@ -76,7 +76,7 @@ class UnsupportedStoreTests {
 			this.hsql
 				.withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:" + FreePorts.next() + "/down")
 				.run((context) -> assertThat(context).hasNotFailed());
-			assertThat(warnings.messages()).singleElement().asString().contains("has no name");
+			assertThat(warnings.messages()).singleElement().asString().contains("has no name", "Stop all instances");
 		}
 	}
 

@@ -18,7 +18,8 @@ public final class ForeignTableException extends SQLException {
 	/** Says what is wrong with a table, and what to change. */
 	public static String describe(String table) {
 		return "the table " + table + " has other columns than the library needs, so the library leaves it alone. "
-				+ "Set 'lock.jdbc.table-prefix' on all instances to a prefix that no other table has";
+				+ "Set 'lock.jdbc.table-prefix' to a prefix that no other table has. Stop all instances for that "
+				+ "change, because instances with different prefixes do not exclude each other";
 	}
 
 	/** Explains a failure of a statement on one table, if that table lacks a column. */

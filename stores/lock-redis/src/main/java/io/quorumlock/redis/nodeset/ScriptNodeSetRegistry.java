@@ -115,9 +115,9 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private void warnOfForeignKey(String key) {
 		if (this.foreignKeys.add(key)) {
-			logger.warn("The Redis key {} contains data of another application, so the library leaves it alone. Locks "
-					+ "work, but instances may not notice if one of them uses another store or version. Rename the "
-					+ "key, or choose another 'lock.namespace' for all instances", key);
+			logger.warn("The Redis key {} contains data of another application, so the library leaves it alone. "
+					+ "Locks work, but instances may not notice if one of them uses another store or version. "
+					+ "Rename the key, or stop all instances and choose another 'lock.namespace'", key);
 		}
 	}
 
