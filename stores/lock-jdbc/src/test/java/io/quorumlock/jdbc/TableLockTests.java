@@ -131,7 +131,8 @@ class TableLockTests {
 		assertThat(connectionNumber()).isEqualTo(connection);
 		reconnect();
 		assertLocksWork();
-		this.operator.close();
+		// Closing the connection would return before the server has freed the table
+		operate(obstacle.startsWith("lock tables") ? "unlock tables" : "rollback");
 		this.ticker.advance(Duration.ofSeconds(10));
 		assertThat(register().others()).hasSizeGreaterThanOrEqualTo(1);
 	}
@@ -251,7 +252,7 @@ class TableLockTests {
 		assertThat(slowly(acquire("a"))).asString().contains("is locked", "--single-transaction");
 		assertThat(log.lines()).singleElement().asString().contains("WARN", "--single-transaction");
 		assertThat(slowly(new Operation.Renew(ANN, 2 * LONG))).asString().contains("--single-transaction");
-		this.operator.close();
+		operate("unlock tables");
 		assertLocksWork();
 		assertThat(connectionNumber()).isEqualTo(connection);
 	}
