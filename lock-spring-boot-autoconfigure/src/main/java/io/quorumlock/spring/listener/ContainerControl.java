@@ -300,7 +300,9 @@ final class ContainerControl {
 					.addKeyValue("role", role())
 					.log("The application has stopped {}, or it has stopped itself after an error. This instance "
 							+ "keeps role '{}', so no instance consumes its messages. Start the container again, or "
-							+ "pause the role on this instance", this.container.name(), role());
+							+ "pause the role on this instance with the endpoint 'leadership'. For that, expose the "
+							+ "endpoint, and set management.endpoint.leadership.access=unrestricted",
+							this.container.name(), role());
 			}
 		}
 		this.wasRunning = running;
@@ -331,8 +333,9 @@ final class ContainerControl {
 				.setCause(ex)
 				.log("Could not start {}. No other instance consumes its messages while this one leads role '{}'. "
 						+ "Trying again in {} seconds. Check whether the broker is down or refuses the connection. If "
-						+ "only this instance is affected, pause the role on it", this.container.name(), role(),
-						RETRY_DELAY.toSeconds());
+						+ "only this instance is affected, pause the role on it with the endpoint 'leadership'. For "
+						+ "that, expose the endpoint, and set management.endpoint.leadership.access=unrestricted",
+						this.container.name(), role(), RETRY_DELAY.toSeconds());
 			this.startFailedAt = this.ticker.nanos();
 			// The container may be half started, or about to stop itself. Stop it here,
 			// so that its state is not mistaken for the application's wish

@@ -86,7 +86,8 @@ public final class RunDecision {
 				.addKeyValue("job", this.job.name())
 				.log("Scheduled method {} does not run on this instance, as its last run was saved by a newer "
 						+ "version (format {}). Update this instance. If no instance of that version is left, run "
-						+ "the method once by hand, with the endpoint 'lockjobs'", this.job.name(), newer.getAsInt());
+						+ "the method once by hand, with the endpoint 'lockjobs'. For that, expose the endpoint, and "
+						+ "set management.endpoint.lockjobs.access=unrestricted", this.job.name(), newer.getAsInt());
 		}
 		return null;
 	}

@@ -123,8 +123,8 @@ final class ConnectionFailure {
 		if (message.toLowerCase(Locale.ROOT).contains("epoll")
 				&& (cause instanceof IllegalStateException || cause instanceof LinkageError)) {
 			return new NodeProblem(Kind.REFUSED,
-					"the native transport of Netty is missing: add netty-transport-native-epoll, or connect to a "
-							+ "host and a port");
+					"the native transport of Netty is missing: add netty-transport-native-epoll with the "
+							+ "classifier of your platform, such as linux-x86_64, or connect to a host and a port");
 		}
 		if (cause instanceof RedisCommandExecutionException || message.startsWith("DENIED")) {
 			return ServerError.read(message);
