@@ -1,10 +1,8 @@
 package io.quorumlock.test;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +16,6 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.Waiter;
 import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 /**
  * Advances virtual time while a thread waits, so that the wait ends at once. If another
@@ -32,9 +29,6 @@ final class VirtualWaiter implements Waiter {
 	private final LockEngine engine;
 
 	private final Map<Lease, Thread> holders = new WeakHashMap<>();
-
-	/** The leases that scheduled methods and their items have requested. */
-	private final Set<Lease> scheduled = Collections.newSetFromMap(new WeakHashMap<>());
 
 	VirtualWaiter(VirtualTime time, LockEngine engine) {
 		this.time = time;
@@ -64,20 +58,12 @@ final class VirtualWaiter implements Waiter {
 			AcquireResult outcome = result.get();
 			if (outcome instanceof AcquireResult.Acquired acquired) {
 				this.holders.put(acquired.lease(), Thread.currentThread());
-				if (JobCoordinator.isInScheduledWork()) {
-					this.scheduled.add(acquired.lease());
-				}
 			}
 			return outcome;
 		}
 		finally {
 			this.time.unlock();
 		}
-	}
-
-	/** Returns whether a job holds a lease. The caller must have locked the time. */
-	boolean isOfJob(Lease lease) {
-		return lease.lock().isOfJob() || this.scheduled.contains(lease);
 	}
 
 	private long awaitThreads(LockName lock, long timeout, BooleanSupplier over) throws InterruptedException {

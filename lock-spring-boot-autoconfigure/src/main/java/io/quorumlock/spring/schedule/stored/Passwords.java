@@ -1,7 +1,5 @@
 package io.quorumlock.spring.schedule.stored;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,46 +11,61 @@ final class Passwords {
 
 	private static final String MASK = "******";
 
-	/** The part of a URI that follows its scheme. */
-	private static final Pattern URI = Pattern.compile("(?<=://)\\S++");
-
 	/** A user and a colon, which is not followed by a port. */
-	private static final Pattern USER = Pattern.compile("[^/?#:\\[]*+:(?!\\d{1,5}+(?![\\w%@!$*+~^-]))(?![/?#]|$)");
+	private static final String USER = "[^\\s/?#:@\\[]*+:(?!\\d{1,5}+(?![\\w%@!$*+~^-]))(?![/?#])";
+
+	/** A password of two or three words, which do not begin another URI. */
+	private static final String WORDS = "(?![^@]{0,2000}://)[^\\s@]*+(?: [^\\s@]*+)?? \\S{0,2000}";
+
+	/**
+	 * The credentials that follow a scheme. A URI that an exception quotes is often
+	 * invalid because its password has a slash, a space or an at sign.
+	 */
+	private static final Pattern URI = Pattern
+		.compile("(?<=://)(?:" + USER + "(?:\\S{0,2000}|" + WORDS + ")|[^\\s/?#]+)(?=@)");
 
 	/** The credentials in the URL of an Oracle database. */
-	private static final Pattern ORACLE = Pattern.compile("(jdbc:oracle:\\w++:)[^\\s@/:]++/[^\\s@]++(?=@)");
+	private static final Pattern ORACLE = Pattern
+		.compile("(jdbc:oracle:\\w++:)[^\\s@/:]++/(?:\"[^\"]*+\"|[^\\s@]++)(?=@)");
 
-	/** MySQL says "using password: YES" when it denies access. */
-	private static final String KEY = "(?:password|passwd|pwd|passphrase)(?:[\"']?+ ?+[=:] ?+)(?!(?:YES|NO)\\))"
-			+ "|(?:secret|token|(?:api|access|secret|account)[_-]?+key|credentials?+|signature|\\bsig)"
-			+ "(?:=|[\"'] ?+: ?+(?=[\"']))|authorization[\"']?+ ?+[=:] ?+[\\[\"']?+(?:basic|bearer) ";
+	/**
+	 * What follows a key in a setting or in JSON. It does not match a sentence such as
+	 * "password: must not be blank", or MySQL's "(using password: YES)".
+	 */
+	private static final String ASSIGNMENT = "(?:\\\\?+[\"'])?+ ?+(?:= ?+|: ?+(?!(?-i:[a-z]++ \\w|YES\\)|NO\\))))";
+
+	private static final String KEY = "(?:password\\d?+|passwd|pwd|passphrase|secret|(?:api|access|secret|account)"
+			+ "[_-]?+key)" + ASSIGNMENT + "|(?:token|credentials?+|signature|\\bsig)(?:=(?!\\d++\\b)"
+			+ "|[\"'] ?+: ?+(?=[\"']))|authorization[\"']?+ ?+[=:] ?+[\\[\"']?+(?:basic|bearer) "
+			+ "|\\bbearer (?=\\S{0,100}\\d)";
+
+	/** A value that ends at a space, unless a semicolon begins the next setting. */
+	private static final String BARE = "[^\\s&;\"'{](?:[^\\s&;]|;(?![\\w. -]{0,50}=)(?=\\S))*+"
+			+ "(?:(?: [^\\s&;=]++){1,3}(?=;\\w))?+";
 
 	/** A key, and a value that is in double quotes, single quotes or braces, or bare. */
 	private static final Pattern SETTING = Pattern
-		.compile("(?i)(" + KEY + ")(?:(\")(?:\\\\.|[^\"])++|(')[^']++|(\\{)[^}]++|[^\\s&;\"'{][^\\s&;]*+)");
+		.compile("(?i)(" + KEY + ")(?:(\")(?:\\\\.|[^\"])++|(')[^']++|(\\{)[^}]++|" + BARE + ")");
 
 	private Passwords() {
 	}
 
 	static String mask(String text) {
-		String masked = SETTING.matcher(text).replaceAll("$1$2$3$4" + MASK);
-		masked = ORACLE.matcher(masked).replaceAll("$1" + MASK);
-		return URI.matcher(masked).replaceAll((uri) -> Matcher.quoteReplacement(withoutUser(uri)));
+		// A mask can join the parts of a text into a form that is recognized too
+		String masked = text;
+		String before;
+		do {
+			before = masked;
+			masked = maskOnce(before);
+		}
+		while (!masked.equals(before));
+		return masked;
 	}
 
-	/**
-	 * A URI that an exception quotes is often invalid because its password has a slash or
-	 * an at sign, so the credentials reach up to the last at sign.
-	 */
-	private static String withoutUser(MatchResult uri) {
-		String rest = uri.group();
-		int at = rest.lastIndexOf('@');
-		if (USER.matcher(rest).lookingAt()) {
-			// Without an at sign, the text was cut within the password
-			return MASK + ((at >= 0) ? rest.substring(at) : "");
-		}
-		boolean hasUser = at >= 0 && (rest.lastIndexOf('/', rest.indexOf('@')) < 0 || rest.lastIndexOf("://", at) >= 0);
-		return hasUser ? MASK + rest.substring(at) : rest;
+	private static String maskOnce(String text) {
+		String masked = SETTING.matcher(text).replaceAll("$1$2$3$4" + MASK);
+		masked = ORACLE.matcher(masked).replaceAll("$1" + MASK);
+		return URI.matcher(masked).replaceAll(MASK);
 	}
 
 }

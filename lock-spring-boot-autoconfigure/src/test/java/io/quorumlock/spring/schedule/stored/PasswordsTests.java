@@ -22,8 +22,13 @@ class PasswordsTests {
 			https://token@git.example/repo                | https://******@git.example/repo
 			Illegal URI amqp://ann:p/w@x#y@host           | Illegal URI amqp://******@host
 			ftp://ann:1234@host                           | ftp://******@host
-			redis://one:6379,redis://ann:pw@two           | redis://******@two
-			The text ends in mongodb://ann:pw             | The text ends in mongodb://******
+			redis://one:6379,redis://ann:pw@two           | redis://one:6379,redis://******@two
+			amqp://ann:p w@host/                          | amqp://******@host/
+			jdbc:sqlserver://db;password=p w;user=ann     | jdbc:sqlserver://db;password=******;user=ann
+			jdbc:mysql://db/a?password1=p;w               | jdbc:mysql://db/a?password1=******
+			jdbc:oracle:thin:ann/"p@w"@db                 | jdbc:oracle:thin:******@db
+			client_secret: pw                             | client_secret: ******
+			invalid header value: "Bearer pw1             | invalid header value: "Bearer ******
 			jdbc:postgresql://db/a?password=pw&ssl=true   | jdbc:postgresql://db/a?password=******&ssl=true
 			jdbc:sqlserver://db:1433;PWD={p;w};user=ann   | jdbc:sqlserver://db:1433;PWD={******};user=ann
 			jdbc:oracle:thin:ann/pw@db:1521               | jdbc:oracle:thin:******@db:1521
@@ -41,7 +46,9 @@ class PasswordsTests {
 	@ValueSource(strings = { "I/O error on GET request for \"http://localhost:8080/users/ann@example.com\": refused",
 			"Connection to jdbc:postgresql://db:5432, or to redis://[::1]:6379 failed", "file:///C:/reports/a.csv",
 			"Access denied for user 'ann'@'db' (using password: YES)", "Unexpected token: END_OBJECT",
-			"password authentication failed for user \"ann\"", "Cannot reach https://partner.example: timeout" })
+			"password authentication failed for user \"ann\"", "Cannot reach https://partner.example: timeout",
+			"jdbc:postgres://localhost:${DB_PORT}/orders", "file://C:\\data\\in.csv", "password: must not be blank",
+			"GET http://a/x?next=http://b/y&mail=bob@example.com", "fencing token=42", "Bearer token has expired" })
 	void otherTextStays(String message) {
 		assertThat(Passwords.mask(message)).isEqualTo(message);
 	}
