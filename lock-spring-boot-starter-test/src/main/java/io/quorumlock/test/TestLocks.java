@@ -86,7 +86,7 @@ public final class TestLocks implements AutoCloseable {
 
 	private final List<MemoryNode> nodes;
 
-	private final VirtualWaiter waiter;
+	private final JobLeases jobs = new JobLeases();
 
 	private final QuorumLockManager lockManager;
 
@@ -117,8 +117,8 @@ public final class TestLocks implements AutoCloseable {
 			.toList();
 		VirtualEntropy entropy = new VirtualEntropy();
 		LockEngine engine = engine(settings, entropy);
-		this.waiter = new VirtualWaiter(this.time, engine);
-		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(), this.waiter, policy);
+		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(),
+				new VirtualWaiter(this.time, engine, this.jobs), policy);
 		this.leaderElection = new QuorumLeaderElection(this.lockManager, election, listener, this.effects.events());
 		this.election = election;
 		this.others = new Others(engine(Others.settings(settings), entropy));
@@ -353,6 +353,7 @@ public final class TestLocks implements AutoCloseable {
 		this.time.lock();
 		try {
 			return leases().stream()
+				.filter((lease) -> !this.jobs.isLeftOver(lease))
 				.map(Lease::lock)
 				.filter((lock) -> !lock.name().equals(LockName.ofRole("any").name()))
 				.collect(Collectors.toUnmodifiableSet());
@@ -377,7 +378,8 @@ public final class TestLocks implements AutoCloseable {
 	 * Restores the initial state: all locks are free, the store is available, and the
 	 * application leads the roles that it campaigns for. Virtual time does not go back,
 	 * and fencing tokens keep rising. A scheduled method that is running keeps its locks
-	 * until it ends.
+	 * until it ends or another call asks for them, but {@link #held()} no longer lists
+	 * them.
 	 */
 	public void reset() {
 		restoreQuorum();
@@ -385,9 +387,7 @@ public final class TestLocks implements AutoCloseable {
 		advance(this.lockManager.engine().settings().waitTime());
 		cause(() -> {
 			this.others.letAllGo();
-			leases().stream()
-				.filter((lease) -> !lease.lock().isRole() && !this.waiter.isOfJob(lease))
-				.forEach(Lease::release);
+			leases().stream().filter((lease) -> !lease.lock().isRole()).forEach(this.jobs::reset);
 			// Also frees locks that are kept for their minimum hold time
 			Set<String> inUse = leases().stream().flatMap(TestLocks::storedNames).collect(Collectors.toSet());
 			this.nodes.forEach((node) -> node

@@ -28,11 +28,14 @@ final class VirtualWaiter implements Waiter {
 
 	private final LockEngine engine;
 
+	private final JobLeases jobs;
+
 	private final Map<Lease, Thread> holders = new WeakHashMap<>();
 
-	VirtualWaiter(VirtualTime time, LockEngine engine) {
+	VirtualWaiter(VirtualTime time, LockEngine engine, JobLeases jobs) {
 		this.time = time;
 		this.engine = engine;
+		this.jobs = jobs;
 	}
 
 	@Override
@@ -44,6 +47,7 @@ final class VirtualWaiter implements Waiter {
 		}
 		this.time.lock();
 		try {
+			this.jobs.requesting(lock);
 			// Whether readers are in the caller's way shows only after it has asked
 			long timeout = awaitThreads(lock, wait.toNanos(), () -> isOnlyRead(lock));
 			Future<AcquireResult> result = start.get();
@@ -58,6 +62,7 @@ final class VirtualWaiter implements Waiter {
 			AcquireResult outcome = result.get();
 			if (outcome instanceof AcquireResult.Acquired acquired) {
 				this.holders.put(acquired.lease(), Thread.currentThread());
+				this.jobs.acquired(acquired.lease());
 			}
 			return outcome;
 		}

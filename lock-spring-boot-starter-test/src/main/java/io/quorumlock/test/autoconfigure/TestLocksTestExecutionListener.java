@@ -38,12 +38,15 @@ class TestLocksTestExecutionListener extends AbstractTestExecutionListener {
 	 */
 	@Override
 	public void afterTestMethod(TestContext testContext) {
-		if (HAS_TRANSACTIONS && TestTransaction.isActive() && !TestTransaction.isFlaggedForRollback()) {
-			testContext.setAttribute(POSTPONED, true);
-		}
-		else {
-			with(testContext, TestLocks::reset);
-		}
+		boolean commits = HAS_TRANSACTIONS && TestTransaction.isActive() && !TestTransaction.isFlaggedForRollback();
+		with(testContext, (locks) -> {
+			if (commits && !locks.held().isEmpty()) {
+				testContext.setAttribute(POSTPONED, true);
+			}
+			else {
+				locks.reset();
+			}
+		});
 	}
 
 	private static void with(TestContext testContext, Consumer<TestLocks> action) {

@@ -122,6 +122,7 @@ class ResetTests {
 		this.locks.reset();
 		this.locks.advance(Duration.ofMinutes(1));
 		assertThat(other.isHeld()).isFalse();
+		assertThat(this.locks.held()).isEmpty();
 		this.shop.jobMayEnd().complete(null);
 		run.join();
 		assertThat(this.log.lines().toString()).doesNotContain("ERROR", "WARN");
@@ -130,14 +131,19 @@ class ResetTests {
 
 	@Test
 	@Order(7)
-	void runningItemKeepsItsLock(@Autowired Jobs jobs) {
+	void runningItemKeepsItsLockUntilALaterTestNeedsIt(@Autowired Jobs jobs) throws Exception {
 		CompletableFuture<?> run = CompletableFuture.supplyAsync(() -> jobs.runAndWait("bill", Duration.ofDays(1)));
 		Lease item = this.shop.itemHasBegun().join();
 		this.locks.reset();
 		boolean isHeld = item.isHeld();
+		boolean isFree = this.locks.lockManager()
+			.tryAcquire(LeaseRequest.of("bill", "ann"))
+			.map(Lease::release)
+			.isPresent();
 		this.shop.itemMayEnd().complete(null);
 		run.join();
 		assertThat(isHeld).isTrue();
+		assertThat(isFree).isTrue();
 	}
 
 	private boolean isFree(String lock) throws Exception {
