@@ -24,18 +24,37 @@ class AgroalTests implements AgroalDataSourceListener {
 
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
 
+	private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
 	@Test
-	void borrowedConnectionsGoBackWithoutOpenStatementsAndAbortedOnesLeaveThePool() throws SQLException {
+	void borrowedConnectionsGoBackWithoutAWarning() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create(); AgroalDataSource pool = pool(database.url())) {
-			Applications.on(pool).run((context) -> {
-				TransactionTemplate transactions = new TransactionTemplate(
-						context.getBean(PlatformTransactionManager.class));
-				context.getBean(LockManager.class)
-					.execute(LeaseRequest.of("orders"), (lease) -> transactions.execute((status) -> "paid"));
-				assertThat(pool.getMetrics().activeCount()).isPositive();
+			// On a slow machine, a shutdown may abort the connection for messages
+			Await.sparinglyUntil("a shutdown aborts no connection", () -> {
+				this.failures.clear();
+				startAndStop(pool);
+				return this.failures.isEmpty();
 			});
-			Await.until("all connections are back", () -> pool.getMetrics().activeCount() == 0);
 			assertThat(this.warnings).isEmpty();
+		}
+	}
+
+	private static void startAndStop(AgroalDataSource pool) {
+		Applications.on(pool).run((context) -> {
+			TransactionTemplate transactions = new TransactionTemplate(
+					context.getBean(PlatformTransactionManager.class));
+			context.getBean(LockManager.class)
+				.execute(LeaseRequest.of("orders"), (lease) -> transactions.execute((status) -> "paid"));
+			Await.until("both connections are borrowed", () -> pool.getMetrics().activeCount() >= 2);
+		});
+		Await.until("all connections are back", () -> pool.getMetrics().activeCount() == 0);
+	}
+
+	@Test
+	void abortedConnectionLeavesThePool() throws SQLException {
+		try (PostgresDatabase database = PostgresDatabase.create(); AgroalDataSource pool = pool(database.url())) {
+			SessionSettings.restoredOnClose(pool.getConnection(), false).abort(Runnable::run);
+			Await.until("the connection is back", () -> pool.getMetrics().activeCount() == 0);
 			try (Connection first = pool.getConnection();
 					Connection second = pool.getConnection();
 					Connection third = pool.getConnection()) {
@@ -56,6 +75,11 @@ class AgroalTests implements AgroalDataSourceListener {
 	@Override
 	public void onWarning(String message) {
 		this.warnings.add(message);
+	}
+
+	@Override
+	public void onWarning(Throwable failure) {
+		this.failures.add(failure);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -73,6 +74,9 @@ final class Notifications {
 
 	private volatile @Nullable Connection connection;
 
+	/** Opens when the thread has closed the present connection. */
+	private volatile CountDownLatch ended = new CountDownLatch(0);
+
 	private volatile boolean closed;
 
 	/**
@@ -131,6 +135,7 @@ final class Notifications {
 
 	private NodeProblem receive() {
 		boolean hasWorked = false;
+		this.ended = new CountDownLatch(1);
 		try (Connection opened = ConnectionOpener.open(this.dataSource, this.readTimeout)) {
 			this.connection = opened;
 			Map<String, String> listening = new HashMap<>();
@@ -157,6 +162,7 @@ final class Notifications {
 		}
 		finally {
 			this.connection = null;
+			this.ended.countDown();
 			if (hasWorked && !this.closed) {
 				this.thread.later(this.onLost);
 			}
@@ -208,7 +214,7 @@ final class Notifications {
 		int totalMillis = (int) this.readTimeout.multipliedBy(3).toMillis();
 		int stepMillis = (opened instanceof PGConnection) ? totalMillis : WRAPPER_CHECK_MILLIS;
 		for (int left = totalMillis; left > 0; left -= stepMillis) {
-			if (opened.isClosed()) {
+			if (this.closed || opened.isClosed()) {
 				throw new SQLException("The connection is closed", "08003");
 			}
 			PGNotification[] notifications = driver.getNotifications(stepMillis);
@@ -219,13 +225,27 @@ final class Notifications {
 		return new PGNotification[0];
 	}
 
-	/** Closes the connection, which ends the thread. From any thread. */
+	/**
+	 * Closes the connection, which ends the thread. A wrapped connection may belong to a
+	 * pool, which would report an abort as a fault, so the thread gets a moment to return
+	 * it. From any thread.
+	 */
 	void close() {
 		this.closed = true;
 		this.thread.runOrQueue(this.loop::stop);
 		Connection current = this.connection;
-		if (current != null) {
+		if (current != null && (current instanceof PGConnection || !awaitEnd())) {
 			abort(current);
+		}
+	}
+
+	private boolean awaitEnd() {
+		try {
+			return this.ended.await(5L * WRAPPER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
 		}
 	}
 
