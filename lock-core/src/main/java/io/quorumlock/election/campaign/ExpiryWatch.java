@@ -136,13 +136,14 @@ final class ExpiryWatch {
 		return (former != null && isExpiry) ? former.instanceId() : null;
 	}
 
+	/** Claims no death, because a living leader may have a shorter lease time. */
 	private void logWait(Claim named, Duration remaining) {
 		logger.atInfo()
 			.addKeyValue("role", this.context.role())
 			.addKeyValue("instance", this.context.self())
-			.log("Waiting for role '{}': its leader {} no longer renews its lease, because it was killed, paused or "
-					+ "cut off from the store. The lease expires in {} s", this.context.role(), named.instanceId(),
-					remaining.plusMillis(999).toSeconds());
+			.log("Waiting for role '{}': its leader {} has little time left on its lease. If that instance was "
+					+ "killed, paused or cut off from the store, the lease expires in {} s", this.context.role(),
+					named.instanceId(), remaining.plusMillis(999).toSeconds());
 	}
 
 	private long now() {

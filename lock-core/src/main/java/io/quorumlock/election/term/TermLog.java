@@ -25,7 +25,7 @@ record TermLog(String role, long term, String instanceId) {
 		else if (expired != null) {
 			level = logger.atWarn();
 			reason = ", because the lease of " + expired + " has expired. That instance was killed, paused or cut off "
-					+ "from the store. Find out why, and check the work that it was doing";
+					+ "from the store, or has left work running. Find out why, and check that work";
 		}
 		line(level, cause).log("Became leader of role '{}' in term {}{}", this.role, this.term, reason);
 	}

@@ -55,7 +55,7 @@ class TakeoverLogTests {
 		start(FORMER, 30).client.process().kill();
 		this.cluster.pass(Duration.ofSeconds(17));
 		TestCandidate restarted = start(id, 30);
-		assertThat(lines(WAITING)).singleElement().asString().endsWith("The lease expires in 13 s");
+		assertThat(lines(WAITING)).singleElement().asString().endsWith("the lease expires in 13 s");
 		this.cluster.pass(Duration.ofSeconds(13));
 		assertThat(restarted.leads()).isTrue();
 		assertThat(lines(WAITING)).hasSize(1);
