@@ -53,10 +53,15 @@ final class JobObserver {
 	}
 
 	/**
-	 * Returns the instance that held the job's lock at the last refresh, if it has shown
-	 * within the given time that it is alive.
+	 * Returns the instance that held the job's lock at the last refresh, if that is this
+	 * instance, or has shown within the given time that it is alive.
 	 */
 	@Nullable String livingHolder(Duration within) {
+		OwnerReport report = this.owner;
+		Claim holder = (report != null) ? report.holder() : null;
+		if (holder != null && holder.instanceId().equals(this.host.store().instance())) {
+			return holder.instanceId();
+		}
 		return this.activity.holderActiveSince(this.host.time().nanos() - within.toNanos());
 	}
 

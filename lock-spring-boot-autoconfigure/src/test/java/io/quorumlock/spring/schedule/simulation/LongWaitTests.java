@@ -73,7 +73,7 @@ class LongWaitTests extends AbstractScenarioTests {
 
 	@Test
 	void jobWaitsForItsLock() {
-		Instance instance = this.deployment.start(Reports.class);
+		Instance instance = this.deployment.start(Reports.class, "lock.lease-time=1h");
 		instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
 		this.deployment.runTo("08:12");
 		assertReported(instance, LongWaits.OF_JOBS, "Instance pod-0 holds that lock");
