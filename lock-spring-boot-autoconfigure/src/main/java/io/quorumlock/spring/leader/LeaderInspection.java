@@ -95,8 +95,8 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 	/** Describes the mistake of putting {@code @LeaderOnly} on a {@code @Bean} method. */
 	public static InvalidAnnotation onBeanMethod(Class<?> type, Method method) {
 		return InvalidAnnotation.of(type, method,
-				"it is a @Bean method, so @LeaderOnly applies to the creation of the bean and not to its work. No "
-						+ "instance leads while the application starts, so the bean is not created",
+				"it is a @Bean method, so @LeaderOnly applies to the creation of the bean and not to its work. On "
+						+ "a follower the bean is not created, and no instance leads while the application starts",
 				"Move the work into a method of another bean, put @LeaderOnly on that method, and call it from the "
 						+ "bean, as in '(input) -> service.work(input)'. For work at startup, as in a "
 						+ "CommandLineRunner, remove the @Bean method and use @LeaderOnly(runOnGrant = true)");

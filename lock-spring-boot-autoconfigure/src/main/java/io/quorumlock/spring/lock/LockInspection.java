@@ -177,7 +177,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 				.addKeyValue("bean", bean)
 				.log("{} is a @Bean method, so its @DistributedLock protects only the creation of the {}, which then "
 						+ "runs without the lock. Move the work into a method of another bean, put @DistributedLock "
-						+ "on that method, and call it from the function, as in '(input) -> service.work(input)'",
+						+ "on that method, and call it from the function, as in '(input) -> service.work(input)'. "
+						+ "If only the creation needs the lock, call that method from the @Bean method",
 						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
 		if (JobDefinitionReader.isAsync(type, method)) {

@@ -2,9 +2,12 @@ package io.quorumlock.spring.method;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
@@ -20,6 +23,10 @@ public final class BeanMethods {
 	/** The callbacks that are written as lambdas, but not marked as functional. */
 	private static final List<Class<?>> CALLBACKS = List.of(InitializingBean.class, SmartInitializingSingleton.class);
 
+	/** The interfaces that make a class a callback. */
+	private static final List<Class<?>> RUNNERS = List.of(CommandLineRunner.class, ApplicationRunner.class,
+			Consumer.class);
+
 	private BeanMethods() {
 	}
 
@@ -27,6 +34,7 @@ public final class BeanMethods {
 	public static boolean createsFunction(Method method) {
 		Class<?> type = method.getReturnType();
 		return (type.isAnnotationPresent(FunctionalInterface.class) || CALLBACKS.contains(type)
+				|| RUNNERS.stream().anyMatch((runner) -> runner.isAssignableFrom(type))
 				|| type.getName().startsWith("kotlin.jvm.functions.")) && annotations(method).isPresent(Bean.class);
 	}
 

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -115,13 +116,13 @@ class BeanMethodTests {
 		@Bean
 		@DistributedLock("import")
 		Consumer<String> consumer() {
-			return String::strip;
+			return new ArrayList<String>()::add;
 		}
 
 		@Bean
 		@DistributedLock("import")
-		CommandLineRunner runner() {
-			return List::of;
+		Runner runner() {
+			return new Runner();
 		}
 
 		@Bean
@@ -132,13 +133,21 @@ class BeanMethodTests {
 
 	}
 
+	static class Runner implements CommandLineRunner {
+
+		@Override
+		public void run(String... input) {
+		}
+
+	}
+
 	@Configuration
 	static class RunnerOfLeader {
 
 		@Bean
 		@LeaderOnly
 		CommandLineRunner work() {
-			return List::of;
+			return new Runner();
 		}
 
 	}
@@ -180,7 +189,7 @@ class BeanMethodTests {
 		@Bean
 		@LeaderOnly(onFollower = OnFollower.THROW)
 		CommandLineRunner work() {
-			return List::of;
+			return new Runner();
 		}
 
 	}
