@@ -22,7 +22,7 @@ final class Passwords {
 	 * invalid because its password has a slash, a space or an at sign.
 	 */
 	private static final Pattern URI = Pattern
-		.compile("(?<=://)(?:" + USER + "(?:\\S{0,2000}|" + WORDS + ")|[^\\s/?#]+)(?=@)");
+		.compile("(?<=://)(?:(?:[^\\s/?#:@]++@)?+" + USER + "\\S{0,2000}|" + USER + WORDS + "|[^\\s/?#]+)(?=@)");
 
 	/** The credentials in the URL of an Oracle database. */
 	private static final Pattern ORACLE = Pattern

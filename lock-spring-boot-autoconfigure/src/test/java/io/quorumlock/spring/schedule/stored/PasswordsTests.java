@@ -23,6 +23,7 @@ class PasswordsTests {
 			Illegal URI amqp://ann:p/w@x#y@host           | Illegal URI amqp://******@host
 			ftp://ann:1234@host                           | ftp://******@host
 			redis://one:6379,redis://ann:pw@two           | redis://one:6379,redis://******@two
+			sftp://ann@corp.com:p/w@host/                 | sftp://******@host/
 			amqp://ann:p w@host/                          | amqp://******@host/
 			jdbc:sqlserver://db;password=p w;user=ann     | jdbc:sqlserver://db;password=******;user=ann
 			jdbc:mysql://db/a?password1=p;w               | jdbc:mysql://db/a?password1=******
