@@ -78,6 +78,9 @@ abstract class Loan {
 			if (loan != null) {
 				loan.discard();
 			}
+			else {
+				Agroal.abort(broken);
+			}
 		}
 		catch (SQLException | RuntimeException ex) {
 			// The pool has noticed the failure, and has already dropped the connection

@@ -52,7 +52,10 @@ final class SessionSettings {
 
 	private void restoreOrAbort(boolean subscribes) throws SQLException {
 		try {
-			if (!this.connection.isClosed()) {
+			if (this.connection.isClosed()) {
+				Agroal.abort(this.connection);
+			}
+			else {
 				restore(subscribes);
 			}
 		}

@@ -11,6 +11,7 @@ import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplie
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,23 @@ class AgroalTests implements AgroalDataSourceListener {
 					assertThat(Sql.value(each, "select 1")).isEqualTo("1");
 				}
 			}
+		}
+	}
+
+	/** By default, Agroal does not test its connections. */
+	@Test
+	void locksComeBackAfterTheDatabaseHasClosedAllConnections() throws SQLException {
+		try (PostgresDatabase database = PostgresDatabase.create();
+				AgroalDataSource pool = pool(database.url());
+				Connection operator = database.dataSource().getConnection()) {
+			Applications.on(pool).run((context) -> {
+				LockManager locks = context.getBean(LockManager.class);
+				locks.acquire(LeaseRequest.of("before")).close();
+				Sql.run(operator, "select pg_terminate_backend(pid) from pg_stat_activity "
+						+ "where datname = current_database() and pid <> pg_backend_pid()");
+				locks.acquire(LeaseRequest.of("after").withWaitTime(Patience.LIMIT)).close();
+				Await.until("the pool has dropped a connection", () -> pool.getMetrics().destroyCount() > 0);
+			});
 		}
 	}
 
