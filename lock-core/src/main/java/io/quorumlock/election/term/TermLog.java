@@ -25,7 +25,8 @@ record TermLog(String role, long term, String instanceId) {
 		else if (expired != null) {
 			level = logger.atWarn();
 			reason = ", because the lease of " + expired + " has expired. That instance was killed, paused or cut off "
-					+ "from the store, or has left work running. Find out why, and check that work";
+					+ "from the store, or it stepped down before its work had ended. Find out which, and check "
+					+ "whether its work as the leader is half done";
 		}
 		line(level, cause).log("Became leader of role '{}' in term {}{}", this.role, this.term, reason);
 	}

@@ -48,8 +48,7 @@ final class FailoverLog {
 			if (TimeUnit.MICROSECONDS.toNanos(uptimeMicros) > this.ticker.nanos() - this.servedAt) {
 				logger.atInfo()
 					.addKeyValue("node", this.node)
-					.log("The lock store '{}' has failed over to another server, which was already running while the "
-							+ "former one still answered", this.node);
+					.log("The lock store '{}' has failed over to another server, such as a standby", this.node);
 			}
 		}
 		this.process = state.process();
