@@ -15,29 +15,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests that the error of a job is saved and shown without passwords. */
 class PasswordsTests {
 
-	@ParameterizedTest
+	@ParameterizedTest(name = "{index}")
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			Cannot reach redis://ann:pw@host:6379/0 today | Cannot reach redis://******@host:6379/0 today
-			redis://:pw@host                              | redis://******@host
-			https://token@git.example/repo                | https://******@git.example/repo
-			Illegal URI amqp://ann:p/w@x#y@host           | Illegal URI amqp://******@host
-			ftp://ann:1234@host                           | ftp://******@host
-			redis://one:6379,redis://ann:pw@two           | redis://one:6379,redis://******@two
-			sftp://ann@corp.com:p/w@host/                 | sftp://******@host/
-			amqp://ann:p w@host/                          | amqp://******@host/
-			jdbc:sqlserver://db;password=p w;user=ann     | jdbc:sqlserver://db;password=******;user=ann
-			jdbc:mysql://db/a?password1=p;w               | jdbc:mysql://db/a?password1=******
-			jdbc:oracle:thin:ann/"p@w"@db                 | jdbc:oracle:thin:******@db
-			client_secret: pw                             | client_secret: ******
-			invalid header value: "Bearer pw1             | invalid header value: "Bearer ******
-			jdbc:postgresql://db/a?password=pw&ssl=true   | jdbc:postgresql://db/a?password=******&ssl=true
-			jdbc:sqlserver://db:1433;PWD={p;w};user=ann   | jdbc:sqlserver://db:1433;PWD={******};user=ann
-			jdbc:oracle:thin:ann/pw@db:1521               | jdbc:oracle:thin:******@db:1521
-			host=db sslpassword='p w' user=ann            | host=db sslpassword='******' user=ann
-			400: {"user":"ann","password":"p\\"w"}        | 400: {"user":"ann","password":"******"}
-			{"client_secret": "pw"}                       | {"client_secret": "******"}
-			GET /a?access_token=pw&api-key=pw             | GET /a?access_token=******&api-key=******
-			Authorization: Bearer pw                      | Authorization: Bearer ******
+			Cannot reach redis://ann:p1anted@host:6379/0 today | Cannot reach redis://******@host:6379/0 today
+			redis://:p1anted@host                              | redis://******@host
+			https://token@git.example/repo                     | https://******@git.example/repo
+			Illegal URI amqp://ann:p/w@x#y@host                | Illegal URI amqp://******@host
+			ftp://ann:1234@host                                | ftp://******@host
+			redis://one:6379,redis://ann:p1anted@two           | redis://one:6379,redis://******@two
+			sftp://ann@corp.com:p/w@host/                      | sftp://******@host/
+			amqp://ann:p w@host/                               | amqp://******@host/
+			jdbc:sqlserver://db;password=p1anted w;user=ann    | jdbc:sqlserver://db;password=******;user=ann
+			jdbc:mysql://db/a?password1=p;w                    | jdbc:mysql://db/a?password1=******
+			jdbc:oracle:thin:ann/"p@w"@db                      | jdbc:oracle:thin:******@db
+			client_secret: pw                                  | client_secret: ******
+			invalid header value: "Bearer pw1                  | invalid header value: "Bearer ******
+			jdbc:postgresql://db/a?password=p1anted&ssl=true   | jdbc:postgresql://db/a?password=******&ssl=true
+			jdbc:sqlserver://db:1433;PWD={p;w};user=ann        | jdbc:sqlserver://db:1433;PWD={******};user=ann
+			jdbc:oracle:thin:ann/pw@db:1521                    | jdbc:oracle:thin:******@db:1521
+			host=db sslpassword='p1anted w' user=ann           | host=db sslpassword='******' user=ann
+			400: {"user":"ann","password":"p\\"w"}             | 400: {"user":"ann","password":"******"}
+			{"client_secret": "pw"}                            | {"client_secret": "******"}
+			GET /a?access_token=pw&api-key=pw                  | GET /a?access_token=******&api-key=******
+			Authorization: Bearer pw                           | Authorization: Bearer ******
 			""")
 	void passwordIsMasked(String message, String shown) {
 		assertThat(Passwords.mask(message)).isEqualTo(shown);
@@ -67,7 +67,8 @@ class PasswordsTests {
 	@Test
 	void noPartOfAPasswordIsDescribed() {
 		Random random = new Random(Cases.seed());
-		List<String> forms = List.of("redis://ann:%s@host", "https://%s@host/a", "db?password=%s&a=b", "pwd: %s");
+		List<String> forms = List.of("redis://ann:p1anted%s@host", "https://%s@host/a", "db?password=p1anted%s&a=b",
+				"pwd: %s");
 		for (int i = 0; i < Cases.count(1000, 100_000); i++) {
 			String message = "x".repeat(random.nextInt(200)) + " "
 					+ forms.get(random.nextInt(forms.size())).formatted("Q".repeat(1 + random.nextInt(300)));
