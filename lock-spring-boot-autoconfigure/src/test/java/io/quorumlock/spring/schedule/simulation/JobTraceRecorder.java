@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
+import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.Test;
  */
 @OpenEnded
 class JobTraceRecorder {
+
+	private static final Pattern NAMES = Pattern.compile("\\b\\p{Alpha}+(?=[\\[=])");
 
 	@Test
 	void record() throws IOException {
@@ -34,7 +38,7 @@ class JobTraceRecorder {
 			CRC32 operations = new CRC32();
 			deployment.store()
 				.observe((instance, operation) -> operations
-					.update((deployment.now() + instance + operation).getBytes(StandardCharsets.UTF_8)));
+					.update((deployment.now() + instance + withoutNames(operation)).getBytes(StandardCharsets.UTF_8)));
 			try {
 				history.run();
 			}
@@ -44,6 +48,12 @@ class JobTraceRecorder {
 			deployment.note("The checksum of the operations is " + operations.getValue());
 			return List.copyOf(deployment.trace());
 		}
+	}
+
+	/** Describes an operation in a way that outlasts the renaming of types and fields. */
+	private static String withoutNames(Operation operation) {
+		int type = List.of(Operation.class.getPermittedSubclasses()).indexOf(operation.getClass());
+		return type + NAMES.matcher(operation.toString()).replaceAll("");
 	}
 
 }
