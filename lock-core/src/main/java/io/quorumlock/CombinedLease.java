@@ -91,7 +91,7 @@ public final class CombinedLease implements Lease {
 	public void onLost(Runnable callback) {
 		AtomicBoolean told = new AtomicBoolean();
 		for (SharedLease part : this.parts) {
-			SharedLease.LossWatch watch = part.onLost(() -> {
+			SharedLease.LossSubscription lossSubscription = part.onLost(() -> {
 				if (!told.getAndSet(true)) {
 					callback.run();
 				}
@@ -99,7 +99,7 @@ public final class CombinedLease implements Lease {
 			atEnd(() -> {
 				// The callback of a lost part may still be on its way
 				if (part.lease().isHeld()) {
-					watch.end();
+					lossSubscription.end();
 				}
 			});
 		}

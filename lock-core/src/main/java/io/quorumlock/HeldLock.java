@@ -19,17 +19,17 @@ import java.util.List;
  * earliest first. The holder and the token are then those of the first of them
  */
 public record HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-		List<Claim> waiting, List<Claim> readers) {
+		List<LockClaim> waiting, List<LockClaim> readers) {
 
 	/** Creates the entry of a lock that has a single holder. */
 	public HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-			List<Claim> waiting) {
+			List<LockClaim> waiting) {
 		this(lock, holder, token, remaining, nodes, waiting, List.of());
 	}
 
 	/** Returns the readers, or else the single holder. */
-	public List<Claim> holders() {
-		return this.readers.isEmpty() ? List.of(new Claim(this.holder, this.token.value())) : this.readers;
+	public List<LockClaim> holders() {
+		return this.readers.isEmpty() ? List.of(new LockClaim(this.holder, this.token.value())) : this.readers;
 	}
 
 	/**
@@ -38,7 +38,7 @@ public record HeldLock(LockName lock, String holder, FencingToken token, Duratio
 	 * back, because the token then continues from the previous token.
 	 */
 	public Instant askedAt() {
-		return new Claim(this.holder, this.token.value()).askedAt();
+		return new LockClaim(this.holder, this.token.value()).askedAt();
 	}
 
 }

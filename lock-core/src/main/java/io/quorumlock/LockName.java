@@ -61,7 +61,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 			requireLegal("role", (keys.size() == 1) ? keys.get(0) : null);
 		}
 		else if (!JOB.equals(name)) {
-			requireLegal("lock name", (name != null) ? LockParts.withoutPart(name) : null);
+			requireLegal("lock name", (name != null) ? ReadWriteLockNames.withoutPart(name) : null);
 		}
 		for (String key : keys) {
 			requireKey(name, key);

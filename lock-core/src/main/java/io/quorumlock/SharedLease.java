@@ -35,7 +35,7 @@ public final class SharedLease {
 	 * The callbacks for a loss, usually just one. The list is also the monitor for the
 	 * two flags below.
 	 */
-	private final List<Watch> watches = new ArrayList<>(1);
+	private final List<LossCallback> lossCallbacks = new ArrayList<>(1);
 
 	private boolean watching;
 
@@ -120,12 +120,12 @@ public final class SharedLease {
 	 * removed again. A lease may outlast many invocations, and would otherwise keep the
 	 * callbacks of all of them.
 	 */
-	public LossWatch onLost(Runnable callback) {
-		Watch watch = new Watch(callback);
+	public LossSubscription onLost(Runnable callback) {
+		LossCallback lossCallback = new LossCallback(callback);
 		boolean first;
 		boolean late;
-		synchronized (this.watches) {
-			this.watches.add(watch);
+		synchronized (this.lossCallbacks) {
+			this.lossCallbacks.add(lossCallback);
 			first = !this.watching;
 			this.watching = true;
 			late = this.lost;
@@ -134,19 +134,19 @@ public final class SharedLease {
 			this.lease.onLost(this::lost);
 		}
 		else if (late) {
-			this.lease.onLost(watch::tell);
+			this.lease.onLost(lossCallback::tell);
 		}
-		return watch;
+		return lossCallback;
 	}
 
 	private void lost() {
-		List<Watch> due;
-		synchronized (this.watches) {
+		List<LossCallback> due;
+		synchronized (this.lossCallbacks) {
 			this.lost = true;
-			due = List.copyOf(this.watches);
+			due = List.copyOf(this.lossCallbacks);
 		}
 		// Each in its own task, so that no callback delays or breaks another
-		due.forEach((watch) -> this.lease.onLost(watch::tell));
+		due.forEach((lossCallback) -> this.lease.onLost(lossCallback::tell));
 	}
 
 	/**
@@ -171,7 +171,7 @@ public final class SharedLease {
 
 	/** The registration of a callback for the loss of the lease. */
 	@FunctionalInterface
-	public interface LossWatch {
+	public interface LossSubscription {
 
 		/**
 		 * Removes the callback.
@@ -182,11 +182,11 @@ public final class SharedLease {
 
 	}
 
-	private final class Watch implements LossWatch {
+	private final class LossCallback implements LossSubscription {
 
 		private final Runnable callback;
 
-		Watch(Runnable callback) {
+		LossCallback(Runnable callback) {
 			this.callback = callback;
 		}
 
@@ -198,8 +198,8 @@ public final class SharedLease {
 
 		@Override
 		public boolean end() {
-			synchronized (SharedLease.this.watches) {
-				return SharedLease.this.watches.remove(this);
+			synchronized (SharedLease.this.lossCallbacks) {
+				return SharedLease.this.lossCallbacks.remove(this);
 			}
 		}
 

@@ -17,11 +17,12 @@
  * new locks, so that the locks that it granted earlier can expire.</li>
  * </ul>
  * <p>
- * Internal: {@link AccessConflicts}, {@link Claim}, {@link CombinedLease},
+ * Internal: {@link AccessConflicts}, {@link LockClaim}, {@link CombinedLease},
  * {@link HeldLock}, {@link HeldLocks}, {@link InvalidSettingException},
- * {@link KeyedCheckpoint}, {@link LeaseScope}, {@link LockParts}, {@link LockStatus},
- * {@link NodeOwnerReport}, {@link NodeStatistics}, {@link Reentry}, {@link Require},
- * {@link SharedLease} and {@link StackReserve}, which may change in any version.
+ * {@link KeyedCheckpoint}, {@link LeaseScope}, {@link ReadWriteLockNames},
+ * {@link LockStatus}, {@link NodeOwnerReport}, {@link NodeStatistics}, {@link Reentry},
+ * {@link Require}, {@link SharedLease} and {@link StackReserve}, which may change in any
+ * version.
  */
 @NullMarked
 package io.quorumlock;

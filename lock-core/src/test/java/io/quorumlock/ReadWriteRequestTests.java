@@ -40,9 +40,9 @@ class ReadWriteRequestTests {
 	@Test
 	void namesOfThePartsNeverChange() {
 		LockName lock = LockName.of("tenant", "7").in(LockScope.GLOBAL);
-		assertThat(LockParts.gate(lock)).hasToString("tenant@gate/7");
-		assertThat(LockParts.seats(lock)).hasSize(32)
-			.allMatch((seat) -> LockParts.whole(seat).equals(lock))
+		assertThat(ReadWriteLockNames.gate(lock)).hasToString("tenant@gate/7");
+		assertThat(ReadWriteLockNames.readerSlots(lock)).hasSize(32)
+			.allMatch((readerSlot) -> ReadWriteLockNames.whole(readerSlot).equals(lock))
 			.extracting(LockName::toString)
 			.startsWith("tenant@seat-1/7")
 			.endsWith("tenant@seat-32/7");
@@ -51,7 +51,7 @@ class ReadWriteRequestTests {
 	@Test
 	void longestNameHasParts() {
 		LockName lock = LockName.of("n".repeat(LockName.MAX_NAME_LENGTH));
-		assertThat(LockParts.whole(LockParts.seat(lock, 32))).isEqualTo(lock);
+		assertThat(ReadWriteLockNames.whole(ReadWriteLockNames.readerSlot(lock, 32))).isEqualTo(lock);
 	}
 
 	@ParameterizedTest

@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.SharedLease.LossWatch;
+import io.quorumlock.SharedLease.LossSubscription;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +52,7 @@ class SharedLeaseTests {
 	void eachOfThoseThatHaveNotEndedIsToldOnceInATaskOfItsOwn() {
 		this.shared.onLost(() -> this.told.add("a"));
 		this.shared.onLost(() -> this.told.add("b"));
-		LossWatch ended = this.shared.onLost(() -> this.told.add("ended"));
+		LossSubscription ended = this.shared.onLost(() -> this.told.add("ended"));
 		runCallbacks();
 		assertThat(this.told).isEmpty();
 		assertThat(ended.end()).isTrue();
@@ -72,7 +72,7 @@ class SharedLeaseTests {
 
 	@Test
 	void callbackMayEndAnotherOne() {
-		LossWatch[] watches = new LossWatch[2];
+		LossSubscription[] watches = new LossSubscription[2];
 		for (int i = 0; i < watches.length; i++) {
 			int other = 1 - i;
 			watches[i] = this.shared.onLost(() -> {

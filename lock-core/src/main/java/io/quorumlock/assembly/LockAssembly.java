@@ -15,7 +15,7 @@ import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.CallbackPool;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
@@ -105,7 +105,7 @@ public final class LockAssembly {
 	 * @param closeNodes closes the nodes and the engine's thread
 	 */
 	public QuorumLockManager onNodes(List<? extends LeaseNode> nodes, Timers thread, Runnable closeNodes) {
-		CallbackPool ownCallbacks = new CallbackPool(Daemons.named("lock-callback"));
+		CallbackPool ownCallbacks = new CallbackPool(DaemonThreads.named("lock-callback"));
 		Runnable close = () -> {
 			closeNodes.run();
 			ownCallbacks.shutdown();

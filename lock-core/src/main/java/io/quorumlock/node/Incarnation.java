@@ -6,8 +6,8 @@ import io.quorumlock.QuarantineCause;
 
 /**
  * The period since a node last may have lost data. A new incarnation begins when the node
- * is first used, and whenever its {@link Mark} shows that it was restarted, emptied or
- * restored, or that its clock was set back.
+ * is first used, and whenever its {@link IncarnationMarker} shows that it was restarted,
+ * emptied or restored, or that its clock was set back.
  * <p>
  * A node that has lost a grant would give the same lock to a second holder. Each
  * incarnation therefore passes through up to three states:
@@ -37,10 +37,11 @@ import io.quorumlock.QuarantineCause;
  * @param longestLeaseMillis the longest lease time that the node has been told, or zero
  * if it has been told none
  * @param cause why the node may have lost data
- * @param seal whether only instances of the roll call may use the node, and whether they
- * have ended its quarantine early
+ * @param protocolFlag whether only instances of the roll call may use the node, and
+ * whether they have ended its quarantine early
  */
-public record Incarnation(long startedAt, long votesFrom, long longestLeaseMillis, QuarantineCause cause, Seal seal) {
+public record Incarnation(long startedAt, long votesFrom, long longestLeaseMillis, QuarantineCause cause,
+		ProtocolFlag protocolFlag) {
 
 	/** The channel on which a node announces a new incarnation. */
 	public static final String CHANNEL = "births";
@@ -62,7 +63,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 
 	/** Creates an incarnation that is not sealed. */
 	public Incarnation(long startedAt, long votesFrom, long longestLeaseMillis, QuarantineCause cause) {
-		this(startedAt, votesFrom, longestLeaseMillis, cause, Seal.NONE);
+		this(startedAt, votesFrom, longestLeaseMillis, cause, ProtocolFlag.NONE);
 	}
 
 	/**
@@ -86,7 +87,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 * @return the time in microseconds of the node's clock
 	 */
 	public long quarantineEnd() {
-		if (this.seal.isLifted()) {
+		if (this.protocolFlag.hasEndedEarly()) {
 			return this.startedAt;
 		}
 		return (this.longestLeaseMillis > 0)
@@ -105,7 +106,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 */
 	public long quarantineEndFor(long guardMillis) {
 		boolean hasKeptLeaseTime = this.cause == QuarantineCause.RESTARTED || this.cause == QuarantineCause.CLOCK_SET;
-		if (hasKeptLeaseTime || this.seal.isLifted() || this.votesFrom <= this.startedAt) {
+		if (hasKeptLeaseTime || this.protocolFlag.hasEndedEarly() || this.votesFrom <= this.startedAt) {
 			return quarantineEnd();
 		}
 		return Math.max(quarantineEnd(), this.startedAt + TimeUnit.MILLISECONDS.toMicros(guardMillis));
@@ -118,15 +119,15 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	public Incarnation above(Incarnation former) {
 		boolean keepsFloor = this.longestLeaseMillis > 0 && former.votesFrom < NOT_KNOWN;
 		return keepsFloor ? new Incarnation(this.startedAt, Math.max(this.votesFrom, former.votesFrom),
-				this.longestLeaseMillis, this.cause, this.seal) : this;
+				this.longestLeaseMillis, this.cause, this.protocolFlag) : this;
 	}
 
-	Incarnation with(Seal next) {
+	Incarnation with(ProtocolFlag next) {
 		return new Incarnation(this.startedAt, this.votesFrom, this.longestLeaseMillis, this.cause, next);
 	}
 
 	Incarnation withLongestLease(long millis) {
-		return new Incarnation(this.startedAt, this.votesFrom, millis, this.cause, this.seal);
+		return new Incarnation(this.startedAt, this.votesFrom, millis, this.cause, this.protocolFlag);
 	}
 
 	/**
@@ -140,7 +141,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 		}
 		long leaseEnd = (leaseMillis > 0) ? this.startedAt + TimeUnit.MILLISECONDS.toMicros(leaseMillis) : 0;
 		long votesFrom = votes(nowMicros) ? this.votesFrom : leaseEnd;
-		return new Incarnation(this.startedAt, votesFrom, leaseMillis, this.cause, this.seal).above(this);
+		return new Incarnation(this.startedAt, votesFrom, leaseMillis, this.cause, this.protocolFlag).above(this);
 	}
 
 }

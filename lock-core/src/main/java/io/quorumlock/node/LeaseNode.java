@@ -42,7 +42,7 @@ public interface LeaseNode {
 	 * Returns the ordinary event in which the server loses saved texts, such as "a
 	 * restart", or empty if there is none. Any thread may call this.
 	 */
-	default Optional<String> losesTextsIn() {
+	default Optional<String> losesValuesIn() {
 		return Optional.empty();
 	}
 
@@ -74,10 +74,11 @@ public interface LeaseNode {
 
 	/**
 	 * Returns whether this connection takes part in the roll call, and so may use a
-	 * {@linkplain Seal sealed} node. A node that does not know yet returns {@code true}.
-	 * The result may change to {@code false}, but never back. Any thread may call this.
+	 * {@linkplain ProtocolFlag sealed} node. A node that does not know yet returns
+	 * {@code true}. The result may change to {@code false}, but never back. Any thread
+	 * may call this.
 	 */
-	default boolean callsRoll() {
+	default boolean usesRollCall() {
 		return false;
 	}
 

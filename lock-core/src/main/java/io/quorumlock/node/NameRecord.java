@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * of its clock
  * @param queue the leases that wait for the name, in the order in which they get it
  * @param queueKeptUntil when the node forgets the queue, in milliseconds of its clock
- * @param texts the texts that holders have saved, by key
+ * @param savedValues the texts that holders have saved, by key
  */
 public record NameRecord(long highestToken, @Nullable Grant grant, long keptUntil, List<Waiter> queue,
-		long queueKeptUntil, Map<String, Text> texts) {
+		long queueKeptUntil, Map<String, Value> savedValues) {
 
 	/** The record of a name that the node does not know. */
 	public static final NameRecord UNKNOWN = new NameRecord(0, null, 0, List.of(), 0, Map.of());
@@ -32,12 +32,12 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 */
 	NameRecord at(long nowMillis) {
 		NameRecord rest = (this.keptUntil > nowMillis) ? this
-				: new NameRecord(0, null, 0, this.queue, this.queueKeptUntil, this.texts);
+				: new NameRecord(0, null, 0, this.queue, this.queueKeptUntil, this.savedValues);
 		return (this.queueKeptUntil > nowMillis || this.queue.isEmpty()) ? rest : rest.withQueue(List.of());
 	}
 
 	NameRecord grantedTo(Grant next, long newHighestToken, long until) {
-		return new NameRecord(newHighestToken, next, until, this.queue, this.queueKeptUntil, this.texts);
+		return new NameRecord(newHighestToken, next, until, this.queue, this.queueKeptUntil, this.savedValues);
 	}
 
 	/**
@@ -45,18 +45,20 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 * @param until when the node forgets the highest token, in milliseconds of its clock
 	 */
 	public NameRecord released(long until) {
-		return new NameRecord(this.highestToken, null, until, this.queue, this.queueKeptUntil, this.texts);
+		return new NameRecord(this.highestToken, null, until, this.queue, this.queueKeptUntil, this.savedValues);
 	}
 
 	NameRecord withQueue(List<Waiter> waiters) {
-		return new NameRecord(this.highestToken, this.grant, this.keptUntil, waiters, this.queueKeptUntil, this.texts);
+		return new NameRecord(this.highestToken, this.grant, this.keptUntil, waiters, this.queueKeptUntil,
+				this.savedValues);
 	}
 
 	NameRecord with(Waiter waiter, long until) {
 		List<Waiter> waiters = new ArrayList<>(this.queue);
 		waiters.add(waiter);
 		waiters.sort(Waiter.ORDER);
-		return new NameRecord(this.highestToken, this.grant, this.keptUntil, List.copyOf(waiters), until, this.texts);
+		return new NameRecord(this.highestToken, this.grant, this.keptUntil, List.copyOf(waiters), until,
+				this.savedValues);
 	}
 
 	NameRecord without(SessionId session, long lease) {
@@ -68,9 +70,9 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 		return this;
 	}
 
-	NameRecord with(String key, SavedText text, long until) {
-		Map<String, Text> all = new HashMap<>(this.texts);
-		all.put(key, new Text(text, until));
+	NameRecord with(String key, SavedValue value, long until) {
+		Map<String, Value> all = new HashMap<>(this.savedValues);
+		all.put(key, new Value(value, until));
 		return new NameRecord(this.highestToken, this.grant, this.keptUntil, this.queue, this.queueKeptUntil,
 				Map.copyOf(all));
 	}
@@ -79,9 +81,9 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 * Returns the text that was saved last with a key, or an empty entry if there is none
 	 * or its retention has passed.
 	 */
-	Text text(String key, long nowMillis) {
-		Text found = this.texts.get(key);
-		return (found != null && found.keptUntil() > nowMillis) ? found : new Text(SavedText.NONE, nowMillis);
+	Value value(String key, long nowMillis) {
+		Value found = this.savedValues.get(key);
+		return (found != null && found.keptUntil() > nowMillis) ? found : new Value(SavedValue.NONE, nowMillis);
 	}
 
 	/**
@@ -89,7 +91,7 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 *
 	 * @param keptUntil when the node forgets the text, in milliseconds of its clock
 	 */
-	public record Text(SavedText saved, long keptUntil) {
+	public record Value(SavedValue saved, long keptUntil) {
 	}
 
 	/**

@@ -20,10 +20,10 @@ public sealed interface NodeMessage {
 	 * message.
 	 */
 	static @Nullable NodeMessage read(String text) {
-		NodeMessage message = Words.read(text, (words) -> switch (words.next()) {
-			case "granted" -> new Granted(number(words), number(words), words.next().equals("1"));
-			case "wanted" -> new Wanted(number(words), words.rest());
-			case "refused" -> new Refused(number(words), number(words), number(words));
+		NodeMessage message = LineCodec.read(text, (fields) -> switch (fields.next()) {
+			case "granted" -> new Granted(number(fields), number(fields), fields.next().equals("1"));
+			case "wanted" -> new Wanted(number(fields), fields.rest());
+			case "refused" -> new Refused(number(fields), number(fields), number(fields));
 			default -> null;
 		});
 		// Accepts only the canonical spelling: no signs, no leading zeros, and only ASCII
@@ -31,8 +31,8 @@ public sealed interface NodeMessage {
 		return (message != null && message.text().equals(text)) ? message : null;
 	}
 
-	private static long number(Words words) {
-		return Objects.checkIndex(words.number(), NodeRules.LIMIT);
+	private static long number(LineCodec fields) {
+		return Objects.checkIndex(fields.number(), NodeRules.LIMIT);
 	}
 
 	/**

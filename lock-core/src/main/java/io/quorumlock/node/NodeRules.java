@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.QuarantineCause;
-import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.NameRecord.Grant;
 import io.quorumlock.node.NameRecord.Waiter;
+import io.quorumlock.node.NodeDecision.Message;
 import io.quorumlock.time.DefaultTimes;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * package documentation describes the records and the invariants.
  * <p>
  * A store loads what the operation concerns into a {@link NodeState}, calls
- * {@link #decide}, and applies the {@link Decision} atomically. The rules keep no state
- * and do no I/O, so any thread may run them, and the database and the simulation share
- * them. Redis runs the same rules as the script {@code lease-node.lua}. Change both
+ * {@link #decide}, and applies the {@link NodeDecision} atomically. The rules keep no
+ * state and do no I/O, so any thread may run them, and the database and the simulation
+ * share them. Redis runs the same rules as the script {@code lease-node.lua}. Change both
  * together: tests compare their answers to random sequences of operations. Some small
  * methods are overridable so that tests can break one rule at a time.
  */
@@ -69,7 +69,7 @@ public class NodeRules {
 		return this.fenceRetentionMillis;
 	}
 
-	public Decision decide(Operation operation, long connection, NodeState node) {
+	public NodeDecision decide(Operation operation, long connection, NodeState node) {
 		if (operation instanceof Operation.Acquire acquire) {
 			return noting(connection, acquire.session(), acquire(acquire, connection, node), node);
 		}
@@ -88,7 +88,7 @@ public class NodeRules {
 		if (operation instanceof Operation.Regrant regrant) {
 			return (isNumber(regrant.token()) && isNumber(regrant.highestToken()))
 					? noting(connection, regrant.session(), regrant(regrant, connection, node), node)
-					: Decision.of(new Answer.Failed("refused: WRONGVALUE"));
+					: NodeDecision.of(new Answer.Failed("refused: WRONGVALUE"));
 		}
 		if (operation instanceof Operation.QueryOwner query) {
 			return queryOwner(query, node);
@@ -99,20 +99,20 @@ public class NodeRules {
 		if (operation instanceof Operation.Yield given) {
 			return yieldName(given, node);
 		}
-		if (operation instanceof Operation.SaveText save) {
-			return noting(connection, save.session(), saveText(save, connection, node), node);
+		if (operation instanceof Operation.SaveValue save) {
+			return noting(connection, save.session(), saveValue(save, connection, node), node);
 		}
-		if (operation instanceof Operation.ReadText read) {
-			return noting(connection, read.session(), readText(read, connection, node), node);
+		if (operation instanceof Operation.ReadValue read) {
+			return noting(connection, read.session(), readValue(read, connection, node), node);
 		}
-		if (operation instanceof Operation.QueryText query) {
-			return queryText(query.name(), query.key(), node);
+		if (operation instanceof Operation.QueryValue query) {
+			return queryValue(query.name(), query.key(), node);
 		}
 		if (operation instanceof Operation.Announce announce) {
 			return announce(announce);
 		}
-		if (operation instanceof Operation.Beat beat) {
-			return statusRules().beat(beat, node);
+		if (operation instanceof Operation.Heartbeat heartbeat) {
+			return statusRules().heartbeat(heartbeat, node);
 		}
 		return statusRules().queryStatus((Operation.QueryStatus) operation, node);
 	}
@@ -126,18 +126,18 @@ public class NodeRules {
 	 * Compares the stored mark with the mark that the server would write now. Returns why
 	 * the node may have lost data, or {@code null} if it has lost none.
 	 */
-	public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
-		if (mark == null) {
+	public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
+		if (marker == null) {
 			return QuarantineCause.EMPTIED;
 		}
-		if (mark.startedAt() > genuine.startedAt()) {
+		if (marker.startedAt() > genuine.startedAt()) {
 			return QuarantineCause.CLOCK_SET;
 		}
 		// Takes precedence over a restart, because the data may be another server's
-		if (!mark.data().equals(genuine.data())) {
+		if (!marker.data().equals(genuine.data())) {
 			return QuarantineCause.RESTORED;
 		}
-		return mark.run().equals(genuine.run()) ? null : QuarantineCause.RESTARTED;
+		return marker.run().equals(genuine.run()) ? null : QuarantineCause.RESTARTED;
 	}
 
 	/** Returns the incarnation that begins when a node may have lost data. */
@@ -182,7 +182,7 @@ public class NodeRules {
 	 * token above the highest token. Listening matters because the session of a dead
 	 * instance lives on for a while, whereas its connection is gone.
 	 */
-	private Decision grantToNext(NameRecord name, NodeState node) {
+	private NodeDecision grantToNext(NameRecord name, NodeState node) {
 		List<Message> messages = new ArrayList<>();
 		for (int i = 0; i < name.queue().size(); i++) {
 			Waiter waiter = name.queue().get(i);
@@ -196,46 +196,47 @@ public class NodeRules {
 				boolean others = left.stream().anyMatch((other) -> isAlive(other, node));
 				messages.add(message(session, new NodeMessage.Granted(waiter.lease(), waiter.token(), others)));
 				Grant next = new Grant(waiter.session(), waiter.lease(), waiter.token(), null);
-				return Decision.of(new Answer.Ok(),
+				return NodeDecision.of(new Answer.Ok(),
 						name.withQueue(left).grantedTo(next, waiter.highestToken(), heldUntil(node)), messages);
 			}
 		}
-		return Decision.of(new Answer.Ok(), name.withQueue(List.of()), messages);
+		return NodeDecision.of(new Answer.Ok(), name.withQueue(List.of()), messages);
 	}
 
-	private Decision open(Operation.Open open, long connection, NodeState node) {
+	private NodeDecision open(Operation.Open open, long connection, NodeState node) {
 		SessionRecord found = living(open.session(), node);
 		if (found != null && found.connection() > connection) {
-			return Decision.of(new Answer.Ok());
+			return NodeDecision.of(new Answer.Ok());
 		}
 		if (open.leaseMillis() <= 0) {
-			return Decision.of(new Answer.Failed("refused: ERR"));
+			return NodeDecision.of(new Answer.Failed("refused: ERR"));
 		}
-		return Decision.of(new Answer.Ok(), new SessionRecord(open.holder(), open.replyChannel(),
+		return NodeDecision.of(new Answer.Ok(), new SessionRecord(open.holder(), open.replyChannel(),
 				node.incarnation().startedAt(), connection, node.nowMillis() + open.leaseMillis()));
 	}
 
-	private Decision renew(Operation.Renew renew, long connection, NodeState node) {
+	private NodeDecision renew(Operation.Renew renew, long connection, NodeState node) {
 		SessionRecord session = living(renew.session(), node);
 		if (session == null) {
-			return Decision.of(node.votes() ? new Answer.Gone() : quarantined(node));
+			return NodeDecision.of(node.votes() ? new Answer.Gone() : quarantined(node));
 		}
-		return Decision.of(new Answer.Ok(), session.usedOn(connection).until(node.nowMillis() + renew.leaseMillis()));
+		return NodeDecision.of(new Answer.Ok(),
+				session.usedOn(connection).until(node.nowMillis() + renew.leaseMillis()));
 	}
 
-	private Decision acquire(Operation.Acquire acquire, long connection, NodeState node) {
+	private NodeDecision acquire(Operation.Acquire acquire, long connection, NodeState node) {
 		if (!node.votes()) {
-			return Decision.of(quarantined(node));
+			return NodeDecision.of(quarantined(node));
 		}
 		SessionRecord session = living(acquire.session(), node);
 		if (!mayAsk(session, connection)) {
-			return Decision.of(new Answer.NoSession());
+			return NodeDecision.of(new Answer.NoSession());
 		}
 		NameRecord name = recordOf(acquire.name(), node);
 		Grant grant = name.grant();
 		if (grant != null && grant.isOf(acquire.session(), acquire.lease())) {
 			if (grant.token() == acquire.token()) {
-				return Decision.of(new Answer.Granted());
+				return NodeDecision.of(new Answer.Granted());
 			}
 		}
 		else if (grant != null && (session == null || !session.holder().equals(grant.successor()))) {
@@ -244,36 +245,38 @@ public class NodeRules {
 				NameRecord queued = acquire.enqueue() ? enqueue(acquire, name, node) : null;
 				Answer taken = taken(name, grant, owner, node);
 				return (queued != null)
-						? Decision.of(taken, queued,
+						? NodeDecision.of(taken, queued,
 								List.of(message(owner, new NodeMessage.Wanted(grant.lease(), acquire.name()))))
-						: Decision.of(taken);
+						: NodeDecision.of(taken);
 			}
 		}
 		long highestToken = highestTokenOf(name, node);
 		if (isStale(acquire, highestToken)) {
-			return Decision.of(new Answer.Stale(highestToken));
+			return NodeDecision.of(new Answer.Stale(highestToken));
 		}
 		if (isAhead(acquire, highestToken, node)) {
-			return Decision.of(new Answer.Ahead(node.nowMicros()));
+			return NodeDecision.of(new Answer.Ahead(node.nowMicros()));
 		}
 		NameRecord rest = acquire.enqueue() ? name.without(acquire.session(), acquire.lease()) : name;
 		Grant next = new Grant(acquire.session(), acquire.lease(), acquire.token(), null);
-		return Decision.of(new Answer.Granted(), rest.grantedTo(next, lastReserved(acquire), heldUntil(node)),
+		return NodeDecision.of(new Answer.Granted(), rest.grantedTo(next, lastReserved(acquire), heldUntil(node)),
 				List.of());
 	}
 
-	private Decision release(Operation.Release release, NodeState node) {
+	private NodeDecision release(Operation.Release release, NodeState node) {
 		NameRecord found = recordOf(release.name(), node);
 		NameRecord name = found.without(release.session(), release.lease());
 		if (mayRelease(release, name.grant())) {
 			return grantToNext(name.released(node.nowMillis() + this.fenceRetentionMillis), node);
 		}
-		return name.equals(found) ? Decision.of(new Answer.Ok()) : Decision.of(new Answer.Ok(), name, List.of());
+		return name.equals(found) ? NodeDecision.of(new Answer.Ok())
+				: NodeDecision.of(new Answer.Ok(), name, List.of());
 	}
 
-	private Decision close(Operation.Close close, NodeState node) {
+	private NodeDecision close(Operation.Close close, NodeState node) {
 		SessionRecord session = node.session(close.session());
-		return (session != null) ? Decision.of(new Answer.Ok(), session.until(0)) : Decision.of(new Answer.Ok());
+		return (session != null) ? NodeDecision.of(new Answer.Ok(), session.until(0))
+				: NodeDecision.of(new Answer.Ok());
 	}
 
 	/**
@@ -282,35 +285,35 @@ public class NodeRules {
 	 * come from an attempt that got too few votes. An owner with the same token is either
 	 * this lease in a replaced session, or such a failed attempt.
 	 */
-	private Decision regrant(Operation.Regrant regrant, long connection, NodeState node) {
+	private NodeDecision regrant(Operation.Regrant regrant, long connection, NodeState node) {
 		if (!mayAsk(living(regrant.session(), node), connection)) {
-			return Decision.of(node.votes() ? new Answer.NoSession() : quarantined(node));
+			return NodeDecision.of(node.votes() ? new Answer.NoSession() : quarantined(node));
 		}
 		NameRecord name = recordOf(regrant.name(), node);
 		Grant grant = name.grant();
 		if (grant != null && !grant.isOf(regrant.session(), regrant.lease()) && grant.token() != regrant.token()) {
 			SessionRecord owner = living(grant.session(), node);
 			if (owner != null) {
-				return Decision.of(taken(name, grant, owner, node));
+				return NodeDecision.of(taken(name, grant, owner, node));
 			}
 		}
 		Grant next = new Grant(regrant.session(), regrant.lease(), regrant.token(), null);
-		return Decision.of(new Answer.Granted(),
+		return NodeDecision.of(new Answer.Granted(),
 				name.grantedTo(next, Math.max(name.highestToken(), regrant.highestToken()), heldUntil(node)),
 				List.of());
 	}
 
-	private Decision queryOwner(Operation.QueryOwner query, NodeState node) {
+	private NodeDecision queryOwner(Operation.QueryOwner query, NodeState node) {
 		NameRecord name = recordOf(query.name(), node);
 		Grant grant = name.grant();
 		SessionRecord owner = (grant != null) ? living(grant.session(), node) : null;
 		if (grant != null && owner != null) {
-			return Decision.of(taken(name, grant, owner, node));
+			return NodeDecision.of(taken(name, grant, owner, node));
 		}
-		return Decision.of(node.votes() ? new Answer.Free(highestTokenOf(name, node)) : quarantined(node));
+		return NodeDecision.of(node.votes() ? new Answer.Free(highestTokenOf(name, node)) : quarantined(node));
 	}
 
-	private Decision listHeld(Operation.ListHeld list, NodeState node) {
+	private NodeDecision listHeld(Operation.ListHeld list, NodeState node) {
 		NodeState.Page page = node.names(list.cursor());
 		List<HeldName> held = new ArrayList<>();
 		page.records().forEach((name, stored) -> {
@@ -322,57 +325,57 @@ public class NodeRules {
 						waiting(record, node)));
 			}
 		});
-		return Decision.of(new Answer.Held(List.copyOf(held), page.next()));
+		return NodeDecision.of(new Answer.Held(List.copyOf(held), page.next()));
 	}
 
-	private List<Claim> waiting(NameRecord record, NodeState node) {
-		List<Claim> waiting = new ArrayList<>();
+	private List<LockClaim> waiting(NameRecord record, NodeState node) {
+		List<LockClaim> waiting = new ArrayList<>();
 		for (Waiter waiter : record.queue()) {
 			SessionRecord session = living(waiter.session(), node);
 			if (session != null) {
-				waiting.add(new Claim(session.holder(), waiter.token()));
+				waiting.add(new LockClaim(session.holder(), waiter.token()));
 			}
 		}
 		return List.copyOf(waiting);
 	}
 
-	private Decision yieldName(Operation.Yield given, NodeState node) {
+	private NodeDecision yieldName(Operation.Yield given, NodeState node) {
 		NameRecord name = recordOf(given.name(), node);
 		Grant grant = name.grant();
 		if (grant == null || !grant.isOf(given.session(), given.lease())) {
-			return Decision.of(new Answer.Ok());
+			return NodeDecision.of(new Answer.Ok());
 		}
 		Grant left = new Grant(grant.session(), grant.lease(), grant.token(), given.to());
-		return Decision.of(new Answer.Ok(), name.grantedTo(left, name.highestToken(), name.keptUntil()), List.of());
+		return NodeDecision.of(new Answer.Ok(), name.grantedTo(left, name.highestToken(), name.keptUntil()), List.of());
 	}
 
-	private Decision saveText(Operation.SaveText save, long connection, NodeState node) {
+	private NodeDecision saveValue(Operation.SaveValue save, long connection, NodeState node) {
 		NameRecord name = recordOf(save.name(), node);
 		if (!isAskingOwner(save.session(), save.lease(), connection, name, node)) {
-			return Decision.of(new Answer.NotOwner());
+			return NodeDecision.of(new Answer.NotOwner());
 		}
-		boolean isLatest = save.text().compareTo(name.text(save.key(), node.nowMillis()).saved()) > 0;
+		boolean isLatest = save.value().compareTo(name.value(save.key(), node.nowMillis()).saved()) > 0;
 		return isLatest
-				? Decision.of(new Answer.Ok(),
-						name.with(save.key(), save.text(), node.nowMillis() + save.retentionMillis()), List.of())
-				: Decision.of(new Answer.Ok());
+				? NodeDecision.of(new Answer.Ok(),
+						name.with(save.key(), save.value(), node.nowMillis() + save.retentionMillis()), List.of())
+				: NodeDecision.of(new Answer.Ok());
 	}
 
-	private Decision queryText(String name, String key, NodeState node) {
-		NameRecord.Text found = recordOf(name, node).text(key, node.nowMillis());
-		return Decision.of(new Answer.Saved(found.saved(), found.keptUntil() - node.nowMillis()));
+	private NodeDecision queryValue(String name, String key, NodeState node) {
+		NameRecord.Value found = recordOf(name, node).value(key, node.nowMillis());
+		return NodeDecision.of(new Answer.Saved(found.saved(), found.keptUntil() - node.nowMillis()));
 	}
 
-	private Decision readText(Operation.ReadText read, long connection, NodeState node) {
+	private NodeDecision readValue(Operation.ReadValue read, long connection, NodeState node) {
 		NameRecord name = recordOf(read.name(), node);
 		if (!isAskingOwner(read.session(), read.lease(), connection, name, node)) {
-			return Decision.of(new Answer.NotOwner());
+			return NodeDecision.of(new Answer.NotOwner());
 		}
-		return queryText(read.name(), read.key(), node);
+		return queryValue(read.name(), read.key(), node);
 	}
 
-	private Decision announce(Operation.Announce announce) {
-		return Decision.of(new Answer.Ok(), new Message(announce.channel(), announce.text()));
+	private NodeDecision announce(Operation.Announce announce) {
+		return NodeDecision.of(new Answer.Ok(), new Message(announce.channel(), announce.text()));
 	}
 
 	/**
@@ -417,7 +420,7 @@ public class NodeRules {
 	}
 
 	/** Adds to a decision that the session has been used on a later connection. */
-	private Decision noting(long connection, SessionId id, Decision decision, NodeState node) {
+	private NodeDecision noting(long connection, SessionId id, NodeDecision decision, NodeState node) {
 		SessionRecord session = living(id, node);
 		return (session != null && session.connection() < connection) ? decision.with(session.usedOn(connection))
 				: decision;

@@ -39,7 +39,7 @@ public interface NodeState {
 	 * writes none has used the node. On a store that keeps no notes, the longest lease
 	 * time never falls.
 	 */
-	default @Nullable NodeNotes notes() {
+	default @Nullable NodeMetadata metadata() {
 		return null;
 	}
 
@@ -47,7 +47,7 @@ public interface NodeState {
 	 * Returns the record of the roll, which may be of a former incarnation, or
 	 * {@code null} if there is none. Only a beat asks for it, and for the entries.
 	 */
-	default @Nullable RollRecord roll() {
+	default @Nullable MembershipViewRecord view() {
 		return null;
 	}
 
@@ -55,7 +55,7 @@ public interface NodeState {
 	 * Returns the entry of the beating instance, which may no longer count, or
 	 * {@code null} if there is none.
 	 */
-	default @Nullable RollEntry entry(String id) {
+	default @Nullable MembershipEntry entry(String id) {
 		return null;
 	}
 
@@ -63,7 +63,7 @@ public interface NodeState {
 	 * Counts the entries of the present incarnation. The store first removes those that
 	 * have expired, so that no late renewal brings back an entry that was left out.
 	 */
-	default Attendance attendance() {
+	default MemberCount attendance() {
 		throw new UnsupportedOperationException();
 	}
 
@@ -71,15 +71,15 @@ public interface NodeState {
 	 * Returns whether an instance of version 0.4 has an entry in its own roll call, and
 	 * has not left.
 	 */
-	default boolean hasFormerEntries() {
+	default boolean hasLegacyEntries() {
 		return false;
 	}
 
 	/**
-	 * Returns whether a living session is not {@linkplain SessionId#isOnRoll() on the
+	 * Returns whether a living session is not {@linkplain SessionId#isInRollCall() on the
 	 * roll}.
 	 */
-	default boolean hasSessionsOffTheRoll() {
+	default boolean hasSessionsOutsideRollCall() {
 		return true;
 	}
 

@@ -42,29 +42,29 @@ public sealed interface Operation {
 
 	/**
 	 * Does what a status query does, and takes the instance's turn in the roll call, as
-	 * {@link RollRules} describes. The node also {@linkplain Seal seals} itself if it
-	 * may. The answer is {@link Answer.Called}. If the connection does not take part in
-	 * the roll call, only the status query is run, and answered.
+	 * {@link MembershipRules} describes. The node also {@linkplain ProtocolFlag seals}
+	 * itself if it may. The answer is {@link Answer.RollCallStatus}. If the connection
+	 * does not take part in the roll call, only the status query is run, and answered.
 	 *
 	 * @param status its restart guard must be positive, and is how long the entry lasts
 	 * @param id the id of the instance's entry, which has only letters and digits
 	 * @param givenUp the name of a roll that the instance has given up, or zero
-	 * @param unsealedMillis how long the node should stay unsealed, as far as the
+	 * @param unflaggedMillis how long the node should stay unsealed, as far as the
 	 * instance remembers. The node may have forgotten that
 	 */
-	record Beat(QueryStatus status, String id, Intent intent, long givenUp, Report report,
-			long unsealedMillis) implements Operation {
+	record Heartbeat(QueryStatus status, String id, Intent intent, long givenUp, Report report,
+			long unflaggedMillis) implements Operation {
 
 		/** Leaves out the id, with which anybody could report for the instance. */
 		@Override
 		public String toString() {
 			return "Beat[status=%s, intent=%s, givenUp=%d, report=%s, unsealedMillis=%d]".formatted(this.status,
-					this.intent, this.givenUp, this.report, this.unsealedMillis);
+					this.intent, this.givenUp, this.report, this.unflaggedMillis);
 		}
 
 	}
 
-	/** Whether the instance that sends a {@link Beat} is shutting down. */
+	/** Whether the instance that sends a {@link Heartbeat} is shutting down. */
 	enum Intent {
 
 		/** The instance goes on running. */
@@ -84,10 +84,10 @@ public sealed interface Operation {
 	 *
 	 * @param enteredAt identifies the instance's first entry in that incarnation
 	 */
-	record Report(Roll roll, long enteredAt) {
+	record Report(MembershipView view, long enteredAt) {
 
 		/** Stands in for a missing report. */
-		public static final Report NONE = new Report(Roll.NONE, 0);
+		public static final Report NONE = new Report(MembershipView.NONE, 0);
 
 	}
 
@@ -228,7 +228,7 @@ public sealed interface Operation {
 	 * slashes
 	 * @param retentionMillis how long the node keeps the text
 	 */
-	record SaveText(SessionId session, long lease, String name, String key, SavedText text,
+	record SaveValue(SessionId session, long lease, String name, String key, SavedValue value,
 			long retentionMillis) implements Operation {
 	}
 
@@ -238,14 +238,14 @@ public sealed interface Operation {
 	 *
 	 * @param key distinguishes the text from other texts of the same name
 	 */
-	record ReadText(SessionId session, long lease, String name, String key) implements Operation {
+	record ReadValue(SessionId session, long lease, String name, String key) implements Operation {
 	}
 
 	/**
 	 * Reads a saved text without owning the name, so the text may change at any moment.
 	 * The answer is {@link Answer.Saved}.
 	 */
-	record QueryText(String name, String key) implements Operation {
+	record QueryValue(String name, String key) implements Operation {
 	}
 
 	/**

@@ -13,7 +13,7 @@ public final class SessionId {
 	 * The beginning of the ids of sessions that are subject to the roll call. Version 0.4
 	 * uses {@code r.} for its own roll call, whose instances are not on our rolls.
 	 */
-	public static final String ON_ROLL = "m.";
+	public static final String IN_ROLL_CALL = "m.";
 
 	private final String value;
 
@@ -34,8 +34,8 @@ public final class SessionId {
 	 * Returns whether the session is subject to the roll call. The instance of any other
 	 * session counts its votes for the whole lease time, without being on a roll.
 	 */
-	public boolean isOnRoll() {
-		return this.value.startsWith(ON_ROLL);
+	public boolean isInRollCall() {
+		return this.value.startsWith(IN_ROLL_CALL);
 	}
 
 	@Override

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the {@link NodeRules} that concerns the node as a whole: how long its
- * quarantine lasts, and when it gets its {@link Seal}. The rest of a beat is left to the
- * {@link RollRules}.
+ * quarantine lasts, and when it gets its {@link ProtocolFlag}. The rest of a beat is left
+ * to the {@link MembershipRules}.
  * <p>
  * The longest lease time falls when no instance can still hold such a lease. Each
  * instance tells its restart guard with every renewal. The node notes until when the
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public class StatusRules {
 
 	/** How long a node stays unsealed after an instance without the roll call used it. */
-	public static final long UNSEALED_MILLIS = TimeUnit.DAYS.toMillis(1);
+	public static final long UNFLAGGED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
 	/**
 	 * A lease time is held for this fraction longer than necessary, so that not every
@@ -29,9 +29,9 @@ public class StatusRules {
 	private static final int GUARD_SLACK = 30;
 
 	/** The time for sealing is only moved by more than this fraction of the wait. */
-	private static final int SEAL_SLACK = 1440;
+	private static final int FLAG_SLACK = 1440;
 
-	private static final RollRules ROLL_RULES = new RollRules();
+	private static final MembershipRules MEMBERSHIP_RULES = new MembershipRules();
 
 	/**
 	 * Returns the notes with which an incarnation begins.
@@ -40,76 +40,80 @@ public class StatusRules {
 	 * @param takesPart whether the connection that begins the incarnation takes part in
 	 * the roll call
 	 */
-	public final NodeNotes firstNotes(@Nullable NodeNotes former, boolean hadIncarnation, boolean takesPart,
+	public final NodeMetadata firstMetadata(@Nullable NodeMetadata former, boolean hadIncarnation, boolean takesPart,
 			long nowMillis) {
 		if (!takesPart || (hadIncarnation && former == null)) {
-			return new NodeNotes(0, 0, nowMillis + unsealedMillis());
+			return new NodeMetadata(0, 0, nowMillis + unflaggedMillis());
 		}
-		return new NodeNotes(0, 0, (former != null) ? former.sealableFrom() : 0);
+		return new NodeMetadata(0, 0, (former != null) ? former.flaggableFrom() : 0);
 	}
 
 	/** Returns the rules for the roll. */
-	public RollRules rollRules() {
-		return ROLL_RULES;
+	public MembershipRules membershipRules() {
+		return MEMBERSHIP_RULES;
 	}
 
-	final Decision queryStatus(Operation.QueryStatus query, NodeState node) {
+	final NodeDecision queryStatus(Operation.QueryStatus query, NodeState node) {
 		Told told = tell(query, node);
-		return decision(status(told.incarnation(), query.guardMillis(), node), told.incarnation(), told.notes(), node);
+		return decision(status(told.incarnation(), query.guardMillis(), node), told.incarnation(), told.metadata(),
+				node);
 	}
 
 	/**
 	 * Runs a beat, and seals the node if it may be sealed. The beat counts the seal as it
 	 * was read, because a session may be opened while a database stores the seal.
 	 */
-	final Decision beat(Operation.Beat beat, NodeState node) {
-		Told told = tell(beat.status(), node);
+	final NodeDecision heartbeat(Operation.Heartbeat heartbeat, NodeState node) {
+		Told told = tell(heartbeat.status(), node);
 		Incarnation incarnation = told.incarnation();
-		long guardMillis = beat.status().guardMillis();
-		Seal seal = incarnation.seal();
-		boolean hasStrangers = node.hasSessionsOffTheRoll();
-		boolean hasOthers = hasStrangers || (!seal.isPresent() && node.hasFormerEntries());
-		NodeNotes notes = postponeSeal((told.notes() != null) ? told.notes() : notesOf(node), beat, hasOthers, node);
+		long guardMillis = heartbeat.status().guardMillis();
+		ProtocolFlag protocolFlag = incarnation.protocolFlag();
+		boolean hasStrangers = node.hasSessionsOutsideRollCall();
+		boolean hasOthers = hasStrangers || (!protocolFlag.isPresent() && node.hasLegacyEntries());
+		NodeMetadata metadata = postponeFlag((told.metadata() != null) ? told.metadata() : metadataOf(node), heartbeat,
+				hasOthers, node);
 		// The seal comes one entry's life early, so that version 0.4, which reads the
 		// same notes, cannot seal the node first while the entry lasts. Half of the wait
 		// always remains, or an older instance would break one seal after the other
-		long untilSeal = notes.sealableFrom() - node.nowMillis();
-		boolean isDue = untilSeal <= Math.min(RollRules.heldMillis(guardMillis), unsealedMillis() / 2);
-		boolean isComplete = isComplete(seal, hasStrangers);
+		long untilFlag = metadata.flaggableFrom() - node.nowMillis();
+		boolean isDue = untilFlag <= Math.min(MembershipRules.heldMillis(guardMillis), unflaggedMillis() / 2);
+		boolean isComplete = isComplete(protocolFlag, hasStrangers);
 		boolean votesForInstance = quarantineEnd(incarnation, guardMillis) <= node.nowMicros();
-		RollRules.Outcome outcome = rollRules().beat(beat, incarnation, isComplete, votesForInstance, node);
+		MembershipRules.Outcome outcome = membershipRules().heartbeat(heartbeat, incarnation, isComplete,
+				votesForInstance, node);
 		Incarnation next = incarnation;
-		if (outcome.lifts()) {
-			next = lifted(incarnation, node);
+		if (outcome.earlyEnds()) {
+			next = withEarlyEnd(incarnation, node);
 		}
-		else if (!seal.isPresent() && maySeal(seal, isDue, hasOthers)) {
-			next = incarnation.with(seal.isLifted() ? Seal.LIFTED : Seal.SEALED);
+		else if (!protocolFlag.isPresent() && mayFlag(protocolFlag, isDue, hasOthers)) {
+			next = incarnation.with(protocolFlag.hasEndedEarly() ? ProtocolFlag.ENDED_EARLY : ProtocolFlag.SET);
 		}
-		RollRecord record = outcome.change().record();
-		Answer answer = new Answer.Called(status(next, guardMillis, node), outcome.offer(), record.roll(),
+		MembershipViewRecord record = outcome.change().record();
+		Answer answer = new Answer.RollCallStatus(status(next, guardMillis, node), outcome.offer(), record.view(),
 				record.takers(), outcome.enteredAt(), Math.max(0, node.nowMillis() - record.calledAt()),
-				new Answer.Sealing(isComplete, isDue ? 0 : untilSeal));
-		List<Decision.Message> messages = new ArrayList<>(outcome.messages());
-		if (next.seal() != seal) {
-			messages.add(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN));
+				new Answer.FlagProgress(isComplete, isDue ? 0 : untilFlag));
+		List<NodeDecision.Message> messages = new ArrayList<>(outcome.messages());
+		if (next.protocolFlag() != protocolFlag) {
+			messages.add(new NodeDecision.Message(Incarnation.CHANNEL, Incarnation.BORN));
 		}
-		return new Decision(answer, null, null, next, notes.equals(node.notes()) ? null : notes, outcome.change(),
-				List.copyOf(messages));
+		return new NodeDecision(answer, null, null, next, metadata.equals(node.metadata()) ? null : metadata,
+				outcome.change(), List.copyOf(messages));
 	}
 
 	/**
 	 * Keeps the node unsealed for a day after a released version has used it. The seal of
 	 * version 0.4 counts as such a use, at the time when this version first found it.
 	 */
-	private NodeNotes postponeSeal(NodeNotes notes, Operation.Beat beat, boolean hasOthers, NodeState node) {
+	private NodeMetadata postponeFlag(NodeMetadata metadata, Operation.Heartbeat heartbeat, boolean hasOthers,
+			NodeState node) {
 		long now = node.nowMillis();
-		long until = now + (hasOthers ? unsealedMillis() : Math.min(beat.unsealedMillis(), unsealedMillis()));
-		RollRecord record = node.roll();
-		if (record != null && node.incarnation().seal().isFormer()) {
-			until = Math.max(until, record.calledAt() + unsealedMillis());
+		long until = now + (hasOthers ? unflaggedMillis() : Math.min(heartbeat.unflaggedMillis(), unflaggedMillis()));
+		MembershipViewRecord record = node.view();
+		if (record != null && node.incarnation().protocolFlag().isLegacy()) {
+			until = Math.max(until, record.calledAt() + unflaggedMillis());
 		}
-		return (until > Math.max(now, notes.sealableFrom()) + unsealedMillis() / SEAL_SLACK)
-				? notes.withSealableFrom(until) : notes;
+		return (until > Math.max(now, metadata.flaggableFrom()) + unflaggedMillis() / FLAG_SLACK)
+				? metadata.withFlaggableFrom(until) : metadata;
 	}
 
 	private Told tell(Operation.QueryStatus query, NodeState node) {
@@ -119,20 +123,21 @@ public class StatusRules {
 		if (longest == 0) {
 			return new Told(incarnation, null);
 		}
-		NodeNotes notes = notesOf(node);
+		NodeMetadata metadata = metadataOf(node);
 		long now = node.nowMillis();
 		if (query.guardMillis() >= longest) {
-			return new Told(incarnation, (notes.guardHeldUntil() < now + longest) ? hold(longest, notes, now) : notes);
+			return new Told(incarnation,
+					(metadata.guardHeldUntil() < now + longest) ? hold(longest, metadata, now) : metadata);
 		}
-		long next = Math.max(notes.nextGuardMillis(), query.guardMillis());
-		if (next > 0 && mayFall(incarnation, notes, next, node)) {
-			return new Told(incarnation.withLongestLease(next), hold(next, notes, now));
+		long next = Math.max(metadata.nextGuardMillis(), query.guardMillis());
+		if (next > 0 && mayFall(incarnation, metadata, next, node)) {
+			return new Told(incarnation.withLongestLease(next), hold(next, metadata, now));
 		}
-		return new Told(incarnation, notes.withGuard(notes.guardHeldUntil(), next));
+		return new Told(incarnation, metadata.withGuard(metadata.guardHeldUntil(), next));
 	}
 
-	private static NodeNotes hold(long guardMillis, NodeNotes notes, long now) {
-		return notes.withGuard(now + heldMillis(guardMillis), 0);
+	private static NodeMetadata hold(long guardMillis, NodeMetadata metadata, long now) {
+		return metadata.withGuard(now + heldMillis(guardMillis), 0);
 	}
 
 	/**
@@ -148,9 +153,9 @@ public class StatusRules {
 	 * incarnation would otherwise set lower. Older versions write no notes, but their
 	 * sessions show what they need.
 	 */
-	protected boolean mayFall(Incarnation incarnation, NodeNotes notes, long nextMillis, NodeState node) {
+	protected boolean mayFall(Incarnation incarnation, NodeMetadata metadata, long nextMillis, NodeState node) {
 		long formerEnd = incarnation.startedAt() + TimeUnit.MILLISECONDS.toMicros(incarnation.longestLeaseMillis());
-		return notes.guardHeldUntil() <= node.nowMillis()
+		return metadata.guardHeldUntil() <= node.nowMillis()
 				&& Math.max(formerEnd, incarnation.votesFrom()) <= node.nowMicros()
 				&& !node.hasSessionBeyond(node.nowMillis() + nextMillis);
 	}
@@ -158,15 +163,16 @@ public class StatusRules {
 	/**
 	 * Returns the notes, or what must be assumed if an older version has used the node.
 	 */
-	private NodeNotes notesOf(NodeState node) {
-		NodeNotes notes = node.notes();
+	private NodeMetadata metadataOf(NodeState node) {
+		NodeMetadata metadata = node.metadata();
 		long now = node.nowMillis();
-		return (notes != null) ? notes
-				: new NodeNotes(now + node.incarnation().longestLeaseMillis(), 0, now + unsealedMillis());
+		return (metadata != null) ? metadata
+				: new NodeMetadata(now + node.incarnation().longestLeaseMillis(), 0, now + unflaggedMillis());
 	}
 
-	private static Decision decision(Answer answer, Incarnation next, @Nullable NodeNotes notes, NodeState node) {
-		return Decision.of(answer, next, (notes != null && !notes.equals(node.notes())) ? notes : null);
+	private static NodeDecision decision(Answer answer, Incarnation next, @Nullable NodeMetadata metadata,
+			NodeState node) {
+		return NodeDecision.of(answer, next, (metadata != null && !metadata.equals(node.metadata())) ? metadata : null);
 	}
 
 	private Answer.VotingStatus status(Incarnation incarnation, long guardMillis, NodeState node) {
@@ -180,31 +186,31 @@ public class StatusRules {
 		return incarnation.quarantineEndFor(guardMillis);
 	}
 
-	protected long unsealedMillis() {
-		return UNSEALED_MILLIS;
+	protected long unflaggedMillis() {
+		return UNFLAGGED_MILLIS;
 	}
 
-	protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
+	protected boolean mayFlag(ProtocolFlag protocolFlag, boolean isDue, boolean hasOthers) {
 		return isDue && !hasOthers;
 	}
 
-	protected boolean isComplete(Seal seal, boolean hasStrangers) {
-		return seal.isPresent() && !hasStrangers;
+	protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
+		return protocolFlag.isPresent() && !hasStrangers;
 	}
 
 	/**
 	 * Ends the quarantine. The token floor stays where the quarantine would have ended.
 	 */
-	protected Incarnation lifted(Incarnation incarnation, NodeState node) {
-		return incarnation.with(Seal.LIFTED);
+	protected Incarnation withEarlyEnd(Incarnation incarnation, NodeState node) {
+		return incarnation.with(ProtocolFlag.ENDED_EARLY);
 	}
 
 	/**
 	 * The node after it was told a restart guard.
 	 *
-	 * @param notes the notes, or {@code null} if the node knows no lease time
+	 * @param metadata the notes, or {@code null} if the node knows no lease time
 	 */
-	private record Told(Incarnation incarnation, @Nullable NodeNotes notes) {
+	private record Told(Incarnation incarnation, @Nullable NodeMetadata metadata) {
 	}
 
 }

@@ -2,7 +2,7 @@ package io.quorumlock.quorum;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +19,14 @@ record ForcedReleaseRequest(String to, String from, FencingToken token, String n
 	private static final String WORD = "force";
 
 	String text() {
-		return Words.join(WORD, this.to, this.from, this.token.value(), this.name);
+		return LineCodec.join(WORD, this.to, this.from, this.token.value(), this.name);
 	}
 
 	/** Parses a message. Returns {@code null} if it is not a well-formed request. */
 	static @Nullable ForcedReleaseRequest read(String text) {
-		return Words.read(text, (words) -> words.next().equals(WORD) ? new ForcedReleaseRequest(instance(words.next()),
-				instance(words.next()), new FencingToken(words.number()), words.rest()) : null);
+		return LineCodec.read(text,
+				(fields) -> fields.next().equals(WORD) ? new ForcedReleaseRequest(instance(fields.next()),
+						instance(fields.next()), new FencingToken(fields.number()), fields.rest()) : null);
 	}
 
 	private static String instance(String word) {

@@ -9,7 +9,7 @@ import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.quorum.link.NodeLink;
-import io.quorumlock.quorum.link.Poll;
+import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +33,9 @@ final class HealthCheck {
 	 * @param result receives the health once all nodes have answered or timed out
 	 */
 	void start(Consumer<QuorumHealth> result) {
-		Poll<NodeHealth> poll = new Poll<>(this.nodes.size(),
+		NodeResultCollector<NodeHealth> poll = new NodeResultCollector<>(this.nodes.size(),
 				(healths) -> result.accept(new QuorumHealth(this.nodes.quorum(), present(healths))));
-		QuorumWait wait = this.nodes.patience(LIMIT);
+		QuorumWait wait = this.nodes.quorumWait(LIMIT);
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
 			this.nodes.link(i)

@@ -24,7 +24,7 @@ import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.LockQueues;
-import io.quorumlock.quorum.readwrite.OneLockView;
+import io.quorumlock.quorum.readwrite.ReadWriteLockView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ public final class LockMonitor {
 		this.engine.settings().fullName(lock);
 		CompletableFuture<List<NodeOwnerReport>> result = new CompletableFuture<>();
 		this.engine.thread()
-			.run(() -> OneLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
+			.run(() -> ReadWriteLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
 					() -> result.cancel(false));
 		return result;
 	}
@@ -102,9 +102,10 @@ public final class LockMonitor {
 	 * Reads a checkpoint without holding its lock. The future completes on the engine
 	 * thread.
 	 */
-	public CompletableFuture<Optional<Checkpoint.Saved>> queryText(LockName lock, String key) {
-		return QuorumCheckpoint.query(lock, new Operation.QueryText(this.engine.settings().fullNames(lock).get(0), key),
-				this.nodes, this.engine.thread());
+	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
+		return QuorumCheckpoint.query(lock,
+				new Operation.QueryValue(this.engine.settings().fullNames(lock).get(0), key), this.nodes,
+				this.engine.thread());
 	}
 
 	/**
@@ -118,7 +119,8 @@ public final class LockMonitor {
 		this.engine.thread()
 			.run(() -> new HeldLockQuery(this.nodes, this.engine.settings()).start(result::complete),
 					() -> result.cancel(false));
-		return result.thenApplyAsync((found) -> OneLockView.fold(HeldLockQuery.combine(found, this.nodes.quorum())),
+		return result.thenApplyAsync(
+				(found) -> ReadWriteLockView.fold(HeldLockQuery.combine(found, this.nodes.quorum())),
 				this.engine::callBack);
 	}
 

@@ -24,7 +24,7 @@ final class RelayWaiter implements Waiter {
 	 * The time after which the engine thread wakes all remaining callers. The relay can
 	 * stall, because a woken virtual thread may find no carrier thread.
 	 */
-	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+	private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/** The callers that have their result and have not been woken yet. */
 	private final Queue<CompletableFuture<Void>> served = new ConcurrentLinkedQueue<>();
@@ -94,7 +94,7 @@ final class RelayWaiter implements Waiter {
 		wake(this.atOnce);
 		if (!this.watching && !this.served.isEmpty()) {
 			this.watching = true;
-			this.timers.schedule(PATIENCE_NANOS, () -> {
+			this.timers.schedule(TIMEOUT_NANOS, () -> {
 				this.watching = false;
 				wake(Integer.MAX_VALUE);
 			});

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>The thread {@code lock-watchdog}. It fires all timers, and it runs the other tasks
  * while there is no stand-in.
- * <li>A <em>stand-in</em>, which is a thread that has called {@link #standIn} because it
- * has nothing else to do. The database's worker thread does so between two statements.
+ * <li>A <em>stand-in</em>, which is a thread that has called {@link #inlineRunner}
+ * because it has nothing else to do. The database's worker thread does so between two
+ * statements.
  * </ul>
  * <p>
  * The stand-in exists for speed. Without it, every answer of the database would have to
@@ -53,7 +54,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	private static final int TASKS_IN_A_ROW = 256;
 
 	private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1,
-			Daemons.named("lock-watchdog"));
+			DaemonThreads.named("lock-watchdog"));
 
 	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -63,8 +64,8 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	/** Whether the watchdog has been asked to take a turn, so that it is asked once. */
 	private final AtomicBoolean watchdogCalled = new AtomicBoolean();
 
-	/** The thread that is inside {@link #standIn}, or {@code null}. */
-	private volatile @Nullable Thread standIn;
+	/** The thread that is inside {@link #inlineRunner}, or {@code null}. */
+	private volatile @Nullable Thread inlineRunner;
 
 	/** Whether the stand-in's last rest ended soon. Only the stand-in uses this field. */
 	private boolean lastRestWasShort;
@@ -117,8 +118,8 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	}
 
 	@Override
-	public void standIn(Runnable task, LongSupplier spareNanos) {
-		this.standIn = Thread.currentThread();
+	public void runInline(Runnable task, LongSupplier spareNanos) {
+		this.inlineRunner = Thread.currentThread();
 		this.tasks.add(task);
 		long spare;
 		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {
@@ -133,7 +134,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 				takeTurn();
 			}
 		}
-		this.standIn = null;
+		this.inlineRunner = null;
 		wakeIfTasksAreLeft();
 	}
 
@@ -180,7 +181,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 
 	/** Wakes the stand-in if there is one, and otherwise the watchdog. */
 	private void wake() {
-		Thread idle = this.standIn;
+		Thread idle = this.inlineRunner;
 		if (idle != null) {
 			LockSupport.unpark(idle);
 		}

@@ -20,7 +20,7 @@ final class EngineTasks {
 	 */
 	static void run(Runnable task, ExecutorService executor) {
 		try {
-			Untraced.runOutside(task);
+			TracingSuppression.runOutside(task);
 		}
 		catch (Throwable ex) {
 			boolean cameTooLate = ex instanceof RejectedExecutionException && executor.isShutdown();

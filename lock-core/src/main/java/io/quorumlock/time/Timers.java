@@ -60,7 +60,7 @@ public interface Timers {
 	 * repeatedly, and code that shortens the time must unpark the thread
 	 */
 	@SuppressWarnings("ThreadPriorityCheck")
-	default void standIn(Runnable task, LongSupplier spareNanos) {
+	default void runInline(Runnable task, LongSupplier spareNanos) {
 		later(task);
 		long spare;
 		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {

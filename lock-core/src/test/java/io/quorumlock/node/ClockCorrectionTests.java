@@ -26,8 +26,8 @@ class ClockCorrectionTests {
 	@ParameterizedTest
 	@CsvSource({ "0, ", "-3600, ", "1, CLOCK_SET", "3600, CLOCK_SET" })
 	void incarnationFromTheFutureIsOver(long began, @Nullable QuarantineCause cause) {
-		Mark mark = new Mark(micros(began), "run", "data");
-		assertThat(this.rules.forgotten(mark, new Mark(micros(0), "run", "data"))).isEqualTo(cause);
+		IncarnationMarker marker = new IncarnationMarker(micros(began), "run", "data");
+		assertThat(this.rules.forgotten(marker, new IncarnationMarker(micros(0), "run", "data"))).isEqualTo(cause);
 	}
 
 	/** Seconds after the start: when it votes, and whether it does now. */

@@ -14,10 +14,10 @@ public final class NodeMutants {
 	public static final NodeRules VOTING_FOR_ALL = new NodeRules() {
 
 		@Override
-		public Decision decide(Operation operation, long connection, NodeState node) {
-			Decision decision = super.decide(operation, connection, node);
+		public NodeDecision decide(Operation operation, long connection, NodeState node) {
+			NodeDecision decision = super.decide(operation, connection, node);
 			boolean refused = operation instanceof Operation.Acquire && decision.answer() instanceof Answer.Taken;
-			return refused ? Decision.of(new Answer.Granted()) : decision;
+			return refused ? NodeDecision.of(new Answer.Granted()) : decision;
 		}
 
 	};
@@ -104,8 +104,8 @@ public final class NodeMutants {
 	public static final NodeRules MISSING_EMPTIED_TABLES = new NodeRules() {
 
 		@Override
-		public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
-			return (mark != null) ? super.forgotten(mark, genuine) : null;
+		public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
+			return (marker != null) ? super.forgotten(marker, genuine) : null;
 		}
 
 	};
@@ -114,9 +114,9 @@ public final class NodeMutants {
 	public static final NodeRules MISSING_COPIES = new NodeRules() {
 
 		@Override
-		public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
-			return super.forgotten(mark,
-					(mark != null) ? new Mark(genuine.startedAt(), genuine.run(), mark.data()) : genuine);
+		public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
+			return super.forgotten(marker, (marker != null)
+					? new IncarnationMarker(genuine.startedAt(), genuine.run(), marker.data()) : genuine);
 		}
 
 	};
@@ -125,9 +125,9 @@ public final class NodeMutants {
 	public static final NodeRules MISSING_RESTARTS = new NodeRules() {
 
 		@Override
-		public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
-			return super.forgotten(mark,
-					(mark != null) ? new Mark(genuine.startedAt(), mark.run(), genuine.data()) : genuine);
+		public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
+			return super.forgotten(marker, (marker != null)
+					? new IncarnationMarker(genuine.startedAt(), marker.run(), genuine.data()) : genuine);
 		}
 
 	};
@@ -136,8 +136,8 @@ public final class NodeMutants {
 	public static final NodeRules WAITING_FOR_THE_FUTURE = new NodeRules() {
 
 		@Override
-		public @Nullable QuarantineCause forgotten(@Nullable Mark mark, Mark genuine) {
-			return super.forgotten(mark, new Mark(Long.MAX_VALUE, genuine.run(), genuine.data()));
+		public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
+			return super.forgotten(marker, new IncarnationMarker(Long.MAX_VALUE, genuine.run(), genuine.data()));
 		}
 
 	};

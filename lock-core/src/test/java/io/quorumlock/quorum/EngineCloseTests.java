@@ -117,9 +117,9 @@ class EngineCloseTests {
 		Call own = new Call(this.cluster.client());
 		Call dead = new Call(own.client(), LeaseRequest.of("another"));
 		this.cluster.pass(ROUND_TRIP);
-		ThreadWatch watch = new ThreadWatch(own.client().manager().engine());
-		watch.expect(own.result());
-		Thread ended = new Thread(() -> watch.expect(dead.result()));
+		LeakedLockDetector detector = new LeakedLockDetector(own.client().manager().engine());
+		detector.expect(own.result());
+		Thread ended = new Thread(() -> detector.expect(dead.result()));
 		ended.start();
 		ended.join();
 		CompletionStage<Void> closed = own.client().manager().engine().close(Duration.ofMinutes(1));

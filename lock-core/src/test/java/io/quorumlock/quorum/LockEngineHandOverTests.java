@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockClaim;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
@@ -22,7 +22,7 @@ class LockEngineHandOverTests {
 
 	private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	private final Cluster cluster = new Cluster(new World(1), 3);
 
@@ -41,8 +41,8 @@ class LockEngineHandOverTests {
 		return call;
 	}
 
-	private boolean handOver(Call call, Duration patience) {
-		return engine(this.ann).handOver(call.lease(), "client-2", patience, () -> this.signals.add("sent"));
+	private boolean handOver(Call call, Duration timeout) {
+		return engine(this.ann).handOver(call.lease(), "client-2", timeout, () -> this.signals.add("sent"));
 	}
 
 	private static LockEngine engine(Client client) {
@@ -52,7 +52,7 @@ class LockEngineHandOverTests {
 	@Test
 	void successorHoldsTheLockAfterOneRoundTrip() {
 		Call first = held();
-		assertThat(handOver(first, PATIENCE)).isTrue();
+		assertThat(handOver(first, TIMEOUT)).isTrue();
 		assertThat(this.signals).containsExactly("sent");
 		assertThat(first.lease().isHeld()).isFalse();
 		assertThat(engine(this.ann).leases()).isEmpty();
@@ -63,12 +63,12 @@ class LockEngineHandOverTests {
 		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOfSatisfying(
 				AcquireResult.Contended.class,
-				(contended) -> assertThat(contended.holder()).extracting(Claim::instanceId).isEqualTo("client-2"));
+				(contended) -> assertThat(contended.holder()).extracting(LockClaim::instanceId).isEqualTo("client-2"));
 	}
 
 	@Test
 	void successorKeepsTheLockWhenTheFormerHolderReleasesIt() {
-		handOver(held(), PATIENCE);
+		handOver(held(), TIMEOUT);
 		Call second = new Call(this.bob);
 		this.cluster.pass(Duration.ofMinutes(5));
 		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
@@ -78,7 +78,7 @@ class LockEngineHandOverTests {
 	}
 
 	@Test
-	void othersAreKeptOutForAsLongAsThePatienceLasts() {
+	void othersAreKeptOutForAsLongAsTheTimeoutLasts() {
 		handOver(held(), Duration.ofMinutes(2));
 		this.cluster.pass(Duration.ofMinutes(2).minus(ROUND_TRIP));
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOf(AcquireResult.Contended.class);
@@ -88,7 +88,7 @@ class LockEngineHandOverTests {
 
 	@Test
 	void nothingIsLeftIfNobodyFollows() {
-		handOver(held(), PATIENCE);
+		handOver(held(), TIMEOUT);
 		this.cluster.pass(Duration.ofMinutes(2));
 		this.cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
 		assertThat(engine(this.ann).watched()).isZero();
@@ -120,7 +120,7 @@ class LockEngineHandOverTests {
 	void successorNeedsNoMoreThanAQuorumThatHasHeardOfIt() {
 		Call first = held();
 		this.ann.connections().get(0).cut(true);
-		handOver(first, PATIENCE);
+		handOver(first, TIMEOUT);
 		Call second = new Call(this.bob);
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(second.lease().isHeld()).isTrue();
@@ -142,22 +142,22 @@ class LockEngineHandOverTests {
 	void leaseThatHasEndedIsNotHandedOver() {
 		Call released = held();
 		released.lease().release();
-		assertThat(handOver(released, PATIENCE)).isFalse();
+		assertThat(handOver(released, TIMEOUT)).isFalse();
 		this.cluster.pass(ROUND_TRIP);
 		Call revoked = held();
 		engine(this.ann).revoke(revoked.lease());
-		assertThat(handOver(revoked, PATIENCE)).isFalse();
+		assertThat(handOver(revoked, TIMEOUT)).isFalse();
 		this.cluster.pass(ROUND_TRIP);
 		Call handedOver = held();
-		assertThat(handOver(handedOver, PATIENCE)).isTrue();
-		assertThat(handOver(handedOver, PATIENCE)).isFalse();
+		assertThat(handOver(handedOver, TIMEOUT)).isTrue();
+		assertThat(handOver(handedOver, TIMEOUT)).isFalse();
 		assertThat(this.signals).containsExactly("lost", "sent");
 	}
 
 	@Test
 	void releaseBehindItIsDoneAtOnceAndTakesNothingBack() {
 		Call first = held();
-		handOver(first, PATIENCE);
+		handOver(first, TIMEOUT);
 		boolean[] released = { false };
 		first.lease().release().thenRun(() -> released[0] = true);
 		this.cluster.pass(ROUND_TRIP);
@@ -177,7 +177,7 @@ class LockEngineHandOverTests {
 			}
 		});
 		this.cluster.pass(ROUND_TRIP);
-		engine(this.ann).handOver(first.lease(), "client-2", PATIENCE,
+		engine(this.ann).handOver(first.lease(), "client-2", TIMEOUT,
 				() -> engine(this.ann).announce("leader", "client-2"));
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.signals).containsExactly("client-2", "client-2", "client-2");
@@ -202,14 +202,14 @@ class LockEngineHandOverTests {
 	}
 
 	@Test
-	void successorAndPatienceMustBeSensible() {
+	void successorAndTimeoutMustBeSensible() {
 		Call first = held();
 		LockEngine engine = engine(this.ann);
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> engine.handOver(first.lease(), "client-2", Duration.ofNanos(-1), () -> {
 			}));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> engine.handOver(first.lease(), "not an id", PATIENCE, () -> {
+			.isThrownBy(() -> engine.handOver(first.lease(), "not an id", TIMEOUT, () -> {
 			}));
 		assertThat(first.lease().isHeld()).isTrue();
 	}

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.Claim;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockStatus;
 import io.quorumlock.LossCause;
@@ -287,7 +287,7 @@ class LockMonitorTests {
 			assertThat(held.holder()).isEqualTo(holderId);
 			assertThat(held.token()).isEqualTo(holder.lease().fencingToken());
 			assertThat(held.nodes()).isEqualTo(2);
-			assertThat(held.waiting()).extracting(Claim::instanceId).containsExactly(otherId);
+			assertThat(held.waiting()).extracting(LockClaim::instanceId).containsExactly(otherId);
 			assertThat(held.waiting().get(0).askedAt()).isAfter(held.askedAt());
 		}, (held) -> {
 			assertThat(held.lock()).isEqualTo(LockName.of("accounts", List.of("a", "b")));

@@ -3,8 +3,8 @@ package io.quorumlock.quorum;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.quorum.rollcall.QuickNodeRules;
 import io.quorumlock.quorum.rollcall.QuickRules;
@@ -41,11 +41,11 @@ public class WithRollCall extends Production {
 
 	/** Returns the rules for one node as a whole. */
 	protected StatusRules statusRules() {
-		RollRules rules = new QuickNodeRules();
+		MembershipRules rules = new QuickNodeRules();
 		return new StatusRules() {
 
 			@Override
-			public RollRules rollRules() {
+			public MembershipRules membershipRules() {
 				return rules;
 			}
 

@@ -1,6 +1,6 @@
 package io.quorumlock.simulation;
 
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 
 /**
  * What holders of one lock have read and saved. Texts are numbered by their holders, so
@@ -13,9 +13,9 @@ final class CheckpointRegister {
 	/** Whether a former holder must not be told that it has saved a text. */
 	private final boolean formerRefused;
 
-	private SavedText confirmed = SavedText.NONE;
+	private SavedValue confirmed = SavedValue.NONE;
 
-	private SavedText found = SavedText.NONE;
+	private SavedValue found = SavedValue.NONE;
 
 	private long latestReader;
 
@@ -27,32 +27,32 @@ final class CheckpointRegister {
 	/**
 	 * The latest text that a holder has read, or was told to be saved.
 	 */
-	SavedText known() {
+	SavedValue known() {
 		return (this.found.compareTo(this.confirmed) > 0) ? this.found : this.confirmed;
 	}
 
-	void saved(SavedText text) {
-		if (this.formerRefused && text.token() < this.latestReader && text.compareTo(this.found) > 0) {
+	void saved(SavedValue value) {
+		if (this.formerRefused && value.token() < this.latestReader && value.compareTo(this.found) > 0) {
 			throw new Violation("I12", "The holder of " + this.name + " with token " + this.latestReader + " had read "
-					+ this.found + " when a former one was told that it had saved " + text);
+					+ this.found + " when a former one was told that it had saved " + value);
 		}
-		this.confirmed = (text.compareTo(this.confirmed) > 0) ? text : this.confirmed;
+		this.confirmed = (value.compareTo(this.confirmed) > 0) ? value : this.confirmed;
 	}
 
 	/**
 	 * A holder has read a text.
 	 * @param reader the token of the holder
 	 * @param before what was known when it asked
-	 * @param text what it read
+	 * @param value what it read
 	 */
-	void read(long reader, SavedText before, SavedText text) {
-		if (text.compareTo(before) < 0) {
-			throw new Violation("I12", "The holder of " + this.name + " with token " + reader + " has read " + text
+	void read(long reader, SavedValue before, SavedValue value) {
+		if (value.compareTo(before) < 0) {
+			throw new Violation("I12", "The holder of " + this.name + " with token " + reader + " has read " + value
 					+ " although " + before + " was known before");
 		}
 		if (reader >= this.latestReader) {
 			this.latestReader = reader;
-			this.found = text;
+			this.found = value;
 		}
 	}
 

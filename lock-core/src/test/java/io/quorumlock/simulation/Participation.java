@@ -11,7 +11,7 @@ public enum Participation {
 
 	/**
 	 * It is of version 0.4, which sets and accepts only its own seal. The instance never
-	 * lifts a quarantine; see {@link FormerLifter} for that.
+	 * lifts a quarantine; see {@link LegacyRollCallInstance} for that.
 	 */
 	VERSION_0_4,
 

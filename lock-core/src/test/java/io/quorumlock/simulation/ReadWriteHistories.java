@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 import io.quorumlock.quorum.WithRollCall;
-import io.quorumlock.quorum.readwrite.CrowdedSeats;
+import io.quorumlock.quorum.readwrite.CrowdedReaderSlots;
 import io.quorumlock.quorum.readwrite.ReadWriteRules;
 
 /**
@@ -48,7 +48,7 @@ public class ReadWriteHistories extends WithRollCall {
 
 	@Override
 	protected ReadWriteRules readWriteRules() {
-		return new CrowdedSeats();
+		return new CrowdedReaderSlots();
 	}
 
 	private static boolean hasRollCall(Plan plan) {

@@ -10,8 +10,8 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.LockParts;
 import io.quorumlock.LossCause;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.quorum.EngineAccess;
 import io.quorumlock.quorum.lease.CallerLease;
 
@@ -35,7 +35,10 @@ final class ReadWriteOracle {
 
 	private static final LockName LOCK = LockName.of("tenant", "7");
 
-	private static final List<String> SEATS = LockParts.seats(LOCK).stream().map((seat) -> "sim/" + seat).toList();
+	private static final List<String> READER_SLOTS = ReadWriteLockNames.readerSlots(LOCK)
+		.stream()
+		.map((readerSlot) -> "sim/" + readerSlot)
+		.toList();
 
 	private final World world;
 
@@ -74,7 +77,7 @@ final class ReadWriteOracle {
 			this.open.stream().filter(Hold::isHeld).forEach((other) -> requireCompatible(hold, other));
 			if (access == LockAccess.EXCLUSIVE) {
 				requireTokenAboveReaders(lease);
-				requireSeats(hold);
+				requireReaderSlots(hold);
 			}
 			else if (access == LockAccess.SHARED) {
 				this.highestOfReaders = Math.max(this.highestOfReaders, lease.fencingToken().value());
@@ -104,16 +107,16 @@ final class ReadWriteOracle {
 	}
 
 	/** Checks the seats now, and again and again while the writer holds the lock. */
-	private void requireSeats(Hold writer) {
+	private void requireReaderSlots(Hold writer) {
 		if (!writer.isHeld()) {
 			return;
 		}
-		for (String seat : SEATS) {
-			if (this.oracle.couldGrantToAnother(seat, writer.question().process())) {
-				throw new Violation("W2", seat + " could be granted although " + writer.lease() + " is held");
+		for (String readerSlot : READER_SLOTS) {
+			if (this.oracle.couldGrantToAnother(readerSlot, writer.question().process())) {
+				throw new Violation("W2", readerSlot + " could be granted although " + writer.lease() + " is held");
 			}
 		}
-		this.world.schedule(100 * MILLI, () -> requireSeats(writer));
+		this.world.schedule(100 * MILLI, () -> requireReaderSlots(writer));
 	}
 
 	private void lost(Hold hold) {

@@ -49,7 +49,7 @@ class ReadWriteSimulationTests {
 
 	private static void requireNoFailure(Simulation simulation) {
 		System.out.printf("Readers and writers: %d histories from the seed %d, %d events, %d lifts, %d lost leases%n",
-				simulation.histories(), Cases.seed(), simulation.events(), simulation.lifts(), simulation.losses());
+				simulation.histories(), Cases.seed(), simulation.events(), simulation.earlyEnds(), simulation.losses());
 		assertThat(simulation.failures())
 			.as(() -> SimulationTests.describe(simulation).replace("-Dhistories=", "-Dread-writes="))
 			.isEmpty();

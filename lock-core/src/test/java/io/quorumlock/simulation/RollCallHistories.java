@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-import io.quorumlock.node.RollRules;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.quorum.WithRollCall;
 import io.quorumlock.quorum.rollcall.QuickNodeRules;
@@ -60,19 +60,19 @@ public class RollCallHistories extends WithRollCall {
 	/** Returns what instances of version 0.4 do in a history. */
 	protected Version04 version04(Plan plan) {
 		long kind = Math.floorMod(plan.seed(), 16);
-		return (kind == 2 || kind == 5) ? Version04.LIFTS
+		return (kind == 2 || kind == 5) ? Version04.EARLY_ENDS
 				: (kind == 9 || kind == 10) ? Version04.HOLDS_LOCKS : Version04.ABSENT;
 	}
 
 	@Override
 	protected StatusRules statusRules() {
-		return new SealingEagerly(new QuickNodeRules());
+		return new FlaggingEagerly(new QuickNodeRules());
 	}
 
 	/** The two ways in which version 0.4 could break the present roll call. */
 	public enum Version04 {
 
-		ABSENT, HOLDS_LOCKS, LIFTS
+		ABSENT, HOLDS_LOCKS, EARLY_ENDS
 
 	}
 
@@ -81,29 +81,30 @@ public class RollCallHistories extends WithRollCall {
 	 * sealed although an older instance has a session, as in a race on a database.
 	 * Waiting for a day spares quarantines, but safety must not depend on it.
 	 */
-	public static class SealingEagerly extends StatusRules {
+	public static class FlaggingEagerly extends StatusRules {
 
-		private final RollRules rollRules;
+		private final MembershipRules membershipRules;
 
 		private int refusals;
 
-		public SealingEagerly(RollRules rollRules) {
-			this.rollRules = rollRules;
+		public FlaggingEagerly(MembershipRules membershipRules) {
+			this.membershipRules = membershipRules;
 		}
 
 		@Override
-		public RollRules rollRules() {
-			return this.rollRules;
+		public MembershipRules membershipRules() {
+			return this.membershipRules;
 		}
 
 		@Override
-		protected long unsealedMillis() {
+		protected long unflaggedMillis() {
 			return 500;
 		}
 
 		@Override
-		protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
-			return super.maySeal(seal, isDue, hasOthers) || (seal == Seal.NONE && ++this.refusals % 24 == 0);
+		protected boolean mayFlag(ProtocolFlag protocolFlag, boolean isDue, boolean hasOthers) {
+			return super.mayFlag(protocolFlag, isDue, hasOthers)
+					|| (protocolFlag == ProtocolFlag.NONE && ++this.refusals % 24 == 0);
 		}
 
 	}

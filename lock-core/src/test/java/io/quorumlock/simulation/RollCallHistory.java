@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import io.quorumlock.node.Roll;
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallAccess;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -34,7 +34,7 @@ final class RollCallHistory {
 
 	private final List<Attendant> instances = new ArrayList<>();
 
-	private final List<FormerLifter> lifters = new ArrayList<>();
+	private final List<LegacyRollCallInstance> lifters = new ArrayList<>();
 
 	private final Oracle oracle;
 
@@ -62,8 +62,8 @@ final class RollCallHistory {
 
 	History.Result run() {
 		this.world.beforeEach(this.oracle::timePassed);
-		if (this.variant.version04(this.plan) == RollCallHistories.Version04.LIFTS) {
-			this.hosts.forEach((host) -> this.lifters.add(new FormerLifter(this.world, host)));
+		if (this.variant.version04(this.plan) == RollCallHistories.Version04.EARLY_ENDS) {
+			this.hosts.forEach((host) -> this.lifters.add(new LegacyRollCallInstance(this.world, host)));
 		}
 		join();
 		for (int i = 0; i < this.plan.strikes(); i++) {
@@ -87,10 +87,10 @@ final class RollCallHistory {
 		}
 		this.world.runFor(600 * MILLI);
 		if (this.plan.seed() % 20 == 0) {
-			requireLift();
+			requireEarlyEnd();
 		}
 		return new History.Result(this.world.scheduled(), this.oracle.acquisitions(), this.oracle.handOvers(),
-				this.oracle.losses(), this.oracle.staleWritesRefused(), this.oracle.minSlack(), lifts());
+				this.oracle.losses(), this.oracle.staleWritesRefused(), this.oracle.minSlack(), earlyEnds());
 	}
 
 	private void join() {
@@ -104,7 +104,7 @@ final class RollCallHistory {
 		Attendant instance = new Attendant(this.world, process, this.hosts, this.variant, this.plan, part, guard);
 		process.afterEach(() -> {
 			this.oracle.ran(process);
-			requireCompleteRolls();
+			requireCompleteViews();
 		});
 		this.instances.add(instance);
 		instance.work(this.oracle);
@@ -139,56 +139,56 @@ final class RollCallHistory {
 	}
 
 	/** A roll that could end a quarantine must have everybody who relies on it. */
-	private void requireCompleteRolls() {
+	private void requireCompleteViews() {
 		for (int node = 0; node < this.hosts.size(); node++) {
 			if (!this.lifters.isEmpty() && this.lifters.get(node).hasGoodList()) {
 				requireMembers(node, null);
 			}
 			for (Attendant instance : this.instances) {
-				Roll roll = goodRoll(instance, node);
-				if (roll != Roll.NONE && holders(roll, node) >= roll.members()) {
-					requireMembers(node, roll);
+				MembershipView view = goodView(instance, node);
+				if (view != MembershipView.NONE && holders(view, node) >= view.members()) {
+					requireMembers(node, view);
 				}
 			}
 		}
 	}
 
-	private int holders(Roll roll, int node) {
+	private int holders(MembershipView view, int node) {
 		int holders = 0;
 		for (Attendant instance : this.instances) {
-			holders += goodRoll(instance, node).equals(roll) ? 1 : 0;
+			holders += goodView(instance, node).equals(view) ? 1 : 0;
 		}
 		return holders;
 	}
 
 	/** Checks a roll, or a list of version 0.4 if the roll is {@code null}. */
-	private void requireMembers(int node, Roll roll) {
+	private void requireMembers(int node, MembershipView view) {
 		for (Attendant instance : this.instances) {
-			boolean isMissing = !goodRoll(instance, node).equals(roll) || holders(roll, node) > roll.members();
-			if (isMissing && !instance.process().isDead() && reliesOnRolls(instance, node)) {
+			boolean isMissing = !goodView(instance, node).equals(view) || holders(view, node) > view.members();
+			if (isMissing && !instance.process().isDead() && reliesOnViews(instance, node)) {
 				throw new Violation("R1", "%s could lift node-%d without %s"
-					.formatted((roll != null) ? roll : "Version 0.4", node, instance.process()));
+					.formatted((view != null) ? view : "Version 0.4", node, instance.process()));
 			}
 		}
 	}
 
-	private boolean reliesOnRolls(Attendant instance, int node) {
+	private boolean reliesOnViews(Attendant instance, int node) {
 		RollCall called = instance.engine().rollCall();
 		return (instance.isActive() && RollCallAccess.isKnown(called, node))
 				|| (this.hosts.size() == 1 && instance.holdsLongerThan(called.shortNanos()));
 	}
 
-	private static Roll goodRoll(Attendant instance, int node) {
-		return instance.isActive() ? RollCallAccess.goodRoll(instance.engine().rollCall(), node) : Roll.NONE;
+	private static MembershipView goodView(Attendant instance, int node) {
+		return instance.isActive() ? RollCallAccess.goodView(instance.engine().rollCall(), node) : MembershipView.NONE;
 	}
 
 	/**
 	 * When all faults are over and two or more instances of the roll call are left, a
 	 * restarted node votes again soon after the short time.
 	 */
-	private void requireLift() {
+	private void requireEarlyEnd() {
 		this.instances.stream().filter((each) -> !each.takesPart()).forEach((each) -> each.process().kill());
-		this.lifters.forEach(FormerLifter::stop);
+		this.lifters.forEach(LegacyRollCallInstance::stop);
 		this.world.runFor(Plan.LEASE.multipliedBy(6).toNanos());
 		if (this.instances.stream().filter(Attendant::isActive).count() < 2 || this.plan.has(Fault.CLIENT_STEP)) {
 			return;
@@ -204,8 +204,8 @@ final class RollCallHistory {
 		}
 	}
 
-	private long lifts() {
-		return this.hosts.stream().mapToLong((host) -> host.node().roll.lifts).sum();
+	private long earlyEnds() {
+		return this.hosts.stream().mapToLong((host) -> host.node().view.earlyEnds).sum();
 	}
 
 	private void later(Runnable end) {

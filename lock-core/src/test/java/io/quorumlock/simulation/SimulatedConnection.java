@@ -105,7 +105,7 @@ public final class SimulatedConnection implements LeaseNode {
 	}
 
 	@Override
-	public boolean callsRoll() {
+	public boolean usesRollCall() {
 		return this.participation == Participation.TAKES_PART;
 	}
 

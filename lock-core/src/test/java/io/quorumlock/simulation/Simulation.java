@@ -27,7 +27,7 @@ public final class Simulation {
 
 	private long losses;
 
-	private long lifts;
+	private long earlyEnds;
 
 	private long staleWritesRefused;
 
@@ -55,7 +55,7 @@ public final class Simulation {
 			this.acquisitions += result.acquisitions();
 			this.handOvers += result.handOvers();
 			this.losses += result.losses();
-			this.lifts += result.lifts();
+			this.earlyEnds += result.earlyEnds();
 			this.staleWritesRefused += result.staleWritesRefused();
 			this.minSlackNanos = Math.min(this.minSlackNanos, result.minSlackNanos());
 			return null;
@@ -95,7 +95,7 @@ public final class Simulation {
 			sum.acquisitions += each.acquisitions;
 			sum.handOvers += each.handOvers;
 			sum.losses += each.losses;
-			sum.lifts += each.lifts;
+			sum.earlyEnds += each.earlyEnds;
 			sum.staleWritesRefused += each.staleWritesRefused;
 			sum.minSlackNanos = Math.min(sum.minSlackNanos, each.minSlackNanos);
 		}
@@ -199,8 +199,8 @@ public final class Simulation {
 	}
 
 	/** Returns how often a roll call has ended a quarantine. */
-	public long lifts() {
-		return this.lifts;
+	public long earlyEnds() {
+		return this.earlyEnds;
 	}
 
 	private boolean breaks(Plan plan) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,18 +17,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public abstract class CheckpointContract extends YieldContract {
 
-	private static final SavedText TEXT = new SavedText(5, 1, "page 17: \"ä\"\n 18");
+	private static final SavedValue VALUE = new SavedValue(5, 1, "page 17: \"ä\"\n 18");
 
 	@Test
 	void nextOwnerReadsWhatWasSaved() {
 		open(ANN);
 		open(BOB);
 		acquire(ANN, 1, "n", 5);
-		assertThat(save(ANN, 1, TEXT)).isEqualTo(new Answer.Ok());
+		assertThat(save(ANN, 1, VALUE)).isEqualTo(new Answer.Ok());
 		release(ANN, 1, "n");
 		acquire(BOB, 1, "n", 6);
 		assertThat(read(BOB, 1)).isInstanceOfSatisfying(Answer.Saved.class, (saved) -> {
-			assertThat(saved.text()).isEqualTo(TEXT);
+			assertThat(saved.value()).isEqualTo(VALUE);
 			assertThat(saved.remainingMillis()).isBetween(1L, LONG);
 		});
 	}
@@ -37,17 +37,17 @@ public abstract class CheckpointContract extends YieldContract {
 	void nothingIsReadBeforeSomethingWasSaved() {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
-		assertThat(read(ANN, 1)).isEqualTo(new Answer.Saved(SavedText.NONE, 0));
+		assertThat(read(ANN, 1)).isEqualTo(new Answer.Saved(SavedValue.NONE, 0));
 	}
 
 	@Test
-	void textsWithOtherKeysOrNamesAreKeptApart() {
+	void valuesWithOtherKeysOrNamesAreKeptApart() {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
 		acquire(ANN, 2, "m", 5);
-		save(ANN, 1, TEXT);
-		assertThat(one(new Operation.ReadText(ANN, 1, "n", "other"))).isEqualTo(new Answer.Saved(SavedText.NONE, 0));
-		assertThat(one(new Operation.ReadText(ANN, 2, "m", "key"))).isEqualTo(new Answer.Saved(SavedText.NONE, 0));
+		save(ANN, 1, VALUE);
+		assertThat(one(new Operation.ReadValue(ANN, 1, "n", "other"))).isEqualTo(new Answer.Saved(SavedValue.NONE, 0));
+		assertThat(one(new Operation.ReadValue(ANN, 2, "m", "key"))).isEqualTo(new Answer.Saved(SavedValue.NONE, 0));
 	}
 
 	@Test
@@ -56,11 +56,11 @@ public abstract class CheckpointContract extends YieldContract {
 		open(BOB);
 		acquire(ANN, 1, "n", 5);
 		release(ANN, 1, "n");
-		assertThat(save(ANN, 1, TEXT)).isEqualTo(new Answer.NotOwner());
+		assertThat(save(ANN, 1, VALUE)).isEqualTo(new Answer.NotOwner());
 		acquire(BOB, 1, "n", 6);
-		assertThat(save(ANN, 1, TEXT)).isEqualTo(new Answer.NotOwner());
+		assertThat(save(ANN, 1, VALUE)).isEqualTo(new Answer.NotOwner());
 		assertThat(read(ANN, 1)).isEqualTo(new Answer.NotOwner());
-		assertThat(read(BOB, 1)).isEqualTo(new Answer.Saved(SavedText.NONE, 0));
+		assertThat(read(BOB, 1)).isEqualTo(new Answer.Saved(SavedValue.NONE, 0));
 	}
 
 	@Test
@@ -68,47 +68,47 @@ public abstract class CheckpointContract extends YieldContract {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
 		one(new Operation.Close(ANN));
-		assertThat(save(ANN, 1, TEXT)).isEqualTo(new Answer.NotOwner());
+		assertThat(save(ANN, 1, VALUE)).isEqualTo(new Answer.NotOwner());
 		assertThat(read(ANN, 1)).isEqualTo(new Answer.NotOwner());
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "5, 1, false", "5, 0, false", "4, 9, false", "5, 2, true", "6, 0, true" })
-	void textReplacesEarlierOnesOnly(long token, long revision, boolean replaces) {
+	void valueReplacesEarlierOnesOnly(long token, long revision, boolean replaces) {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
-		save(ANN, 1, TEXT);
-		SavedText next = new SavedText(token, revision, "next");
+		save(ANN, 1, VALUE);
+		SavedValue next = new SavedValue(token, revision, "next");
 		assertThat(save(ANN, 1, next)).isEqualTo(new Answer.Ok());
-		assertThat(((Answer.Saved) read(ANN, 1)).text()).isEqualTo(replaces ? next : TEXT);
+		assertThat(((Answer.Saved) read(ANN, 1)).value()).isEqualTo(replaces ? next : VALUE);
 	}
 
 	@Test
-	void textIsForgottenAfterItsRetention() {
+	void valueIsForgottenAfterItsRetention() {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
-		one(new Operation.SaveText(ANN, 1, "n", "key", TEXT, SHORT));
+		one(new Operation.SaveValue(ANN, 1, "n", "key", VALUE, SHORT));
 		advance(Duration.ofMillis(SHORT + 1));
-		assertThat(read(ANN, 1)).isEqualTo(new Answer.Saved(SavedText.NONE, 0));
+		assertThat(read(ANN, 1)).isEqualTo(new Answer.Saved(SavedValue.NONE, 0));
 	}
 
 	@Test
-	void textOutlivesTheFence() {
+	void valueOutlivesTheFence() {
 		open(ANN);
 		acquire(ANN, 1, "n", 5);
-		save(ANN, 1, TEXT);
+		save(ANN, 1, VALUE);
 		release(ANN, 1, "n");
 		advance(fenceRetention().plusMillis(1));
 		acquire(ANN, 2, "n", 6);
-		assertThat(((Answer.Saved) read(ANN, 2)).text()).isEqualTo(TEXT);
+		assertThat(((Answer.Saved) read(ANN, 2)).value()).isEqualTo(VALUE);
 	}
 
-	private Answer save(SessionId session, long lease, SavedText text) {
-		return one(new Operation.SaveText(session, lease, "n", "key", text, LONG));
+	private Answer save(SessionId session, long lease, SavedValue value) {
+		return one(new Operation.SaveValue(session, lease, "n", "key", value, LONG));
 	}
 
 	private Answer read(SessionId session, long lease) {
-		return one(new Operation.ReadText(session, lease, "n", "key"));
+		return one(new Operation.ReadValue(session, lease, "n", "key"));
 	}
 
 }

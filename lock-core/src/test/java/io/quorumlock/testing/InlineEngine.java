@@ -21,7 +21,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -32,7 +32,7 @@ import io.quorumlock.time.Timers;
  */
 public final class InlineEngine implements AutoCloseable {
 
-	private final ScheduledThreadPoolExecutor later = new ScheduledThreadPoolExecutor(1, Daemons.named("later"),
+	private final ScheduledThreadPoolExecutor later = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("later"),
 			new ThreadPoolExecutor.DiscardPolicy());
 
 	private final InlineTimers timers = new InlineTimers();

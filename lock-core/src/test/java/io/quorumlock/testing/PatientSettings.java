@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 /**
  * Settings for an engine on real threads or servers, in a test that is not about time.
@@ -26,8 +26,8 @@ public final class PatientSettings {
 	 * @return the settings
 	 */
 	public static QuorumSettings of(String namespace, String instance, int quorum) {
-		return new QuorumSettings(namespace, instance, quorum, Patience.LEASE_TIME, Patience.LIMIT, null,
-				Patience.NODE_TIMEOUT, DRIFT, RetrySettings.DEFAULTS);
+		return new QuorumSettings(namespace, instance, quorum, TestTimeouts.LEASE_TIME, TestTimeouts.LIMIT, null,
+				TestTimeouts.NODE_TIMEOUT, DRIFT, RetrySettings.DEFAULTS);
 	}
 
 }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.simulation.SimulatedClock;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.jetbrains.kotlinx.lincheck.Actor;
 import org.jetbrains.kotlinx.lincheck.execution.ExecutionScenario;
 import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
@@ -41,8 +41,8 @@ public final class Race {
 		.of("quorum.lease.CallerLease", "quorum.lease.QuorumLease", "quorum.lease.LeaseState",
 				"quorum.lease.LeaseGroup", "quorum.queue.LockQueue", "quorum.queue.LockQueues",
 				"quorum.queue.QueuedCaller", "quorum.queue.WaitingCallers", "quorum.queue.RetainedLease",
-				"quorum.queue.StoreTrouble", "quorum.acquire.AcquisitionRegistry", "quorum.RelayWaiter",
-				"quorum.readwrite.Seat", "quorum.readwrite.Share", "quorum.readwrite.ReadWriteLocks",
+				"quorum.queue.StoreOutage", "quorum.acquire.AcquisitionRegistry", "quorum.RelayWaiter",
+				"quorum.readwrite.ReaderSlot", "quorum.readwrite.ReaderGroup", "quorum.readwrite.ReadWriteLocks",
 				"election.term.LeaderGate", "election.term.WorkLease", "testing.SteppedTimers", "testing.WatchedLease")
 		.map("io.quorumlock."::concat)
 		.toList();
@@ -85,13 +85,13 @@ public final class Race {
 		current.keySet().forEach((name) -> options.addCustomScenario(scenario(name)));
 		assertThat(current).as("races that match -Drace").isNotEmpty();
 		// Lincheck takes a slow run for a deadlock, and has only this internal setting
-		options.invocationTimeout$lincheck(Patience.MILLIS);
+		options.invocationTimeout$lincheck(TestTimeouts.MILLIS);
 		skip(options, Run.class.getCanonicalName(), "prepare", "check");
 		// No two threads share the state of these, so a switch inside would be wasted
 		skip(options, "io.quorumlock.quorum.lease.LeaseGroup", "holdUntilDeadline", "end");
 		skip(options, "io.quorumlock.quorum.acquire.AcquisitionRegistry", "create", "start");
 		// Lincheck fails when it looks into the comparator of this pure function
-		skip(options, "io.quorumlock.quorum.lease.Validity", "deadline");
+		skip(options, "io.quorumlock.quorum.lease.LeaseValidity", "deadline");
 		// The listeners and the standing clocks have no part in a race
 		skip(options, "io.quorumlock.quorum.LockListeners", "onEvent");
 		skip(options, SimulatedClock.class.getName(), "nanos", "wallMicros");

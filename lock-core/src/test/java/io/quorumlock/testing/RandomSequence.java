@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 
 /**
@@ -161,12 +161,12 @@ public record RandomSequence(long seed, boolean expiring) {
 						: new Operation.ListHeld("", Operation.ListHeld.BEGINNING);
 			}
 			if (chance < 99) {
-				return this.random.nextBoolean() ? new Operation.QueryText(name(), key())
-						: new Operation.ReadText(session(), lease(), name(), key());
+				return this.random.nextBoolean() ? new Operation.QueryValue(name(), key())
+						: new Operation.ReadValue(session(), lease(), name(), key());
 			}
 			if (chance < 102) {
-				SavedText text = new SavedText(1 + this.random.nextInt(3), this.random.nextInt(3), "a b\n" + chance);
-				return new Operation.SaveText(session(), lease(), name(), key(), text, LONG_MILLIS);
+				SavedValue value = new SavedValue(1 + this.random.nextInt(3), this.random.nextInt(3), "a b\n" + chance);
+				return new Operation.SaveValue(session(), lease(), name(), key(), value, LONG_MILLIS);
 			}
 			return new Operation.Release(session(), lease(), name());
 		}

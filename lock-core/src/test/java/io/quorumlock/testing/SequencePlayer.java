@@ -175,7 +175,7 @@ final class SequencePlayer {
 				.toList();
 		}
 		if (answer instanceof Answer.Saved saved) {
-			return "Saved " + saved.text();
+			return "Saved " + saved.value();
 		}
 		return answer.toString();
 	}

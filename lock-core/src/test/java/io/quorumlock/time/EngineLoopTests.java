@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.testing.ManualTimers;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,51 +29,51 @@ class EngineLoopTests {
 
 	private final AtomicBoolean needed = new AtomicBoolean();
 
-	private final List<Thread> standIns = new ArrayList<>();
+	private final List<Thread> inlineRunners = new ArrayList<>();
 
 	@AfterEach
 	void close() {
 		this.needed.set(true);
-		this.standIns.forEach(LockSupport::unpark);
+		this.inlineRunners.forEach(LockSupport::unpark);
 		this.loop.close();
 	}
 
 	@Test
-	void standInRunsTheTasksUntilItIsNeeded() throws Exception {
-		Thread standIn = standIn();
+	void inlineRunnerRunsTheTasksUntilItIsNeeded() throws Exception {
+		Thread inlineRunner = runInline();
 		assertThat(threadOfATask()).isEqualTo("stand-in");
 		this.needed.set(true);
-		LockSupport.unpark(standIn);
-		standIn.join();
+		LockSupport.unpark(inlineRunner);
+		inlineRunner.join();
 		assertThat(threadOfATask()).isEqualTo("lock-watchdog");
 	}
 
 	@Test
 	void threadThatIsNeededAtOnceLeavesItsTaskToTheWatchdog() throws Exception {
 		CompletableFuture<String> thread = new CompletableFuture<>();
-		this.loop.standIn(() -> thread.complete(Thread.currentThread().getName()), () -> 0);
+		this.loop.runInline(() -> thread.complete(Thread.currentThread().getName()), () -> 0);
 		assertThat(thread.get()).isEqualTo("lock-watchdog");
 	}
 
 	@Test
-	void standInLeavesByItselfWhenItsSpareTimeIsOver() {
+	void inlineRunnerLeavesByItselfWhenItsSpareTimeIsOver() {
 		for (Timers timers : List.of(this.loop, new ManualTimers())) {
 			AtomicLong spareMillis = new AtomicLong(4);
-			timers.standIn(Thread::onSpinWait, () -> TimeUnit.MILLISECONDS.toNanos(spareMillis.decrementAndGet()));
+			timers.runInline(Thread::onSpinWait, () -> TimeUnit.MILLISECONDS.toNanos(spareMillis.decrementAndGet()));
 			assertThat(spareMillis.get()).isNotPositive();
 		}
 	}
 
 	@Test
-	void tasksRunOneAtATimeAndInOrderWhileAStandInComesAndGoes() throws Exception {
+	void tasksRunOneAtATimeAndInOrderWhileAInlineRunnerComesAndGoes() throws Exception {
 		AtomicBoolean over = new AtomicBoolean();
-		Thread standIn = new Thread(() -> {
+		Thread inlineRunner = new Thread(() -> {
 			while (!over.get()) {
-				this.loop.standIn(Thread::onSpinWait, () -> over.get() ? 0 : spareNanos());
+				this.loop.runInline(Thread::onSpinWait, () -> over.get() ? 0 : spareNanos());
 				this.needed.set(false);
 			}
 		});
-		standIn.start();
+		inlineRunner.start();
 		int tasks = Cases.count(4000, 20_000);
 		List<Integer> order = new ArrayList<>();
 		for (int i = 0; i < tasks; i++) {
@@ -85,22 +85,22 @@ class EngineLoopTests {
 			});
 			if (i % 7 == 0) {
 				this.needed.set(true);
-				LockSupport.unpark(standIn);
+				LockSupport.unpark(inlineRunner);
 			}
 			if (i % 10 == 9) {
 				done.await();
 			}
 		}
 		over.set(true);
-		LockSupport.unpark(standIn);
-		standIn.join();
+		LockSupport.unpark(inlineRunner);
+		inlineRunner.join();
 		assertThat(order).isEqualTo(IntStream.range(0, tasks).boxed().toList());
 	}
 
 	@Test
 	void timerThatIsCancelledBetweenItsTimeAndItsTurnDoesNotFire() throws Exception {
 		Thread watchdog = restingWatchdog();
-		standIn();
+		runInline();
 		AtomicBoolean fired = new AtomicBoolean();
 		CompletableFuture.runAsync(() -> {
 			Timers.Timer timer = this.loop.schedule(0, () -> fired.set(true));
@@ -118,7 +118,7 @@ class EngineLoopTests {
 			this.loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), fired::countDown);
 			repeatUntil(fired);
 		});
-		assertThat(fired.await(Patience.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
+		assertThat(fired.await(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
 	}
 
 	@Test
@@ -157,10 +157,10 @@ class EngineLoopTests {
 				() -> Arrays.toString(thread.getStackTrace()).matches(".*\\.park\\(.*\\." + method + "\\(.*"));
 	}
 
-	private Thread standIn() throws InterruptedException {
+	private Thread runInline() throws InterruptedException {
 		CountDownLatch begun = new CountDownLatch(1);
-		Thread thread = new Thread(() -> this.loop.standIn(begun::countDown, this::spareNanos), "stand-in");
-		this.standIns.add(thread);
+		Thread thread = new Thread(() -> this.loop.runInline(begun::countDown, this::spareNanos), "stand-in");
+		this.inlineRunners.add(thread);
 		thread.start();
 		begun.await();
 		return thread;

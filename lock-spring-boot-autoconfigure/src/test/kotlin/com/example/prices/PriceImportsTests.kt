@@ -9,7 +9,7 @@ import io.quorumlock.quorum.QuorumLockManager
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration
 import io.quorumlock.spring.fake.FakeLeaderElection
 import io.quorumlock.testing.PatientSettings
-import io.quorumlock.testkit.Patience
+import io.quorumlock.testkit.TestTimeouts
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
@@ -62,7 +62,7 @@ internal class PriceImportsTests {
 	private fun connect(): QuorumLockManager {
 		val database = JdbcDataSource().apply { setURL("jdbc:h2:mem:prices;DB_CLOSE_DELAY=-1") }
 		val node = with(JdbcNodeSettings.defaults()) {
-			JdbcNodeSettings(tablePrefix(), createTables(), maxClockSkew(), fenceRetention(), Patience.LIMIT)
+			JdbcNodeSettings(tablePrefix(), createTables(), maxClockSkew(), fenceRetention(), TestTimeouts.LIMIT)
 		}
 		return JdbcLocks.connect(PatientSettings.of("prices", "one", 1), database, node).confirmReleases()
 	}

@@ -11,7 +11,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class LightStarterTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withUserConfiguration(Application.class)
 		.withPropertyValues("spring.application.name=light")
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	private final ApplicationContextRunner withoutStore = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class));
@@ -70,7 +70,7 @@ class LightStarterTests {
 		this.runner.withClassLoader(new FilteredClassLoader("com.mongodb")).run((context) -> {
 			List<String> ours = Stream.of(context.getBeanDefinitionNames())
 				.map((name) -> name + " " + context.getType(name))
-				.filter((bean) -> bean.contains("io.quorumlock.") && !bean.contains("FormerTypesAutoConfiguration"))
+				.filter((bean) -> bean.contains("io.quorumlock.") && !bean.contains("LegacyTypesAutoConfiguration"))
 				.toList();
 			assertThat(ours).isNotEmpty()
 				.noneMatch((bean) -> bean.matches("(?i).*(redis|mongo|etcd|broker|EndpointRegistrations).*"));

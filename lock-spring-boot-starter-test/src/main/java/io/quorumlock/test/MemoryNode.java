@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
@@ -75,7 +75,7 @@ final class MemoryNode implements LeaseNode, NodeState {
 	}
 
 	Answer run(Operation operation) {
-		Decision decision = this.rules.decide(operation, 1, this);
+		NodeDecision decision = this.rules.decide(operation, 1, this);
 		if (decision.session() != null) {
 			this.sessions.put(operation.session(), decision.session());
 			this.sessions.values().removeIf((session) -> session.expiresAt() <= nowMillis());

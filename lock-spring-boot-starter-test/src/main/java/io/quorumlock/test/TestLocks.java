@@ -82,7 +82,7 @@ public final class TestLocks implements AutoCloseable {
 
 	private final VirtualTime time = new VirtualTime();
 
-	private final Effects effects = new Effects();
+	private final TestCallbackExecutor effects = new TestCallbackExecutor();
 
 	private final List<MemoryNode> nodes;
 
@@ -94,7 +94,7 @@ public final class TestLocks implements AutoCloseable {
 
 	private final Function<String, RoleSettings> election;
 
-	private final Others others;
+	private final OtherInstances others;
 
 	/**
 	 * The roles that {@link #lead} made the application campaign for, because it did not
@@ -121,7 +121,7 @@ public final class TestLocks implements AutoCloseable {
 				new VirtualWaiter(this.time, engine, this.jobs), policy);
 		this.leaderElection = new QuorumLeaderElection(this.lockManager, election, listener, this.effects.events());
 		this.election = election;
-		this.others = new Others(engine(Others.settings(settings), entropy));
+		this.others = new OtherInstances(engine(OtherInstances.settings(settings), entropy));
 	}
 
 	/**
@@ -417,7 +417,8 @@ public final class TestLocks implements AutoCloseable {
 
 	private static Stream<String> storedNames(Lease lease) {
 		CallerLease held = (CallerLease) lease;
-		return Stream.concat(Stream.of(held.lease()), held.seats().stream()).flatMap((part) -> part.names().stream());
+		return Stream.concat(Stream.of(held.lease()), held.readerSlots().stream())
+			.flatMap((part) -> part.names().stream());
 	}
 
 	private static LockName parse(String lock, String... keys) {

@@ -118,8 +118,8 @@ final class VirtualTime implements Ticker, Timers {
 	 * lock is released during the wait.
 	 * @return the nanoseconds that are left of the given time
 	 */
-	long awaitWhile(BooleanSupplier condition, long patienceNanos) throws InterruptedException {
-		long left = patienceNanos;
+	long awaitWhile(BooleanSupplier condition, long timeoutNanos) throws InterruptedException {
+		long left = timeoutNanos;
 		while (left > 0 && condition.getAsBoolean()) {
 			left = this.worked.awaitNanos(left);
 		}

@@ -107,7 +107,7 @@ class OverlappingActionsTests {
 	}
 
 	@Test
-	void permitDoesNotStandInForAnExclusiveKey() {
+	void permitDoesNotInlineRunnerForAnExclusiveKey() {
 		run(LeaseRequest.of(lock("7 8")).withPermits(2), (outer) -> {
 			run(LeaseRequest.of(lock("7 9")).withPermits(2), (inner) -> assertThat(inner.permits()).isEqualTo(2));
 			assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> run("7 9", Lease::ensureHeld));

@@ -17,7 +17,7 @@ import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.testing.Spin;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -263,13 +263,13 @@ class TestLocksTests {
 			threads.add(CompletableFuture.runAsync(() -> repeat(inside), (task) -> new Thread(task).start()));
 		}
 		assertThat(CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new)))
-			.succeedsWithin(Patience.LIMIT);
+			.succeedsWithin(TestTimeouts.LIMIT);
 	}
 
 	private void repeat(AtomicInteger inside) {
 		for (int i = 0; i < 50; i++) {
 			try {
-				this.manager.execute(ORDER.withWaitTime(Patience.LIMIT), (lease) -> {
+				this.manager.execute(ORDER.withWaitTime(TestTimeouts.LIMIT), (lease) -> {
 					assertThat(inside.incrementAndGet()).isOne();
 					Spin.aMoment();
 					return inside.decrementAndGet();

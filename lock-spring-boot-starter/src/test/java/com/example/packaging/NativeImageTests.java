@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import com.example.shop.OrderService;
 import com.example.shop.OrderService.Order;
 import com.example.shop.ShopApplication;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +67,7 @@ class NativeImageTests {
 		String[] settings = { "--lock.restart-guard=0", "--lock.startup-check=none",
 				"--spring.main.web-application-type=none" };
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(ShopApplication.class)
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.run(settings)) {
 			OrderService orders = context.getBean(OrderService.class);
 			orders.pay(new Order(42));

@@ -10,8 +10,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,7 +59,7 @@ class ReplacedLockManagerTests {
 				ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 					.initializers((GenericApplicationContext beans) -> beans.registerBean("own", LockManager.class,
 							() -> wrapped ? mock(LockManager.class, delegatesTo(own)) : own))
-					.properties(Patience.properties())
+					.properties(TestTimeouts.properties())
 					.run("--lock.nodes=" + (wrapped ? server.uri() : "redis://127.0.0.1:1"))) {
 			Reports reports = context.getBean(Reports.class);
 			assertThat(context.getBean(LockManager.class)).isSameAs(context.getBean("own"));

@@ -11,8 +11,8 @@ import com.example.shop.OrderService.Order;
 import io.quorumlock.LockManager;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class ShopApplicationTests {
 	@DynamicPropertySource
 	static void nodes(DynamicPropertyRegistry registry) {
 		registry.add("lock.nodes", () -> String.join(",", quorum.uris()));
-		Patience.propertyMap().forEach((name, value) -> registry.add(name, () -> value));
+		TestTimeouts.propertyMap().forEach((name, value) -> registry.add(name, () -> value));
 	}
 
 	@Test

@@ -31,13 +31,13 @@ final class BothLocksProvider implements LockProvider {
 
 	private final LockProvider leases;
 
-	private final LockProvider former;
+	private final LockProvider legacy;
 
 	private final Function<LockName, @Nullable JobDefinition> jobs;
 
-	BothLocksProvider(LockProvider leases, LockProvider former, Function<LockName, @Nullable JobDefinition> jobs) {
+	BothLocksProvider(LockProvider leases, LockProvider legacy, Function<LockName, @Nullable JobDefinition> jobs) {
 		this.leases = leases;
-		this.former = former;
+		this.legacy = legacy;
 		this.jobs = jobs;
 	}
 
@@ -46,7 +46,7 @@ final class BothLocksProvider implements LockProvider {
 		return this.leases.lock(configuration).flatMap((first) -> {
 			Optional<SimpleLock> second = Optional.empty();
 			try {
-				second = this.former.lock(kept(configuration));
+				second = this.legacy.lock(kept(configuration));
 				return second.map((taken) -> new Both(first, taken));
 			}
 			finally {

@@ -63,7 +63,7 @@ public final class QuorumLockProvider implements ExtensibleLockProvider {
 		LeaseRequest request = new LeaseRequest(lockName(configuration.getName()), null, null, bounds.max(),
 				bounds.min(), null);
 		try {
-			return this.attempt.acquire(request).map((lease) -> new LeasedLock(configuration, lease));
+			return this.attempt.acquire(request).map((lease) -> new LeasedSimpleLock(configuration, lease));
 		}
 		catch (InterruptedException ex) {
 			throw interrupted(configuration.getName(), ex);

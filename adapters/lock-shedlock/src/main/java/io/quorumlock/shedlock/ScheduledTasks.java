@@ -17,7 +17,7 @@ import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
-import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
 import org.jspecify.annotations.Nullable;
@@ -144,8 +144,8 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 	 */
 	private @Nullable JobDefinition presentJob(LockName lock) {
 		JobDefinition declared = this.jobs.get(lock);
-		JobWatch watch = (declared != null) ? this.coordinator.registry().get(declared) : null;
-		return (watch != null) ? watch.job().definition() : null;
+		JobPoller poller = (declared != null) ? this.coordinator.registry().get(declared) : null;
+		return (poller != null) ? poller.job().definition() : null;
 	}
 
 	/**

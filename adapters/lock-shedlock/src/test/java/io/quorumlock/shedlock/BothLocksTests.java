@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -120,7 +120,7 @@ class BothLocksTests {
 		this.instances
 			.add(new SpringApplicationBuilder(SchedulerLockOnceTests.Application.class).web(WebApplicationType.NONE)
 				.bannerMode(Banner.Mode.OFF)
-				.properties(Patience.properties())
+				.properties(TestTimeouts.properties())
 				.initializers((GenericApplicationContext context) -> {
 					context.registerBean(ThreadPoolTaskScheduler.class, () -> scheduler);
 					context.registerBean(EverySecond.class, () -> new EverySecond(job));

@@ -20,8 +20,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -170,7 +170,7 @@ class SchedulerLockOnceTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).sources(jobs)
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.properties("lock.nodes=" + this.quorum.nodes())
 			.run(arguments.toArray(String[]::new));
 		this.instances.add(context);
@@ -263,7 +263,7 @@ class SchedulerLockOnceTests {
 		@SchedulerLock(name = "other")
 		public void run() {
 			new DefaultLockingTaskExecutor(this.locks).executeWithLock((Runnable) () -> CALLS.add(CALL),
-					new LockConfiguration(Instant.EPOCH, "hourly", Patience.LEASE_TIME, Duration.ZERO));
+					new LockConfiguration(Instant.EPOCH, "hourly", TestTimeouts.LEASE_TIME, Duration.ZERO));
 		}
 
 	}

@@ -5,8 +5,8 @@ import java.time.Instant;
 
 import io.quorumlock.jdbc.Managers;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,7 @@ class ShedLockOnDatabaseTests {
 	}
 
 	private static LockConfiguration report() {
-		return new LockConfiguration(Instant.EPOCH, "report", Patience.LEASE_TIME, Duration.ZERO);
+		return new LockConfiguration(Instant.EPOCH, "report", TestTimeouts.LEASE_TIME, Duration.ZERO);
 	}
 
 }

@@ -20,9 +20,9 @@ import io.quorumlock.testing.Spin;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultyNetwork;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockAssert;
@@ -61,7 +61,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ShedLockOnRedisTests {
 
-	private static final Duration LONG = Patience.LEASE_TIME;
+	private static final Duration LONG = TestTimeouts.LEASE_TIME;
 
 	private static final Duration SHORT = Duration.ofMillis(50);
 
@@ -259,7 +259,7 @@ class ShedLockOnRedisTests {
 			.web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
 					"spring.application.name=real-quorum")
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.run("--lock.nodes=" + String.join(",", nodes));
 		this.applications.add(application);
 		Voters.awaitAll(application.getBean(LockManager.class));

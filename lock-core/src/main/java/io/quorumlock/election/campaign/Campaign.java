@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@code ACQUIRING} and {@code COOLDOWN}.</li>
  * <li>{@link TermLifecycle} runs all other states, from the grant to the end of a
  * term.</li>
- * <li>{@link LeaderWatch} remembers who leads, and {@link Candidates} who else campaigns.
- * {@link PreemptionCheck} lets a leader make way for a better candidate.</li>
+ * <li>{@link LeaderTracker} remembers who leads, and {@link Candidates} who else
+ * campaigns. {@link PreemptionCheck} lets a leader make way for a better candidate.</li>
  * </ul>
  * <p>
  * Independently of that state, a campaign is first {@code started}, then {@code quiesced}
@@ -62,7 +62,7 @@ final class Campaign {
 
 	final Transitions transitions = new Transitions();
 
-	final LeaderWatch leaders;
+	final LeaderTracker leaders;
 
 	final Candidates candidates;
 
@@ -92,7 +92,7 @@ final class Campaign {
 		this.context = context;
 		this.channel = channel;
 		this.firstAttempt = new FirstAttempt(context);
-		this.leaders = new LeaderWatch(context);
+		this.leaders = new LeaderTracker(context);
 		this.candidates = new Candidates(context, channel, counts, this::isAvailable);
 		this.acquirer = new RoleAcquirer(context, this.transitions, this.leaders, this::isCampaigning,
 				this.candidates::standBackNanos, this::beginTerm, this.firstAttempt);

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.RevokeCause;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param term supplies the term that this instance leads, or {@code null} if it is a
  * follower
  */
-record CommandHandler(RoleContext context, RoleChannel channel, LeaderWatch leaders, Candidates candidates,
+record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders, Candidates candidates,
 		Supplier<@Nullable TermLifecycle> term) {
 
 	CommandResult handle(LeadershipCommand command) {
@@ -49,7 +49,7 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderWatch lead
 
 	private CommandResult end(@Nullable Long expected, @Nullable String successor, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) {
-		Claim leader = leader();
+		LockClaim leader = leader();
 		if (leader == null) {
 			if (expected == null) {
 				return CommandResult.NO_LEADER;
@@ -82,12 +82,12 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderWatch lead
 
 	// This instance's own term comes first. If the store has lost its highest tokens, a
 	// term that is over may have a higher number
-	private @Nullable Claim leader() {
+	private @Nullable LockClaim leader() {
 		TermLifecycle current = this.term.get();
 		if (current != null) {
-			return new Claim(this.context.self(), current.gate().number());
+			return new LockClaim(this.context.self(), current.gate().number());
 		}
-		return this.leaders.leader().map((leader) -> new Claim(leader.instanceId(), leader.term())).orElse(null);
+		return this.leaders.leader().map((leader) -> new LockClaim(leader.instanceId(), leader.term())).orElse(null);
 	}
 
 	private StepDownPlan plan(@Nullable String successor, @Nullable Duration cooldown,

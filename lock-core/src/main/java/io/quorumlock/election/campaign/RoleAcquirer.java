@@ -42,9 +42,9 @@ final class RoleAcquirer {
 
 	private final Transitions transitions;
 
-	private final LeaderWatch leaders;
+	private final LeaderTracker leaders;
 
-	private final ExpiryWatch expiry;
+	private final LeaderExpiryDetector expiry;
 
 	private final BooleanSupplier eligible;
 
@@ -76,12 +76,12 @@ final class RoleAcquirer {
 
 	private Timers.@Nullable Timer cooldown;
 
-	RoleAcquirer(RoleContext context, Transitions transitions, LeaderWatch leaders, BooleanSupplier eligible,
+	RoleAcquirer(RoleContext context, Transitions transitions, LeaderTracker leaders, BooleanSupplier eligible,
 			LongSupplier standBackNanos, BiConsumer<Lease, @Nullable String> won, FirstAttempt firstAttempt) {
 		this.context = context;
 		this.transitions = transitions;
 		this.leaders = leaders;
-		this.expiry = new ExpiryWatch(context);
+		this.expiry = new LeaderExpiryDetector(context);
 		this.eligible = eligible;
 		this.standBackNanos = standBackNanos;
 		this.won = won;

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.LeadershipCommand;
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,26 +21,26 @@ sealed interface RoleMessage {
 
 	/** Parses a message, or returns {@code null} if the text is not a valid message. */
 	static @Nullable RoleMessage decode(String text) {
-		return Words.read(text, (words) -> switch (words.next()) {
-			case "leads" -> new Leads(words.next(), words.number(), words.next());
-			case "leaves" -> new SteppedDown(words.next(), words.number());
-			case "vacant" -> new Vacant(words.next(), words.number());
-			case "yields" -> new HandedOver(words.next(), words.number(), words.next());
-			case "stands" -> new CandidateAnnounced(words.next(), candidate(words), false);
-			case "asks" -> new CandidateAnnounced(words.next(), candidate(words), true);
-			case "withdraws" -> new Withdraws(words.next(), words.next());
-			case "end" -> new StepDownRequested(words.next(), words.number(), words.optional().orElse(null),
-					duration(words), duration(words));
+		return LineCodec.read(text, (fields) -> switch (fields.next()) {
+			case "leads" -> new Leads(fields.next(), fields.number(), fields.next());
+			case "leaves" -> new SteppedDown(fields.next(), fields.number());
+			case "vacant" -> new Vacant(fields.next(), fields.number());
+			case "yields" -> new HandedOver(fields.next(), fields.number(), fields.next());
+			case "stands" -> new CandidateAnnounced(fields.next(), candidate(fields), false);
+			case "asks" -> new CandidateAnnounced(fields.next(), candidate(fields), true);
+			case "withdraws" -> new Withdraws(fields.next(), fields.next());
+			case "end" -> new StepDownRequested(fields.next(), fields.number(), fields.optional().orElse(null),
+					duration(fields), duration(fields));
 			default -> null;
 		});
 	}
 
-	private static Candidate candidate(Words words) {
-		return new Candidate(words.next(), Integer.parseInt(words.next()));
+	private static Candidate candidate(LineCodec fields) {
+		return new Candidate(fields.next(), Integer.parseInt(fields.next()));
 	}
 
-	private static @Nullable Duration duration(Words words) {
-		return words.optional()
+	private static @Nullable Duration duration(LineCodec fields) {
+		return fields.optional()
 			.map((word) -> LeadershipCommand.requireBounded("duration", Duration.parse(word)))
 			.orElse(null);
 	}
@@ -50,7 +50,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("leads", this.role, this.term, this.instanceId);
+			return LineCodec.join("leads", this.role, this.term, this.instanceId);
 		}
 
 	}
@@ -60,7 +60,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("leaves", this.role, this.term);
+			return LineCodec.join("leaves", this.role, this.term);
 		}
 
 	}
@@ -70,7 +70,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("vacant", this.role, this.term);
+			return LineCodec.join("vacant", this.role, this.term);
 		}
 
 	}
@@ -80,7 +80,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("yields", this.role, this.term, this.to);
+			return LineCodec.join("yields", this.role, this.term, this.to);
 		}
 
 	}
@@ -93,7 +93,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join(this.asks ? "asks" : "stands", this.role, this.candidate.instanceId(),
+			return LineCodec.join(this.asks ? "asks" : "stands", this.role, this.candidate.instanceId(),
 					this.candidate.priority());
 		}
 
@@ -104,7 +104,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("withdraws", this.role, this.instanceId);
+			return LineCodec.join("withdraws", this.role, this.instanceId);
 		}
 
 	}
@@ -115,7 +115,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return Words.join("end", this.role, this.term, this.successor, this.cooldown, this.drainTimeout);
+			return LineCodec.join("end", this.role, this.term, this.successor, this.cooldown, this.drainTimeout);
 		}
 
 	}

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import io.quorumlock.election.EventStamp;
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipListener;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +63,7 @@ public final class RoleEvents {
 	 * {@link #close}.
 	 */
 	public static RoleEvents threaded(String role, Ticker ticker, LeadershipListener listener) {
-		ExecutorService executor = Executors.newSingleThreadExecutor(Daemons.named("lock-leadership-" + role));
+		ExecutorService executor = Executors.newSingleThreadExecutor(DaemonThreads.named("lock-leadership-" + role));
 		return new RoleEvents(role, ticker, listener, executor, executor::shutdown);
 	}
 

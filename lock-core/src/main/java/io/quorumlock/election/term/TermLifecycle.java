@@ -59,7 +59,7 @@ public final class TermLifecycle {
 
 	private final long begunAt;
 
-	private final RenewalWatch renewals;
+	private final LeaseRiskDetector renewals;
 
 	private final TermPreparation preparation;
 
@@ -97,7 +97,7 @@ public final class TermLifecycle {
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
 		this.begunAt = context.engine().ticker().nanos();
 		this.preparation = new TermPreparation(context, this.gate);
-		this.renewals = new RenewalWatch(context.engine(), lease, context.leaseTime(), this::riskChanged,
+		this.renewals = new LeaseRiskDetector(context.engine(), lease, context.leaseTime(), this::riskChanged,
 				this::logOverdue);
 	}
 

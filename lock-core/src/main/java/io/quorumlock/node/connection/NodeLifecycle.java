@@ -50,7 +50,7 @@ public final class NodeLifecycle {
 
 	private final Timers thread;
 
-	private final Reconnect reconnect;
+	private final ReconnectScheduler reconnect;
 
 	/** Completes when the first attempt to connect has succeeded or failed. */
 	private final CompletableFuture<Void> firstAttempt = new CompletableFuture<>();
@@ -77,7 +77,7 @@ public final class NodeLifecycle {
 		this.node = node;
 		this.logger = logger;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread, pauses, attempt);
+		this.reconnect = new ReconnectScheduler(thread, pauses, attempt);
 	}
 
 	/**
@@ -187,7 +187,7 @@ public final class NodeLifecycle {
 	}
 
 	/** Returns the schedule on which the node asks for further attempts. */
-	public Reconnect reconnect() {
+	public ReconnectScheduler reconnect() {
 		return this.reconnect;
 	}
 

@@ -34,7 +34,7 @@ final class BatchGroup {
 
 	private final List<Part> parts = new ArrayList<>();
 
-	private final List<Request> requests = new ArrayList<>();
+	private final List<PendingOperation> requests = new ArrayList<>();
 
 	private final Ticker ticker;
 
@@ -80,7 +80,7 @@ final class BatchGroup {
 	}
 
 	/** The requests of all batches, in the order in which they are to be run. */
-	List<Request> requests() {
+	List<PendingOperation> requests() {
 		return this.requests;
 	}
 
@@ -118,7 +118,7 @@ final class BatchGroup {
 
 		private final Batch batch;
 
-		private final List<Request> requests;
+		private final List<PendingOperation> requests;
 
 		/** The number of unanswered requests. Only the worker writes it. */
 		private volatile int open;
@@ -127,7 +127,7 @@ final class BatchGroup {
 
 		Part(Batch batch) {
 			this.batch = batch;
-			this.requests = Request.of(batch.operations(), this::answered);
+			this.requests = PendingOperation.of(batch.operations(), this::answered);
 			// An empty batch is complete only when the whole group has been answered
 			this.open = Math.max(1, this.requests.size());
 		}
@@ -143,8 +143,8 @@ final class BatchGroup {
 		private void deliver(@Nullable BatchResult failure) {
 			if (!this.delivered) {
 				this.delivered = true;
-				BatchGroup.this.delivery.accept(this.batch,
-						(failure != null) ? failure : new BatchResult.Answered(Request.answers(this.requests)));
+				BatchGroup.this.delivery.accept(this.batch, (failure != null) ? failure
+						: new BatchResult.Answered(PendingOperation.answers(this.requests)));
 			}
 		}
 

@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.Reconnect;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.node.connection.ReconnectScheduler;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Timers;
-import io.quorumlock.time.Untraced;
+import io.quorumlock.time.TracingSuppression;
 
 /**
  * Listens for the messages of a store on the thread {@code lock-messages}, and listens
@@ -31,7 +31,7 @@ public final class MessageLoop {
 
 	private final Supplier<NodeProblem> listening;
 
-	private final Reconnect reconnect;
+	private final ReconnectScheduler reconnect;
 
 	private boolean isListening;
 
@@ -48,7 +48,7 @@ public final class MessageLoop {
 		this.failures = failures;
 		this.shouldListen = shouldListen;
 		this.listening = listening;
-		this.reconnect = new Reconnect(thread, WorkerNode.PAUSES, this::attempt);
+		this.reconnect = new ReconnectScheduler(thread, WorkerNode.PAUSES, this::attempt);
 	}
 
 	/** Starts to listen, unless a thread is listening already. */
@@ -71,7 +71,7 @@ public final class MessageLoop {
 	private void attempt() {
 		if (!this.isListening && this.shouldListen.getAsBoolean()) {
 			this.isListening = true;
-			Daemons.thread(Untraced.task(() -> retryLater(listen())), "lock-messages").start();
+			DaemonThreads.thread(TracingSuppression.task(() -> retryLater(listen())), "lock-messages").start();
 		}
 	}
 

@@ -5,8 +5,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import io.quorumlock.time.Daemons;
-import io.quorumlock.time.Untraced;
+import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.TracingSuppression;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +27,14 @@ final class Worker {
 	}
 
 	private Thread newThread(Runnable task) {
-		Thread created = Daemons.thread(task, this.name);
+		Thread created = DaemonThreads.thread(task, this.name);
 		this.thread = created;
 		return created;
 	}
 
 	/** Runs a task after the earlier ones, unless the worker was closed. */
 	void execute(Runnable task) {
-		this.executor.execute(Untraced.task(task));
+		this.executor.execute(TracingSuppression.task(task));
 		wake();
 	}
 

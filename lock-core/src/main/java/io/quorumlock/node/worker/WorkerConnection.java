@@ -25,7 +25,7 @@ public interface WorkerConnection {
 	 * Returns whether the connection can be used for requests. It may find that out by
 	 * answering requests that can be repeated.
 	 */
-	default boolean isAlive(List<Request> requests) throws Exception {
+	default boolean isAlive(List<PendingOperation> requests) throws Exception {
 		return isAlive();
 	}
 
@@ -34,7 +34,7 @@ public interface WorkerConnection {
 	 * @throws Exception if the connection is of no more use; some of the operations may
 	 * have had an effect
 	 */
-	void run(List<Request> requests) throws Exception;
+	void run(List<PendingOperation> requests) throws Exception;
 
 	/**
 	 * Reads the node sets of the other instances.
@@ -63,7 +63,7 @@ public interface WorkerConnection {
 
 	/**
 	 * Takes over the pass through the names, unless another instance has claimed it. See
-	 * {@link Upkeep}.
+	 * {@link StoreCleanup}.
 	 * @param claim how long the other instances stay away
 	 * @return where the pass goes on, which is an empty string if the last pass was
 	 * completed; or nothing if another instance has the claim

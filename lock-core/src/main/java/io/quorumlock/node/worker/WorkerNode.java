@@ -17,7 +17,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
-import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.node.set.BlockedRegistryException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
@@ -45,7 +45,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	public static final int MAX_OPERATIONS = 512;
 
 	/** The pauses between attempts to connect. A roll call waits for the longest. */
-	static final IntervalFunction PAUSES = Reconnect.pauses(DefaultTimes.FIRST_RECONNECT_PAUSE,
+	static final IntervalFunction PAUSES = ReconnectScheduler.pauses(DefaultTimes.FIRST_RECONNECT_PAUSE,
 			DefaultTimes.LONGEST_RECONNECT_PAUSE);
 
 	private static final String COMPARING = "comparing stores with other instances";
@@ -70,7 +70,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	private final BatchQueue waiting;
 
-	private final Upkeep upkeep;
+	private final StoreCleanup cleanup;
 
 	private volatile @Nullable C connection;
 
@@ -93,8 +93,8 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.waiting = new BatchQueue(ticker);
 		this.failures = new FailureLog(name, logger);
 		this.lifecycle = new NodeLifecycle(name, logger, timers, PAUSES, () -> execute(this::connect));
-		this.upkeep = new Upkeep(timers, this.worker::execute, ticker::nanos, () -> this.connection,
-				this::upkeepFailed);
+		this.cleanup = new StoreCleanup(timers, this.worker::execute, ticker::nanos, () -> this.connection,
+				this::cleanupFailed);
 	}
 
 	/**
@@ -102,7 +102,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 * renews its registration once a minute.
 	 */
 	public static NodeSetGuardSettings guardSettings(Member member, boolean refuses) {
-		Duration pause = Upkeep.INTERVAL;
+		Duration pause = StoreCleanup.INTERVAL;
 		return new NodeSetGuardSettings(member.forAtLeast(pause.multipliedBy(3)), PeerNodeSet.TODAY, 1, pause,
 				(other) -> refuses, List::of);
 	}
@@ -153,7 +153,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 * exceptionally
 	 */
 	public CompletionStage<Void> start() {
-		return this.lifecycle.start(this.upkeep::start);
+		return this.lifecycle.start(this.cleanup::start);
 	}
 
 	@Override
@@ -328,7 +328,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 				this.waiting.answered();
 			}
 			// Until there is more to do, this thread also runs the tasks of the engine
-			this.thread.standIn(() -> group.finish(failure), this::spareNanos);
+			this.thread.runInline(() -> group.finish(failure), this::spareNanos);
 		}
 	}
 
@@ -367,7 +367,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		return problem;
 	}
 
-	private void upkeepFailed(Exception failure, boolean isLasting) {
+	private void cleanupFailed(Exception failure, boolean isLasting) {
 		log((mayPass(failure) && !isLasting) ? Level.DEBUG : Level.WARN, "removing unused records", failure);
 	}
 
@@ -414,7 +414,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.thread.runOrQueue(() -> {
 			this.lifecycle.closed();
 			this.guard.release(this.label);
-			this.upkeep.stop();
+			this.cleanup.stop();
 		});
 		// Withdraw now, because the worker may be gone when the guard asks for it
 		withdraw();

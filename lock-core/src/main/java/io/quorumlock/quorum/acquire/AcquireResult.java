@@ -3,8 +3,8 @@ package io.quorumlock.quorum.acquire;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.Claim;
 import io.quorumlock.Lease;
+import io.quorumlock.LockClaim;
 import io.quorumlock.NodeVote;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +26,10 @@ public sealed interface AcquireResult {
 	 * @param explanation a sentence that says what keeps the caller from a read-write
 	 * lock, or {@code null} for any other lock
 	 */
-	record Contended(Duration elapsed, Duration remaining, @Nullable Claim holder,
+	record Contended(Duration elapsed, Duration remaining, @Nullable LockClaim holder,
 			@Nullable String explanation) implements AcquireResult {
 
-		public Contended(Duration elapsed, Duration remaining, @Nullable Claim holder) {
+		public Contended(Duration elapsed, Duration remaining, @Nullable LockClaim holder) {
 			this(elapsed, remaining, holder, null);
 		}
 

@@ -32,7 +32,7 @@ public final class AcquisitionRegistry implements Acquirer {
 	private static final Logger logger = LoggerFactory.getLogger(AcquisitionRegistry.class);
 
 	/** The longest time for which a shutdown waits for {@link #extendKept()}. */
-	private static final Duration SHUTDOWN_PATIENCE = Duration.ofSeconds(2);
+	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
 	private final VotingNodes nodes;
 
@@ -79,12 +79,12 @@ public final class AcquisitionRegistry implements Acquirer {
 	 * @return a task that cancels the acquisition
 	 */
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed) {
-		return acquire(request, granted, failed, RoundListener.NONE);
+		return acquire(request, granted, failed, VotingRoundListener.NONE);
 	}
 
 	@Override
 	public Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed,
-			RoundListener rounds) {
+			VotingRoundListener votingRounds) {
 		Acquisition acquisition = create(request, this.settings.storeTimeout(), granted, failed);
 		this.thread.run(() -> {
 			if (this.closed) {
@@ -94,7 +94,7 @@ public final class AcquisitionRegistry implements Acquirer {
 				acquisition.end(new AcquireResult.Unavailable(Duration.ZERO, this.nodes.overload()));
 			}
 			else {
-				start(acquisition, rounds);
+				start(acquisition, votingRounds);
 			}
 		}, () -> failed.accept(new AcquireResult.Closed()));
 		return () -> this.thread.run(acquisition::cancel);
@@ -105,11 +105,11 @@ public final class AcquisitionRegistry implements Acquirer {
 		return new Acquisition(request, this, this.thread, this.settings.nodeTimeout(), storeTimeout, granted, failed);
 	}
 
-	private void start(Acquisition acquisition, RoundListener rounds) {
+	private void start(Acquisition acquisition, VotingRoundListener votingRounds) {
 		if (!acquisition.isOver()) {
 			this.messages.listen(this.nodes);
 			this.underWay.add(acquisition);
-			acquisition.start(this.nodes.mayBeStale(), rounds);
+			acquisition.start(this.nodes.mayBeStale(), votingRounds);
 		}
 	}
 
@@ -179,13 +179,13 @@ public final class AcquisitionRegistry implements Acquirer {
 		lease.yieldTo(this.settings.instanceId());
 		Duration left = Duration
 			.ofMillis(Math.min(TimeUnit.NANOSECONDS.toMillis(nanos), QuorumSettings.MAX_LEASE_TIME.toMillis()));
-		Duration patience = Collections.min(List.of(this.settings.storeTimeout(), SHUTDOWN_PATIENCE));
-		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.highestToken(), 1, false), patience,
+		Duration storeTimeout = Collections.min(List.of(this.settings.storeTimeout(), SHUTDOWN_TIMEOUT));
+		start(create(new QuorumRequest(lease.lock(), left, Duration.ZERO, lease.highestToken(), 1, false), storeTimeout,
 				(longer) -> {
 					longer.release(nanos);
 					group.endKept(lease);
 					tried.complete(null);
-				}, (refused) -> tried.complete(null)), RoundListener.NONE);
+				}, (refused) -> tried.complete(null)), VotingRoundListener.NONE);
 		return tried;
 	}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
@@ -83,7 +83,7 @@ public final class FreeLockFinder {
 	 * @param holders returns the holder that a quorum names for the lock at an index, or
 	 * {@code null}
 	 */
-	public record Survey(List<FreeLock> free, IntFunction<@Nullable Claim> holders) {
+	public record Survey(List<FreeLock> free, IntFunction<@Nullable LockClaim> holders) {
 
 		/** Returns whether the lock at an index is free on a quorum of nodes. */
 		public boolean isFree(int index) {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 import io.quorumlock.quorum.link.CombinedAnswer;
-import io.quorumlock.quorum.link.Poll;
+import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -43,7 +43,7 @@ final class FreeLockQuery {
 	 * @param failed receives the refusal if too few nodes vote
 	 */
 	void start(Consumer<List<FreeLock>> found, Consumer<AcquireResult> failed) {
-		Poll<Answer> poll = new Poll<>(this.nodes.size(), this::isDecided, (answers) -> {
+		NodeResultCollector<Answer> poll = new NodeResultCollector<>(this.nodes.size(), this::isDecided, (answers) -> {
 			if (voting(answers) >= this.nodes.quorum()) {
 				found.accept(free());
 			}
@@ -51,13 +51,13 @@ final class FreeLockQuery {
 				failed.accept(Votes.ofQuery(this.nodes, answers).refusal(Duration.ZERO));
 			}
 		});
-		QuorumWait wait = this.nodes.patience();
+		QuorumWait wait = this.nodes.quorumWait();
 		for (int node = 0; node < this.nodes.size(); node++) {
 			ask(node, wait, poll);
 		}
 	}
 
-	private void ask(int node, QuorumWait wait, Poll<Answer> poll) {
+	private void ask(int node, QuorumWait wait, NodeResultCollector<Answer> poll) {
 		int names = this.candidates.stream().mapToInt((candidate) -> candidate.names.size()).sum();
 		CombinedAnswer whole = new CombinedAnswer(names, (answer, ignored) -> {
 			if (answer instanceof Answer.Quarantined quarantined) {
@@ -109,7 +109,7 @@ final class FreeLockQuery {
 	 * Returns the holder that a quorum of nodes names for the first key of a lock, or
 	 * {@code null}.
 	 */
-	@Nullable Claim holder(int index) {
+	@Nullable LockClaim holder(int index) {
 		List<@Nullable Answer> answers = new ArrayList<>();
 		for (@Nullable
 		Answer[] ofNode : this.candidates.get(index).answers) {

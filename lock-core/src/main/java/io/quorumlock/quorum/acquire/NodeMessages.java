@@ -33,7 +33,7 @@ public final class NodeMessages {
 	private Consumer<NodeMessage.Wanted> wantedHandler = (message) -> {
 	};
 
-	private final MessageCheck check;
+	private final MessageDeliveryCheck check;
 
 	private boolean listening;
 
@@ -46,11 +46,11 @@ public final class NodeMessages {
 		this.thread = thread;
 		this.replyChannel = replyChannel;
 		this.timeoutNanos = timeout.toNanos();
-		this.check = new MessageCheck(nodes, thread, replyChannel);
+		this.check = new MessageDeliveryCheck(nodes, thread, replyChannel);
 	}
 
 	/** Returns the check that finds out whether messages arrive. */
-	public MessageCheck check() {
+	public MessageDeliveryCheck check() {
 		return this.check;
 	}
 

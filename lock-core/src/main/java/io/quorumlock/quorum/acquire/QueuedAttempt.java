@@ -46,7 +46,7 @@ final class QueuedAttempt extends Attempt {
 	@Override
 	void proposeAgain() {
 		boolean isFirst = this.formerHighestToken == 0;
-		long distance = distanceAfterRound();
+		long distance = distanceAfterVotingRound();
 		if (!isFirst) {
 			// The lock looked free before, but others were quicker
 			this.acquisition.sawToken(this.votes.highestToken() + distance);
@@ -56,9 +56,9 @@ final class QueuedAttempt extends Attempt {
 
 	@Override
 	void contended() {
-		if (this.votes.highestToken() >= this.lease.token() && this.roundsLeft > 0) {
+		if (this.votes.highestToken() >= this.lease.token() && this.votingRoundsLeft > 0) {
 			// The proposed token was too low for the lease to enter the queues
-			this.acquisition.sawToken(this.votes.highestToken() + Math.max(lead(), distanceAfterRound()));
+			this.acquisition.sawToken(this.votes.highestToken() + Math.max(lead(), distanceAfterVotingRound()));
 			this.outrun = true;
 			this.outrunAt = this.group.thread().nanos();
 			proposeToken();
@@ -87,11 +87,11 @@ final class QueuedAttempt extends Attempt {
 	/**
 	 * Notes that the round's token was too low, and returns the distance for the next.
 	 */
-	private long distanceAfterRound() {
+	private long distanceAfterVotingRound() {
 		long highestToken = this.votes.highestToken();
 		long rise = (this.formerHighestToken != 0) ? Math.max(0, highestToken - this.formerHighestToken) : 0;
 		this.formerHighestToken = highestToken;
-		this.roundTripMicros = this.acquisition.roundMicros();
+		this.roundTripMicros = this.acquisition.votingRoundMicros();
 		return distance(highestToken, rise);
 	}
 
@@ -120,9 +120,9 @@ final class QueuedAttempt extends Attempt {
 		}
 		if (this.acquisition.hasWaitTimeLeft()) {
 			// Otherwise the attempt may stay out of the queue until its timer fires
-			this.roundsLeft = MAX_ROUNDS;
+			this.votingRoundsLeft = MAX_VOTING_ROUNDS;
 		}
-		if (this.roundsLeft > 0) {
+		if (this.votingRoundsLeft > 0) {
 			this.acquisition.sawToken(message.highestToken() + distance(message.highestToken(), 0));
 			this.acquisition.assignLowestToken(this.lease);
 			askNodes();
@@ -134,7 +134,7 @@ final class QueuedAttempt extends Attempt {
 		if (this.state != State.ASKING) {
 			return;
 		}
-		this.roundsLeft = MAX_ROUNDS;
+		this.votingRoundsLeft = MAX_VOTING_ROUNDS;
 		if (this.votes.highestToken() >= this.lease.token() || hasOtherSessions()) {
 			proposeToken();
 		}

@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeMessage;
-import io.quorumlock.quorum.rollcall.Holdings;
+import io.quorumlock.quorum.rollcall.InstanceHoldings;
 
 /**
  * Keeps one {@link LeaseGroup} for each lease time in use. Only the engine thread uses
  * this class.
  */
-public final class LeaseGroups implements Holdings {
+public final class LeaseGroups implements InstanceHoldings {
 
 	private final Function<Duration, LeaseGroup> factory;
 

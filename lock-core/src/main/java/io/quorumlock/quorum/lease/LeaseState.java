@@ -27,7 +27,7 @@ final class LeaseState {
 	}
 
 	/** Returns how the lease was lost, or {@code null} if it was not lost. */
-	@Nullable Loss loss() {
+	@Nullable LeaseLoss loss() {
 		return (this.phase instanceof Lost lost) ? lost.how() : null;
 	}
 
@@ -40,7 +40,7 @@ final class LeaseState {
 	 * Marks the lease as lost. Returns the callbacks that the caller must run, or
 	 * {@code null} if the lease had already ended.
 	 */
-	@Nullable List<Runnable> lose(Loss how) {
+	@Nullable List<Runnable> lose(LeaseLoss how) {
 		Phase before = PHASE.getAndUpdate(this, (now) -> (now instanceof Held) ? new Lost(how) : now);
 		return (before instanceof Held held) ? held.callbacks() : null;
 	}
@@ -87,7 +87,7 @@ final class LeaseState {
 
 	}
 
-	private record Lost(Loss how) implements Phase {
+	private record Lost(LeaseLoss how) implements Phase {
 
 		@Override
 		public String toString() {

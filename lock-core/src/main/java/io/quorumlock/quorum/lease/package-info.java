@@ -18,8 +18,8 @@
  * <li>{@code SessionTimes.deadline} computes the deadline of a session on one node. It is
  * the moment before the request was sent, plus the lease time, minus the margin for clock
  * drift.
- * <li>{@code Validity.deadline} computes the deadline of a lease. It is the latest moment
- * at which the sessions on a quorum of the granting nodes are still valid.
+ * <li>{@code LeaseValidity.deadline} computes the deadline of a lease. It is the latest
+ * moment at which the sessions on a quorum of the granting nodes are still valid.
  * <li>{@code QuorumLease.isHeld} compares the deadline with both clocks on every call, so
  * the answer is right even if the timer is late. A lease whose deadline has passed is
  * lost for good.

@@ -47,7 +47,7 @@ final class Backlog {
 	private final Queue<Entry> queries = new ArrayDeque<>();
 
 	/** The last save of each text in {@link #ofHeldLeases}. */
-	private final Map<TextKey, Entry> lastSaves = new HashMap<>();
+	private final Map<ValueKey, Entry> lastSaves = new HashMap<>();
 
 	private long lastPosition;
 
@@ -76,15 +76,15 @@ final class Backlog {
 		return size() == 0;
 	}
 
-	Entry add(Request request) {
+	Entry add(NodeRequest request) {
 		Entry entry = new Entry(request, this.ticker.nanos());
 		if (request.operation() instanceof Operation.Release release) {
 			// The release would overtake its acquire, whose grant would then never be
 			// released
 			withdraw(release.lease(), release.name());
 		}
-		if (request.operation() instanceof Operation.SaveText save) {
-			this.lastSaves.put(new TextKey(save.name(), save.key()), entry);
+		if (request.operation() instanceof Operation.SaveValue save) {
+			this.lastSaves.put(new ValueKey(save.name(), save.key()), entry);
 		}
 		switch (this.rules.priority(request.operation())) {
 			case SESSION -> this.ofSessions.add(entry);
@@ -140,11 +140,11 @@ final class Backlog {
 	 * are sent even if there is no room
 	 * @param maxBatch the most operations that a batch may have
 	 */
-	List<Request> take(int room, int maxBatch) {
+	List<NodeRequest> take(int room, int maxBatch) {
 		while (!this.queries.isEmpty() && isAbandoned(this.queries.element())) {
 			this.queries.remove().drop();
 		}
-		List<Request> batch = new ArrayList<>();
+		List<NodeRequest> batch = new ArrayList<>();
 		int size = Math.min(room, maxBatch);
 		fill(batch, maxBatch, this.ofSessions);
 		fillForHeldLeases(batch, size);
@@ -164,13 +164,13 @@ final class Backlog {
 	 * would fall ever further behind if it had to run all of these operations. It still
 	 * gets the last save of each text, however late.
 	 */
-	private void fillForHeldLeases(List<Request> batch, int size) {
+	private void fillForHeldLeases(List<NodeRequest> batch, int size) {
 		while (batch.size() < size && !this.ofHeldLeases.isEmpty()) {
 			Entry entry = this.ofHeldLeases.remove();
 			Operation operation = entry.request.operation();
-			boolean isDispensable = operation instanceof Operation.ReadText;
-			if (operation instanceof Operation.SaveText save) {
-				isDispensable = !this.lastSaves.remove(new TextKey(save.name(), save.key()), entry);
+			boolean isDispensable = operation instanceof Operation.ReadValue;
+			if (operation instanceof Operation.SaveValue save) {
+				isDispensable = !this.lastSaves.remove(new ValueKey(save.name(), save.key()), entry);
 			}
 			if (isDispensable && isAbandoned(entry)) {
 				entry.drop();
@@ -185,7 +185,7 @@ final class Backlog {
 		return this.ticker.nanos() - entry.addedAt >= this.queryNanos;
 	}
 
-	private static void fill(List<Request> batch, int size, Queue<Entry> from) {
+	private static void fill(List<NodeRequest> batch, int size, Queue<Entry> from) {
 		while (batch.size() < size && !from.isEmpty()) {
 			batch.add(from.remove().leave());
 		}
@@ -194,13 +194,13 @@ final class Backlog {
 	/** An operation in the backlog. */
 	static final class Entry {
 
-		private final Request request;
+		private final NodeRequest request;
 
 		private final long addedAt;
 
 		private boolean waiting = true;
 
-		private Entry(Request request, long addedAt) {
+		private Entry(NodeRequest request, long addedAt) {
 			this.request = request;
 			this.addedAt = addedAt;
 		}
@@ -219,7 +219,7 @@ final class Backlog {
 					? new AcquireKey(acquire.lease(), acquire.name()) : null;
 		}
 
-		private Request leave() {
+		private NodeRequest leave() {
 			this.waiting = false;
 			return this.request;
 		}
@@ -231,7 +231,7 @@ final class Backlog {
 	}
 
 	/** Identifies one text of a name. */
-	private record TextKey(String name, String key) {
+	private record ValueKey(String name, String key) {
 	}
 
 	/** Identifies the acquire of one lease for one name. */

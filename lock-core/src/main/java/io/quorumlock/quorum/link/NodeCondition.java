@@ -29,9 +29,9 @@ final class NodeCondition {
 
 	private final Ticker ticker;
 
-	private final Breaker breaker;
+	private final NodeCircuitBreaker breaker;
 
-	private final Silence silence;
+	private final FailureDetector failureDetector;
 
 	private final LongAdder answered = new LongAdder();
 
@@ -50,18 +50,18 @@ final class NodeCondition {
 	/** When the last answer came, on the monotonic clock. */
 	private long answeredAt;
 
-	NodeCondition(LeaseNode node, LinkSettings settings, Ticker ticker, Silence silence) {
+	NodeCondition(LeaseNode node, LinkSettings settings, Ticker ticker, FailureDetector failureDetector) {
 		this.node = node;
 		this.settings = settings;
 		this.ticker = ticker;
-		this.silence = silence;
-		this.breaker = new Breaker(node.name(), settings, ticker);
+		this.failureDetector = failureDetector;
+		this.breaker = new NodeCircuitBreaker(node.name(), settings, ticker);
 	}
 
 	/** Forgets past failures when the node has a new connection. */
 	void connected() {
 		this.breaker.reset();
-		this.silence.ended();
+		this.failureDetector.ended();
 	}
 
 	String breakerState() {
@@ -81,13 +81,13 @@ final class NodeCondition {
 
 	/** Returns whether the node can be expected to vote within the node timeout. */
 	boolean isPrompt() {
-		return this.node.connected() && !this.unable && !this.silence.lasts() && this.breaker.isClosed()
+		return this.node.connected() && !this.unable && !this.failureDetector.lasts() && this.breaker.isClosed()
 				&& this.latencyNanos <= this.settings.timeout().toNanos();
 	}
 
 	/** Returns whether the node has been silent for the store timeout. */
 	boolean isDown() {
-		return this.silence.meansDown() && this.node.connected();
+		return this.failureDetector.meansDown() && this.node.connected();
 	}
 
 	/** Returns the statistics of the calls so far. Any thread may call this method. */
@@ -115,11 +115,12 @@ final class NodeCondition {
 			return whyDown();
 		}
 		boolean usuallyInTime = this.latencyNanos <= this.settings.timeout().toNanos();
-		return (usuallyInTime || needed) ? Reasons.LATE : Reasons.distant(this.settings, this.latencyNanos);
+		return (usuallyInTime || needed) ? FailureReasons.LATE
+				: FailureReasons.distant(this.settings, this.latencyNanos);
 	}
 
 	String whyDown() {
-		return Objects.requireNonNullElseGet(this.silence.error(), () -> Reasons.silent(this.settings));
+		return Objects.requireNonNullElseGet(this.failureDetector.error(), () -> FailureReasons.silent(this.settings));
 	}
 
 	String whySpared() {
@@ -130,16 +131,16 @@ final class NodeCondition {
 	void heard(long latencyNanos, long now) {
 		this.latencyNanos = latencyNanos;
 		this.answeredAt = now;
-		this.silence.ended();
+		this.failureDetector.ended();
 	}
 
 	/** Records that the node has not answered anything for the given time. */
 	void silentFor(long nanos) {
-		this.silence.began(nanos);
+		this.failureDetector.began(nanos);
 	}
 
 	/** Counts an exchange as a success, unless it was already counted. */
-	void answered(Exchange exchange, BatchResult.Answered answers, long nanos) {
+	void answered(BatchExchange exchange, BatchResult.Answered answers, long nanos) {
 		if (exchange.judge()) {
 			this.answered.increment();
 			this.answerNanos.add(nanos);
@@ -162,18 +163,18 @@ final class NodeCondition {
 	}
 
 	/** Counts an exchange that the store has reported as failed. */
-	void unanswered(Exchange exchange, String reason) {
-		this.silence.failed(reason);
+	void unanswered(BatchExchange exchange, String reason) {
+		this.failureDetector.failed(reason);
 		blame(exchange, reason);
 	}
 
 	/** Counts a batch that was not sent. It costs nothing, so the breaker ignores it. */
-	void notSent(Exchange exchange) {
+	void notSent(BatchExchange exchange) {
 		excuse(exchange, this.skipped);
 	}
 
 	/** Counts an exchange that has no answer, although a later exchange has one. */
-	void lost(Exchange exchange) {
+	void lost(BatchExchange exchange) {
 		excuse(exchange, this.failed);
 	}
 
@@ -183,7 +184,7 @@ final class NodeCondition {
 	}
 
 	/** Counts an exchange as a failure of the node, unless it was already counted. */
-	void blame(Exchange exchange, String reason) {
+	void blame(BatchExchange exchange, String reason) {
 		if (exchange.judge()) {
 			this.failed.increment();
 			this.breaker.failed(Math.max(0, this.ticker.nanos() - exchange.sentAt()), reason);
@@ -191,7 +192,7 @@ final class NodeCondition {
 	}
 
 	/** Counts an exchange in the statistics, but not in the circuit breaker. */
-	private void excuse(Exchange exchange, LongAdder counter) {
+	private void excuse(BatchExchange exchange, LongAdder counter) {
 		if (exchange.judge()) {
 			counter.increment();
 			this.breaker.ignore();

@@ -21,7 +21,7 @@ public class OverloadRules {
 		if (operation instanceof Operation.Acquire) {
 			return Priority.ACQUIRE;
 		}
-		if (operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText
+		if (operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryValue
 				|| operation instanceof Operation.ListHeld) {
 			return Priority.QUERY;
 		}
@@ -31,7 +31,7 @@ public class OverloadRules {
 	}
 
 	static boolean asksForStatus(Operation operation) {
-		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Beat;
+		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Heartbeat;
 	}
 
 	/**
@@ -53,8 +53,8 @@ public class OverloadRules {
 	}
 
 	/** Returns whether a node that has been silent for so long counts as down. */
-	boolean isDown(long silentNanos, long patienceNanos) {
-		return silentNanos >= patienceNanos;
+	boolean isDown(long silentNanos, long storeTimeoutNanos) {
+		return silentNanos >= storeTimeoutNanos;
 	}
 
 	/**

@@ -20,7 +20,7 @@ public final class QuorumWait {
 
 	private final VotingNodes nodes;
 
-	private final long patienceNanos;
+	private final long answerTimeoutNanos;
 
 	private final long startedAt;
 
@@ -38,9 +38,9 @@ public final class QuorumWait {
 
 	private Timers.@Nullable Timer timer;
 
-	QuorumWait(VotingNodes nodes, long patienceNanos) {
+	QuorumWait(VotingNodes nodes, long answerTimeoutNanos) {
 		this.nodes = nodes;
-		this.patienceNanos = patienceNanos;
+		this.answerTimeoutNanos = answerTimeoutNanos;
 		this.startedAt = nodes.thread().nanos();
 		this.open = new int[nodes.size()];
 	}
@@ -76,7 +76,7 @@ public final class QuorumWait {
 			return;
 		}
 		this.overdue.removeIf((relay) -> relay.done);
-		long left = this.patienceNanos - (this.nodes.thread().nanos() - this.startedAt);
+		long left = this.answerTimeoutNanos - (this.nodes.thread().nanos() - this.startedAt);
 		if (this.overdue.isEmpty() || !dependsOnSlowNodes() || (left <= 0 && this.timer == null)) {
 			giveUp();
 		}

@@ -14,10 +14,10 @@ import io.quorumlock.time.EngineThread;
  * @param quorum how many nodes must grant a lease
  * @param guard knows which nodes are in quarantine
  * @param thread the engine thread
- * @param patienceNanos how long a request waits for slow nodes on which it depends
+ * @param answerTimeoutNanos how long a request waits for slow nodes on which it depends
  */
 public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, EngineThread thread,
-		long patienceNanos) {
+		long answerTimeoutNanos) {
 
 	/** Tells each link how to find out whether the other nodes can replace its node. */
 	public void introduce() {
@@ -36,13 +36,13 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	}
 
 	/** Starts a request that waits for slow nodes if its outcome depends on them. */
-	public QuorumWait patience() {
-		return new QuorumWait(this, this.patienceNanos);
+	public QuorumWait quorumWait() {
+		return new QuorumWait(this, this.answerTimeoutNanos);
 	}
 
 	/** Starts a request that waits for slow nodes, but no longer than the given limit. */
-	public QuorumWait patience(Duration limit) {
-		return new QuorumWait(this, Math.min(this.patienceNanos, limit.toNanos()));
+	public QuorumWait quorumWait(Duration limit) {
+		return new QuorumWait(this, Math.min(this.answerTimeoutNanos, limit.toNanos()));
 	}
 
 	/** Returns whether a node would be asked now, and is not in quarantine. */

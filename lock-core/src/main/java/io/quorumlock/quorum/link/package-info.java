@@ -9,13 +9,14 @@
  * been sent is an <em>exchange</em>. The link delegates to these parts:
  * <ul>
  * <li>{@code LatencyEstimate} computes the node timeout from the observed latency.
- * <li>{@code Deadlines} notices exchanges that are overdue, lost or expired.
+ * <li>{@code BatchDeadlines} notices exchanges that are overdue, lost or expired.
  * <li>{@code NodeCondition} judges the node with the next two parts, and keeps
  * statistics.
- * <li>{@code Breaker} stops requests to a node whose vote other nodes can replace.
- * <li>{@code Silence} probes a silent node, and decides when it counts as down.
+ * <li>{@code NodeCircuitBreaker} stops requests to a node whose vote other nodes can
+ * replace.
+ * <li>{@code FailureDetector} probes a silent node, and decides when it counts as down.
  * <li>{@code Backlog} holds the operations for which the node has no room.
- * <li>{@code Retries} repeats actions as soon as the node answers again.
+ * <li>{@code RetryQueue} repeats actions as soon as the node answers again.
  * </ul>
  * <p>
  * A link treats a late node in one of two ways. If the other nodes form a prompt quorum,

@@ -21,9 +21,10 @@ import org.slf4j.LoggerFactory;
  * takes them in the opposite order, whether or not it deadlocks this time.
  * <p>
  * Different names are compared without their keys, as Linux's lockdep compares classes of
- * locks. A new pair that closes a ring in the {@link NameGraph} is an inversion. Two keys
- * of one name are an inversion only if {@link RecentKeys} has the same two keys in the
- * opposite order. Demanding a fixed order would blame code that sorts ids as numbers.
+ * locks. A new pair that closes a ring in the {@link LockOrderGraph} is an inversion. Two
+ * keys of one name are an inversion only if {@link RecentKeyPairs} has the same two keys
+ * in the opposite order. Demanding a fixed order would blame code that sorts ids as
+ * numbers.
  * <p>
  * This class is thread-safe. It is not final, so that a measurement can switch it off.
  */
@@ -40,15 +41,15 @@ public class LockOrder {
 
 	private final CallerLocks callers;
 
-	private final NameGraph names = new NameGraph();
+	private final LockOrderGraph names = new LockOrderGraph();
 
-	private final RecentKeys keys = new RecentKeys();
+	private final RecentKeyPairs keys = new RecentKeyPairs();
 
 	/**
 	 * The pairs of names that have had their warning. A name that is paired with itself
 	 * stands for all its keys, because each new pair of keys would repeat the warning.
 	 */
-	private final Set<Pair> warned = ConcurrentHashMap.newKeySet();
+	private final Set<LockPair> warned = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates a check that knows no order yet.
@@ -80,11 +81,11 @@ public class LockOrder {
 
 	private void check(List<LockName> held, LockName wanted) {
 		LockName name = withKeys(wanted, List.of());
-		Set<Pair> namePairs = new LinkedHashSet<>();
-		List<Pair> keyPairs = new ArrayList<>();
+		Set<LockPair> namePairs = new LinkedHashSet<>();
+		List<LockPair> keyPairs = new ArrayList<>();
 		for (int i = held.size() - 1; i >= 0; i--) {
 			LockName each = held.get(i);
-			Pair pair = new Pair(withKeys(each, List.of()), name);
+			LockPair pair = new LockPair(withKeys(each, List.of()), name);
 			boolean hasSameName = pair.first().equals(name);
 			if (hasSameName && (each.equals(wanted) || !Collections.disjoint(each.keys(), wanted.keys()))) {
 				// A request for what the call already holds says nothing about an order
@@ -102,13 +103,13 @@ public class LockOrder {
 		}
 	}
 
-	private static void addKeyPairs(LockName held, LockName wanted, List<Pair> pairs) {
+	private static void addKeyPairs(LockName held, LockName wanted, List<LockPair> pairs) {
 		for (int i = 0; i < Math.max(1, held.keys().size()); i++) {
 			for (int j = 0; j < Math.max(1, wanted.keys().size()); j++) {
 				if (pairs.size() == MAX_KEY_PAIRS_OF_REQUEST) {
 					return;
 				}
-				pairs.add(new Pair(withKey(held, i), withKey(wanted, j)));
+				pairs.add(new LockPair(withKey(held, i), withKey(wanted, j)));
 			}
 		}
 	}
@@ -118,35 +119,35 @@ public class LockOrder {
 	 * first meeting do not miss each other.
 	 * @return the inversions to report
 	 */
-	private synchronized List<Inversion> learn(Set<Pair> namePairs, List<Pair> keyPairs, CodePlace place) {
-		List<Inversion> found = new ArrayList<>();
-		for (Pair pair : namePairs) {
-			List<Sighting> back = this.names.path(pair.then(), pair.first());
+	private synchronized List<OrderInversion> learn(Set<LockPair> namePairs, List<LockPair> keyPairs, CodePlace place) {
+		List<OrderInversion> found = new ArrayList<>();
+		for (LockPair pair : namePairs) {
+			List<ObservedLockPair> back = this.names.path(pair.then(), pair.first());
 			if (!back.isEmpty() && isToReport(pair)) {
-				found.add(Inversion.ofNames(new Sighting(pair, place), back));
+				found.add(OrderInversion.ofNames(new ObservedLockPair(pair, place), back));
 			}
 		}
-		for (Pair pair : keyPairs) {
-			Sighting opposite = this.keys.opposite(pair);
+		for (LockPair pair : keyPairs) {
+			ObservedLockPair opposite = this.keys.opposite(pair);
 			if (opposite != null && isToReport(pair)) {
-				found.add(Inversion.ofKeys(new Sighting(pair, place), opposite));
+				found.add(OrderInversion.ofKeys(new ObservedLockPair(pair, place), opposite));
 			}
 		}
 		// A refused call takes nothing. Its pairs would make the right order look wrong
 		if (found.isEmpty() || this.policy != LockOrderPolicy.REFUSE) {
-			namePairs.forEach((pair) -> this.names.add(new Sighting(pair, place)));
-			keyPairs.forEach((pair) -> this.keys.add(new Sighting(pair, place)));
+			namePairs.forEach((pair) -> this.names.add(new ObservedLockPair(pair, place)));
+			keyPairs.forEach((pair) -> this.keys.add(new ObservedLockPair(pair, place)));
 		}
 		return found;
 	}
 
 	/** A warning that cannot be remembered is left out, or it would repeat for ever. */
-	private boolean isToReport(Pair pair) {
+	private boolean isToReport(LockPair pair) {
 		return this.policy == LockOrderPolicy.REFUSE || (this.warned.size() < MAX_WARNINGS
-				&& this.warned.add(new Pair(withKeys(pair.first(), List.of()), withKeys(pair.then(), List.of()))));
+				&& this.warned.add(new LockPair(withKeys(pair.first(), List.of()), withKeys(pair.then(), List.of()))));
 	}
 
-	private void report(Inversion inversion) {
+	private void report(OrderInversion inversion) {
 		if (this.policy == LockOrderPolicy.REFUSE) {
 			throw new LockPolicyException(inversion.problem(),
 					inversion.remedy() + ". If the order is harmless, set lock.policy.order to warn");

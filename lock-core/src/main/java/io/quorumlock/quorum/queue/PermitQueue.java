@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockStatus;
 import io.quorumlock.NodeVote.Vote;
@@ -16,7 +16,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
-import io.quorumlock.quorum.acquire.RoundListener;
+import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Timers;
@@ -79,7 +79,7 @@ final class PermitQueue {
 	private @Nullable AcquireResult failure;
 
 	/** The holder of a permit that was seen last, which a refused caller is told. */
-	private @Nullable Claim lastHolder;
+	private @Nullable LockClaim lastHolder;
 
 	/** The number of pauses since the store last answered. */
 	private int pauses;
@@ -312,7 +312,7 @@ final class PermitQueue {
 	}
 
 	/** One permit, as this process sees it. */
-	private final class Slot implements CallerLease.EndHandler, RoundListener {
+	private final class Slot implements CallerLease.EndHandler, VotingRoundListener {
 
 		private final int number;
 
@@ -388,13 +388,13 @@ final class PermitQueue {
 		private void handTo(QueuedCaller caller, QuorumLease lease, long token) {
 			CallerLease begun = new CallerLease(lease, token, caller.request(), this, caller.holder());
 			this.holder = begun;
-			foundTaken(new Claim(PermitQueue.this.queues.settings().instanceId(), token));
+			foundTaken(new LockClaim(PermitQueue.this.queues.settings().instanceId(), token));
 			lease.begin(begun);
 			caller.tell(new AcquireResult.Acquired(begun));
 		}
 
 		@Override
-		public void foundTaken(@Nullable Claim named) {
+		public void foundTaken(@Nullable LockClaim named) {
 			if (named != null) {
 				PermitQueue.this.lastHolder = named;
 			}

@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockStatus;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -30,7 +30,7 @@ final class PermitQueues {
 	private static final Logger logger = LoggerFactory.getLogger(PermitQueues.class);
 
 	/** How long to wait before checking a lock's number of permits again. */
-	private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+	private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private final LockQueues locks;
 
@@ -41,7 +41,7 @@ final class PermitQueues {
 	private final Map<PermitQueue.Key, PermitQueue> queues = new ConcurrentHashMap<>();
 
 	/** The lock names that were checked recently, or for which a warning was logged. */
-	private final Set<String> lookedAt = new HashSet<>();
+	private final Set<String> polledAt = new HashSet<>();
 
 	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners, FreeLockFinder finder) {
 		this.locks = locks;
@@ -78,13 +78,13 @@ final class PermitQueues {
 	 */
 	void warnIfOthersHaveMore(PermitQueue.Key key) {
 		LockName lock = key.lock();
-		if (lock.keys().size() > 1 || !this.lookedAt.add(lock.name())) {
+		if (lock.keys().size() > 1 || !this.polledAt.add(lock.name())) {
 			return;
 		}
 		this.owners.accept(lock.permit(key.permits() + 1), (report) -> {
-			Claim holder = report.holder();
+			LockClaim holder = report.holder();
 			if (holder == null) {
-				thread().schedule(LOOK_NANOS, () -> this.lookedAt.remove(lock.name()));
+				thread().schedule(POLL_NANOS, () -> this.polledAt.remove(lock.name()));
 				return;
 			}
 			logger.atWarn()

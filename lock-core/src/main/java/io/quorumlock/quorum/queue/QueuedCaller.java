@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
@@ -178,7 +178,7 @@ public final class QueuedCaller {
 	}
 
 	/** Refuses the caller because the lock is taken. The holder may be unknown. */
-	void refuse(Duration remaining, @Nullable Claim holder) {
+	void refuse(Duration remaining, @Nullable LockClaim holder) {
 		refuse(new AcquireResult.Contended(waited(), remaining, holder));
 	}
 

@@ -13,13 +13,13 @@ import io.quorumlock.AccessConflicts;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.LockParts;
 import io.quorumlock.LockStatus;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
 import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.quorum.acquire.QuorumRequest;
-import io.quorumlock.quorum.acquire.RoundListener;
+import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.queue.HandOverPolicy;
@@ -31,9 +31,10 @@ import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the readers and writers of this instance. A reader goes to the {@link Share} of
- * its lock. A writer goes to an ordinary queue, which gets its leases from a
- * {@link Writer}. Any thread may call the public methods, except for {@link #close()}.
+ * Serves the readers and writers of this instance. A reader goes to the
+ * {@link ReaderGroup} of its lock. A writer goes to an ordinary queue, which gets its
+ * leases from a {@link WriteLockAcquirer}. Any thread may call the public methods, except
+ * for {@link #close()}.
  */
 public final class ReadWriteLocks {
 
@@ -51,15 +52,15 @@ public final class ReadWriteLocks {
 	 * The shares of each lock, usually one. Readers with different lease times need
 	 * different seats. Only the engine thread changes the map.
 	 */
-	private final Map<LockName, List<Share>> shares = new ConcurrentHashMap<>();
+	private final Map<LockName, List<ReaderGroup>> groups = new ConcurrentHashMap<>();
 
 	/** The latest writer of each lock. Only the engine thread uses the map. */
-	private final Map<LockName, Writer> writers = new HashMap<>();
+	private final Map<LockName, WriteLockAcquirer> writers = new HashMap<>();
 
-	private final WriterLine writerLine = new WriterLine();
+	private final WriterThrottle writerLine = new WriterThrottle();
 
 	/** The seat to ask for first, because it was free the last time. */
-	private int preferredSeat;
+	private int preferredSlot;
 
 	private boolean closed;
 
@@ -69,7 +70,7 @@ public final class ReadWriteLocks {
 		this.finder = finder;
 		this.rules = rules;
 		this.entropy = entropy;
-		this.preferredSeat = rules.firstSeat(plain.settings().instanceId());
+		this.preferredSlot = rules.firstSlot(plain.settings().instanceId());
 	}
 
 	/** Returns which names are read-write locks. */
@@ -90,8 +91,8 @@ public final class ReadWriteLocks {
 	 * @throws IllegalStateException if it is
 	 */
 	public void requireNoUpgrade(LeaseRequest request) {
-		if (request.access() == LockAccess.EXCLUSIVE && sharesOf(request.lock()).stream()
-			.flatMap(Share::readers)
+		if (request.access() == LockAccess.EXCLUSIVE && groupsOf(request.lock()).stream()
+			.flatMap(ReaderGroup::readers)
 			.anyMatch((reader) -> reader.expectedFrom() == Thread.currentThread())) {
 			throw AccessConflicts.nested(request, LockAccess.SHARED);
 		}
@@ -102,13 +103,13 @@ public final class ReadWriteLocks {
 		if (caller.request().access() == LockAccess.EXCLUSIVE) {
 			return this.writerQueues.enter(caller);
 		}
-		Share known = shareOf(caller);
+		ReaderGroup known = groupOf(caller);
 		if (known == null || !known.join(caller)) {
 			thread().run(() -> enterReader(caller), () -> caller.refuse(new AcquireResult.Closed()));
 		}
 		return () -> {
 			if (caller.giveUp()) {
-				thread().run(() -> sharesOf(caller.request().lock()).forEach(Share::removeThoseWhoLeft));
+				thread().run(() -> groupsOf(caller.request().lock()).forEach(ReaderGroup::removeThoseWhoLeft));
 			}
 		};
 	}
@@ -118,80 +119,81 @@ public final class ReadWriteLocks {
 			caller.refuse(new AcquireResult.Closed());
 			return;
 		}
-		Share share = shareOf(caller);
-		if (share == null) {
-			share = new Share(caller.request().lock(), caller.leaseTime(), this);
-			this.shares.put(share.lock(), Stream.concat(sharesOf(share.lock()).stream(), Stream.of(share)).toList());
+		ReaderGroup group = groupOf(caller);
+		if (group == null) {
+			group = new ReaderGroup(caller.request().lock(), caller.leaseTime(), this);
+			this.groups.put(group.lock(), Stream.concat(groupsOf(group.lock()).stream(), Stream.of(group)).toList());
 		}
-		share.enter(caller);
+		group.enter(caller);
 	}
 
-	private @Nullable Share shareOf(QueuedCaller caller) {
-		for (Share share : sharesOf(caller.request().lock())) {
-			if (share.leaseTime().equals(caller.leaseTime())) {
-				return share;
+	private @Nullable ReaderGroup groupOf(QueuedCaller caller) {
+		for (ReaderGroup group : groupsOf(caller.request().lock())) {
+			if (group.leaseTime().equals(caller.leaseTime())) {
+				return group;
 			}
 		}
 		return null;
 	}
 
-	private List<Share> sharesOf(LockName lock) {
-		return this.shares.getOrDefault(lock, List.of());
+	private List<ReaderGroup> groupsOf(LockName lock) {
+		return this.groups.getOrDefault(lock, List.of());
 	}
 
-	void retire(Share share) {
-		this.shares.computeIfPresent(share.lock(), (lock, all) -> {
-			List<Share> others = all.stream().filter((each) -> each != share).toList();
+	void retire(ReaderGroup group) {
+		this.groups.computeIfPresent(group.lock(), (lock, all) -> {
+			List<ReaderGroup> others = all.stream().filter((each) -> each != group).toList();
 			return others.isEmpty() ? null : others;
 		});
 	}
 
 	private Runnable acquireForWriter(QuorumRequest request, Consumer<QuorumLease> granted,
-			Consumer<AcquireResult> failed, RoundListener rounds) {
-		Writer writer = new Writer(request, this, granted, failed, rounds);
+			Consumer<AcquireResult> failed, VotingRoundListener votingRounds) {
+		WriteLockAcquirer writer = new WriteLockAcquirer(request, this, granted, failed, votingRounds);
 		thread().run(writer::start, () -> failed.accept(new AcquireResult.Closed()));
 		return writer::cancel;
 	}
 
 	/** Registers a writer, and takes a retained seat of this instance out of its way. */
-	void announceWriter(Writer writer) {
+	void announceWriter(WriteLockAcquirer writer) {
 		this.writers.put(writer.lock(), writer);
-		sharesOf(writer.lock()).forEach(Share::endRetention);
+		groupsOf(writer.lock()).forEach(ReaderGroup::endRetention);
 	}
 
 	/** Tells the writers of this instance about a reader, which needs no message. */
 	void announceReader(LockName lock) {
-		Writer writer = this.writers.get(lock);
+		WriteLockAcquirer writer = this.writers.get(lock);
 		if (writer != null) {
 			writer.wanted();
 		}
 	}
 
-	void retire(Writer writer) {
+	void retire(WriteLockAcquirer writer) {
 		this.writers.remove(writer.lock(), writer);
 	}
 
-	int preferredSeat() {
-		return this.preferredSeat;
+	int preferredSlot() {
+		return this.preferredSlot;
 	}
 
-	void prefer(int seat) {
-		this.preferredSeat = seat;
+	void prefer(int slot) {
+		this.preferredSlot = slot;
 	}
 
 	/** Lets later searches begin with another seat than this one. */
-	void avoid(int seat) {
-		if (this.preferredSeat == seat) {
-			prefer(anySeatBut(seat));
+	void avoid(int slot) {
+		if (this.preferredSlot == slot) {
+			prefer(anySlotBut(slot));
 		}
 	}
 
 	/** Chooses at random, so that instances that leave one seat do not meet again. */
-	int anySeatBut(int seat) {
-		return 1 + (seat + (int) (this.entropy.fraction() * (LockParts.SEATS - 1))) % LockParts.SEATS;
+	int anySlotBut(int slot) {
+		return 1 + (slot + (int) (this.entropy.fraction() * (ReadWriteLockNames.READER_SLOTS - 1)))
+				% ReadWriteLockNames.READER_SLOTS;
 	}
 
-	WriterLine writerLine() {
+	WriterThrottle writerLine() {
 		return this.writerLine;
 	}
 
@@ -221,21 +223,21 @@ public final class ReadWriteLocks {
 
 	/** Returns the number of locks that are read, plus the number that are written. */
 	public int size() {
-		return this.shares.size() + this.writerQueues.size();
+		return this.groups.size() + this.writerQueues.size();
 	}
 
 	/** Returns one status for each lock that is held or waited for. */
 	public Stream<LockStatus> status() {
 		Map<LockName, LockStatus> all = new LinkedHashMap<>();
 		this.writerQueues.status().forEach((status) -> all.put(status.lock(), status));
-		this.shares.forEach((lock, readers) -> {
+		this.groups.forEach((lock, readers) -> {
 			List<LockStatus.Holding> holdings = readers.stream()
-				.flatMap(Share::readers)
+				.flatMap(ReaderGroup::readers)
 				.map(CallerLease::status)
 				.sorted(Comparator.comparing(LockStatus.Holding::held).reversed())
 				.toList();
 			LockStatus writing = all.getOrDefault(lock, new LockStatus(lock, null, 0));
-			int waiting = writing.waiting() + readers.stream().mapToInt(Share::waiting).sum();
+			int waiting = writing.waiting() + readers.stream().mapToInt(ReaderGroup::waiting).sum();
 			if (!holdings.isEmpty() || waiting > 0) {
 				all.put(lock,
 						new LockStatus(lock,
@@ -253,8 +255,8 @@ public final class ReadWriteLocks {
 	public void close() {
 		this.closed = true;
 		this.writerQueues.close();
-		List.copyOf(this.writers.values()).forEach(Writer::abandon);
-		this.shares.values().stream().flatMap(List::stream).toList().forEach(Share::close);
+		List.copyOf(this.writers.values()).forEach(WriteLockAcquirer::abandon);
+		this.groups.values().stream().flatMap(List::stream).toList().forEach(ReaderGroup::close);
 	}
 
 }

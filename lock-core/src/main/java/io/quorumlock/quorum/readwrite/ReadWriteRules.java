@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.LockName;
-import io.quorumlock.LockParts;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.quorum.lease.QuorumLease;
 
 /**
@@ -18,13 +18,13 @@ public class ReadWriteRules {
 	/**
 	 * Returns the seat that an instance asks for first. Instances should differ in it.
 	 */
-	int firstSeat(String instanceId) {
-		return 1 + Math.floorMod(instanceId.hashCode(), LockParts.SEATS);
+	int firstSlot(String instanceId) {
+		return 1 + Math.floorMod(instanceId.hashCode(), ReadWriteLockNames.READER_SLOTS);
 	}
 
 	/** Returns the seats that a writer takes. */
-	List<LockName> seatsOfWriter(LockName lock) {
-		return LockParts.seats(lock);
+	List<LockName> slotsOfWriter(LockName lock) {
+		return ReadWriteLockNames.readerSlots(lock);
 	}
 
 	/**
@@ -39,26 +39,26 @@ public class ReadWriteRules {
 	 * Returns whether a writer may ask for the lock itself. If it did so earlier, it
 	 * would keep out the readers whose seat it is waiting for.
 	 */
-	boolean mayAskForLock(int missingSeats) {
-		return missingSeats == 0;
+	boolean mayAskForLock(int missingSlots) {
+		return missingSlots == 0;
 	}
 
 	/** Returns whether a writer that has the lock itself may begin. */
-	boolean mayWrite(int missingSeats) {
-		return missingSeats == 0;
+	boolean mayWrite(int missingSlots) {
+		return missingSlots == 0;
 	}
 
 	/** Returns the seats with whose loss a writer loses its lease. */
-	List<QuorumLease> vital(List<QuorumLease> seats) {
-		return List.copyOf(seats);
+	List<QuorumLease> vital(List<QuorumLease> slots) {
+		return List.copyOf(slots);
 	}
 
 	/**
 	 * Returns the seats that a writer releases when it ends.
 	 * @param begun whether the writer has held the lock, instead of giving up before
 	 */
-	List<QuorumLease> toRelease(List<QuorumLease> seats, boolean begun) {
-		return List.copyOf(seats);
+	List<QuorumLease> toRelease(List<QuorumLease> slots, boolean begun) {
+		return List.copyOf(slots);
 	}
 
 	/**
@@ -70,13 +70,13 @@ public class ReadWriteRules {
 	}
 
 	/** Returns whether a look keeps all readers out, because the lock has a holder. */
-	boolean seesHolder(Look look) {
-		return !look.isLockFree();
+	boolean seesHolder(ReadWritePoll poll) {
+		return !poll.isLockFree();
 	}
 
 	/** Returns whether a look shows a writer for which the readers must make way. */
-	boolean seesWriter(Look look) {
-		return !look.isGateFree();
+	boolean seesWriter(ReadWritePoll poll) {
+		return !poll.isGateFree();
 	}
 
 	/**
@@ -107,7 +107,7 @@ public class ReadWriteRules {
 	 * writer has gone without leaving them the seat, other readers hold it or come first.
 	 * @param writers how many writers the readers have seen at the gate while they waited
 	 */
-	boolean changesSeat(int writers) {
+	boolean changesSlot(int writers) {
 		return writers > 1;
 	}
 
@@ -120,7 +120,7 @@ public class ReadWriteRules {
 	 * Reacts to the loss of one reader's lease, as by its maximum hold time. The seat
 	 * goes on serving the other readers.
 	 */
-	void readerLost(QuorumLease seat) {
+	void readerLost(QuorumLease slot) {
 	}
 
 }

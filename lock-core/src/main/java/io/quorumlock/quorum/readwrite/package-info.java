@@ -8,13 +8,14 @@
  * reader and a writer therefore exclude each other as two holders of an ordinary lock do.
  * Everything else in this package only decides whose turn it is:
  * <ol>
- * <li>A {@code Writer} takes the gate, then all seats in parallel, and the lock itself
- * last. The writers of one instance line up in an ordinary {@code LockQueue}, and hand
- * these grants on to each other.
- * <li>The readers of an instance form a {@code Share}. Its {@code SeatSearch} takes any
- * free seat, and a {@code Look} asks whether the gate and the lock itself are free.
- * <li>After a clear look, the {@code Seat} is <em>open</em>: readers join it for a while
- * without asking the nodes. A taken gate stops new readers, so no writer starves.
+ * <li>A {@code WriteLockAcquirer} takes the gate, then all seats in parallel, and the
+ * lock itself last. The writers of one instance line up in an ordinary {@code LockQueue},
+ * and hand these grants on to each other.
+ * <li>The readers of an instance form a {@code ReaderGroup}. Its {@code ReaderSlotSearch}
+ * takes any free seat, and a {@code ReadWritePoll} asks whether the gate and the lock
+ * itself are free.
+ * <li>After a clear look, the {@code ReaderSlot} is <em>open</em>: readers join it for a
+ * while without asking the nodes. A taken gate stops new readers, so no writer starves.
  * <li>Stopped readers give the seat up when the last reader has ended, and wait in its
  * queue. The seat that they get next serves all of them, even if another writer is at the
  * gate by then, so no reader starves.

@@ -3,21 +3,21 @@ package io.quorumlock.quorum.rollcall;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.LineCodec;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Intent;
 import io.quorumlock.node.Operation.Report;
-import io.quorumlock.node.RollRules;
-import io.quorumlock.node.Words;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
-import io.quorumlock.quorum.rollcall.Standing.Outlook;
+import io.quorumlock.quorum.rollcall.MembershipState.Outlook;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this instance's beats to one node, and acts on what its {@link Standing}
+ * Sends this instance's beats to one node, and acts on what its {@link MembershipState}
  * concludes from the answers. A beat takes the place of every status query, so it
  * accompanies each renewal. Between renewals, one timer sends the next beat when it is
  * needed. The node's announcements only make that sooner, so they may be lost.
@@ -41,7 +41,7 @@ final class NodeRollCall {
 
 	private final EngineThread thread;
 
-	private final Standing standing;
+	private final MembershipState membership;
 
 	private final RollCallLog log;
 
@@ -60,7 +60,7 @@ final class NodeRollCall {
 	/** From when a beat may answer another announcement. */
 	private long attentiveAt;
 
-	private final SealMemory seal;
+	private final ProtocolFlagDelay flagDelay;
 
 	private boolean isListening;
 
@@ -69,7 +69,7 @@ final class NodeRollCall {
 	private boolean isOver;
 
 	/** Whether only a roll is missing, as far as this instance knows. */
-	private volatile boolean awaitsRoll = true;
+	private volatile boolean awaitsView = true;
 
 	NodeRollCall(int node, NodeLink link, RestartGuard guard, RollCall all, RollCallSettings settings,
 			EngineThread thread) {
@@ -80,33 +80,33 @@ final class NodeRollCall {
 		this.settings = settings;
 		this.thread = thread;
 		this.attentiveAt = thread.nanos();
-		this.standing = new Standing(settings, thread.ticker());
-		this.seal = new SealMemory(settings.rules(), thread.ticker());
-		this.log = new RollCallLog(link.name(), this.standing, settings, thread.ticker());
+		this.membership = new MembershipState(settings, thread.ticker());
+		this.flagDelay = new ProtocolFlagDelay(settings.rules(), thread.ticker());
+		this.log = new RollCallLog(link.name(), this.membership, settings, thread.ticker());
 	}
 
-	Standing standing() {
-		return this.standing;
+	MembershipState membership() {
+		return this.membership;
 	}
 
 	String describe(boolean isQuarantined) {
 		// A health check may have seen a change of which no beat has told yet
-		return (isCalled() && this.standing.outlook().isQuarantined() == isQuarantined) ? this.log.describe() : "";
+		return (isCalled() && this.membership.outlook().isQuarantined() == isQuarantined) ? this.log.describe() : "";
 	}
 
 	/** Returns whether the node has a roll call. Any thread may call this method. */
 	boolean isCalled() {
-		return !this.settings.guard().isZero() && this.link.callsRoll();
+		return !this.settings.guard().isZero() && this.link.usesRollCall();
 	}
 
 	/** Returns whether only a roll is missing. Any thread may call this method. */
-	boolean awaitsRoll() {
-		return this.awaitsRoll && this.link.isConnected();
+	boolean awaitsView() {
+		return this.awaitsView && this.link.isConnected();
 	}
 
 	void start() {
-		if (isCalled() && this.standing.lastSent() == 0) {
-			beatWithin(0);
+		if (isCalled() && this.membership.lastSent() == 0) {
+			sendHeartbeatWithin(0);
 		}
 	}
 
@@ -114,17 +114,17 @@ final class NodeRollCall {
 	 * Sends a beat now.
 	 * @return {@code false} if this instance does not take part, and has sent nothing
 	 */
-	boolean beat() {
+	boolean sendHeartbeat() {
 		cancelTimer();
 		if (this.isOver || !isCalled()) {
 			return false;
 		}
 		answerNews();
-		long number = this.standing.nextBeat();
+		long number = this.membership.nextHeartbeat();
 		Moment sentAt = Moment.now(this.thread.ticker());
-		Operation.Beat beat = operation(Intent.STAYS, isReady());
-		this.link.send(beat, (answer) -> answered(answer, number, sentAt, beat.report()));
-		beatWithin(this.settings.beatNanos());
+		Operation.Heartbeat heartbeat = operation(Intent.STAYS, isReady());
+		this.link.send(heartbeat, (answer) -> answered(answer, number, sentAt, heartbeat.report()));
+		sendHeartbeatWithin(this.settings.heartbeatNanos());
 		return true;
 	}
 
@@ -134,21 +134,22 @@ final class NodeRollCall {
 	 * @param done runs at least once, when the node has answered or timed out
 	 */
 	void leave(boolean keepsLocks, Runnable done) {
-		boolean hasBeaten = this.standing.lastSent() > 0 && isCalled() && !this.isOver;
+		boolean hasBeaten = this.membership.lastSent() > 0 && isCalled() && !this.isOver;
 		this.isOver = true;
-		this.awaitsRoll = false;
+		this.awaitsView = false;
 		cancelTimer();
 		if (!hasBeaten) {
 			done.run();
 			return;
 		}
 		boolean leaves = this.settings.rules().leaves(keepsLocks);
-		long number = this.standing.nextBeat();
+		long number = this.membership.nextHeartbeat();
 		Moment sentAt = Moment.now(this.thread.ticker());
-		Operation.Beat beat = operation(leaves ? Intent.LEAVES : Intent.KEEPS_LOCKS, leaves || isReady());
-		this.link.send(beat, (answer) -> {
-			if (leaves && answer instanceof Answer.Called called && !called.status().voting()
-					&& this.standing.hear(called, number, sentAt) && !this.standing.report().equals(beat.report())) {
+		Operation.Heartbeat heartbeat = operation(leaves ? Intent.LEAVES : Intent.KEEPS_LOCKS, leaves || isReady());
+		this.link.send(heartbeat, (answer) -> {
+			if (leaves && answer instanceof Answer.RollCallStatus rollCallStatus && !rollCallStatus.status().voting()
+					&& this.membership.hear(rollCallStatus, number, sentAt)
+					&& !this.membership.report().equals(heartbeat.report())) {
 				this.link.send(operation(Intent.LEAVES, true), (second) -> done.run());
 			}
 			else {
@@ -157,49 +158,49 @@ final class NodeRollCall {
 		});
 	}
 
-	private Operation.Beat operation(Intent intent, boolean isReady) {
-		return new Operation.Beat(this.guard.statusQuery(), this.all.id(), intent, this.standing.givenUp(),
-				isReady ? this.standing.report() : Report.NONE, this.seal.unsealedMillis());
+	private Operation.Heartbeat operation(Intent intent, boolean isReady) {
+		return new Operation.Heartbeat(this.guard.statusQuery(), this.all.id(), intent, this.membership.givenUp(),
+				isReady ? this.membership.report() : Report.NONE, this.flagDelay.unflaggedMillis());
 	}
 
 	private boolean isReady() {
-		return this.settings.rules().isReady(this.all.holdings(), this.node, this.standing.epoch());
+		return this.settings.rules().isReady(this.all.holdings(), this.node, this.membership.epoch());
 	}
 
 	private void answered(Answer answer, long number, Moment sentAt, Report sent) {
 		if (answer instanceof Answer.Overdue || this.isOver) {
 			return;
 		}
-		if (answer instanceof Answer.Called called) {
+		if (answer instanceof Answer.RollCallStatus rollCallStatus) {
 			this.failures = 0;
 			listen();
-			heard(called, number, sentAt, sent);
-			this.guard.heard(this.node, called.status());
-			this.log.heard(called.status());
+			heard(rollCallStatus, number, sentAt, sent);
+			this.guard.heard(this.node, rollCallStatus.status());
+			this.log.heard(rollCallStatus.status());
 		}
 		else if (answer instanceof Answer.VotingStatus status) {
 			// The connection has turned out not to take part
 			this.guard.heard(this.node, status);
 		}
 		else {
-			this.awaitsRoll = false;
+			this.awaitsView = false;
 			if (++this.failures <= QUICK_RETRIES) {
-				beatWithin(this.settings.shortNanos(4));
+				sendHeartbeatWithin(this.settings.shortNanos(4));
 			}
 		}
 		this.all.changed();
 	}
 
-	private void heard(Answer.Called answer, long number, Moment sentAt, Report sent) {
-		long epoch = this.standing.epoch();
-		boolean wasKnown = this.standing.isKnown();
-		if (!this.standing.hear(answer, number, sentAt)) {
+	private void heard(Answer.RollCallStatus answer, long number, Moment sentAt, Report sent) {
+		long epoch = this.membership.epoch();
+		boolean wasKnown = this.membership.isKnown();
+		if (!this.membership.hear(answer, number, sentAt)) {
 			return;
 		}
-		this.seal.heard(answer);
-		this.awaitsRoll = this.standing.outlook() == Outlook.NEWCOMER;
-		this.newcomerNanos = this.awaitsRoll ? nextNewcomerPause() : 0;
-		if (epoch != this.standing.epoch() || (!wasKnown && this.standing.isKnown())) {
+		this.flagDelay.heard(answer);
+		this.awaitsView = this.membership.outlook() == Outlook.NEWCOMER;
+		this.newcomerNanos = this.awaitsView ? nextNewcomerPause() : 0;
+		if (epoch != this.membership.epoch() || (!wasKnown && this.membership.isKnown())) {
 			// This finds the sessions that were lost, and gives the others their full
 			// time
 			this.all.holdings().renew(this.node);
@@ -208,11 +209,11 @@ final class NodeRollCall {
 			inQuarantine(answer, sent);
 		}
 		else if (answer.offer() == Answer.Offer.WAIT) {
-			beatWithin(this.newcomerNanos);
+			sendHeartbeatWithin(this.newcomerNanos);
 		}
-		else if (!this.standing.roll().equals(answer.roll()) && number == this.standing.lastSent()) {
+		else if (!this.membership.view().equals(answer.view()) && number == this.membership.lastSent()) {
 			// The roll was given up, and no beat is under way that says so
-			beatWithin(this.settings.shortNanos(200));
+			sendHeartbeatWithin(this.settings.shortNanos(200));
 		}
 	}
 
@@ -220,21 +221,21 @@ final class NodeRollCall {
 		return Math.min(Math.max(2 * this.newcomerNanos, this.settings.shortNanos(40)), this.settings.shortNanos(2));
 	}
 
-	private void inQuarantine(Answer.Called answer, Report sent) {
-		Outlook outlook = this.standing.outlook();
-		if (!this.standing.report().equals(sent) && !this.isWatchingHoldings) {
+	private void inQuarantine(Answer.RollCallStatus answer, Report sent) {
+		Outlook outlook = this.membership.outlook();
+		if (!this.membership.report().equals(sent) && !this.isWatchingHoldings) {
 			this.isWatchingHoldings = true;
 			this.thread.schedule(this.settings.shortNanos(100), this::watchHoldings);
 		}
 		long earlyNanos = this.settings.shortNanos(1) - TimeUnit.MILLISECONDS.toNanos(answer.calledForMillis());
 		if (outlook == Outlook.CALLING && earlyNanos > 0) {
-			beatWithin(earlyNanos + this.settings.shortNanos(100));
+			sendHeartbeatWithin(earlyNanos + this.settings.shortNanos(100));
 		}
-		else if ((outlook == Outlook.CALLING || outlook == Outlook.NO_ROLL)
-				&& -earlyNanos < this.settings.rollTime().toNanos()) {
+		else if ((outlook == Outlook.CALLING || outlook == Outlook.NO_VIEW)
+				&& -earlyNanos < this.settings.viewTime().toNanos()) {
 			// The first moments matter most. Without a roll, other instances may report
 			boolean isUrgent = outlook == Outlook.CALLING && -earlyNanos < this.settings.shortNanos(1);
-			beatWithin(this.settings.shortNanos(isUrgent ? 10 : 2));
+			sendHeartbeatWithin(this.settings.shortNanos(isUrgent ? 10 : 2));
 		}
 	}
 
@@ -246,17 +247,17 @@ final class NodeRollCall {
 			this.thread.schedule(this.settings.shortNanos(40), this::watchHoldings);
 		}
 		else if (isNeeded) {
-			beatWithin(0);
+			sendHeartbeatWithin(0);
 		}
 	}
 
 	private void listen() {
 		if (!this.isListening) {
 			this.isListening = true;
-			this.link.subscribe(RollRules.CHANNEL, this::received);
+			this.link.subscribe(MembershipRules.CHANNEL, this::received);
 			this.all.listen();
 			// The roll may change before the subscription is in place
-			beatWithin(this.settings.shortNanos(10));
+			sendHeartbeatWithin(this.settings.shortNanos(10));
 		}
 	}
 
@@ -265,14 +266,15 @@ final class NodeRollCall {
 	 * not wait for its turn, and has nothing to give up.
 	 */
 	private void received(String text) {
-		News announced = Words.read(text, (words) -> new News(words.number(), words.next().equals(RollRules.OUTDATED)));
+		News announced = LineCodec.read(text,
+				(fields) -> new News(fields.number(), fields.next().equals(MembershipRules.OUTDATED)));
 		if (announced == null
-				|| (announced.isOutdated() ? this.awaitsRoll : announced.roll() == this.standing.roll().name())) {
+				|| (announced.isOutdated() ? this.awaitsView : announced.view() == this.membership.view().name())) {
 			return;
 		}
 		this.news = announced;
-		long pause = this.awaitsRoll ? 0 : this.attentiveAt - this.thread.nanos();
-		beatWithin(Math.max(pause, this.settings.shortNanos(200)));
+		long pause = this.awaitsView ? 0 : this.attentiveAt - this.thread.nanos();
+		sendHeartbeatWithin(Math.max(pause, this.settings.shortNanos(200)));
 	}
 
 	/**
@@ -287,20 +289,20 @@ final class NodeRollCall {
 			return;
 		}
 		this.news = null;
-		long pause = this.standing.roll().members() * this.settings.shortNanos(200);
+		long pause = this.membership.view().members() * this.settings.shortNanos(200);
 		this.attentiveAt = this.thread.nanos() + Math.min(pause, this.settings.shortNanos(2));
-		if (announced.isOutdated() && announced.roll() == this.standing.roll().name() && this.link.isConnected()
-				&& !this.standing.outlook().isQuarantined()) {
-			this.standing.giveUp(announced.roll());
+		if (announced.isOutdated() && announced.view() == this.membership.view().name() && this.link.isConnected()
+				&& !this.membership.outlook().isQuarantined()) {
+			this.membership.giveUp(announced.view());
 		}
 	}
 
-	private void beatWithin(long nanos) {
+	private void sendHeartbeatWithin(long nanos) {
 		long now = this.thread.nanos();
 		if (!this.isOver && (this.timer == null || this.dueAt - now > nanos)) {
 			cancelTimer();
 			this.dueAt = now + nanos;
-			this.timer = this.thread.schedule(nanos, this::beat);
+			this.timer = this.thread.schedule(nanos, this::sendHeartbeat);
 		}
 	}
 
@@ -312,7 +314,7 @@ final class NodeRollCall {
 	}
 
 	/** An announcement that a roll is new or outdated. */
-	private record News(long roll, boolean isOutdated) {
+	private record News(long view, boolean isOutdated) {
 	}
 
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * This instance's part in the roll calls of all nodes. The package documentation has the
  * design note. Only the engine thread uses this class, unless a method says otherwise.
  */
-public final class RollCall implements RestartGuard.Beats {
+public final class RollCall implements RestartGuard.Heartbeats {
 
 	/** How many round trips the admission of a newcomer may take on a slow store. */
 	private static final int ROUND_TRIPS = 10;
@@ -33,7 +33,7 @@ public final class RollCall implements RestartGuard.Beats {
 
 	private final Entropy entropy;
 
-	private final Holdings holdings;
+	private final InstanceHoldings holdings;
 
 	private final Runnable listen;
 
@@ -47,7 +47,8 @@ public final class RollCall implements RestartGuard.Beats {
 	 * Creates the roll call, which begins with {@link #start()}.
 	 * @param listen subscribes to the announcements of new incarnations
 	 */
-	public RollCall(VotingNodes nodes, RollCallSettings settings, Holdings holdings, Runnable listen, Entropy entropy) {
+	public RollCall(VotingNodes nodes, RollCallSettings settings, InstanceHoldings holdings, Runnable listen,
+			Entropy entropy) {
 		this.nodes = nodes;
 		this.settings = settings;
 		this.thread = nodes.thread();
@@ -65,8 +66,8 @@ public final class RollCall implements RestartGuard.Beats {
 	}
 
 	@Override
-	public boolean beat(int node) {
-		return this.calls.get(node).beat();
+	public boolean sendHeartbeat(int node) {
+		return this.calls.get(node).sendHeartbeat();
 	}
 
 	@Override
@@ -81,7 +82,7 @@ public final class RollCall implements RestartGuard.Beats {
 
 	/** Returns how many incarnations of a node this instance has heard of. */
 	public long epoch(int node) {
-		return standing(node).epoch();
+		return membership(node).epoch();
 	}
 
 	/**
@@ -91,7 +92,7 @@ public final class RollCall implements RestartGuard.Beats {
 	 * @param askedIn the {@link #epoch} at that moment
 	 */
 	public Moment trustedUntil(int node, Moment askedAt, long askedIn) {
-		return standing(node).trustedUntil(askedAt, askedIn);
+		return membership(node).trustedUntil(askedAt, askedIn);
 	}
 
 	/**
@@ -99,7 +100,7 @@ public final class RollCall implements RestartGuard.Beats {
 	 * {@link Long#MAX_VALUE} if only the lease time limits that.
 	 */
 	public long trustNanos(int node) {
-		return standing(node).isKnown() ? Long.MAX_VALUE : shortNanos();
+		return membership(node).isKnown() ? Long.MAX_VALUE : shortNanos();
 	}
 
 	/** Returns how long a newcomer counts a vote. Any thread may call this method. */
@@ -121,7 +122,7 @@ public final class RollCall implements RestartGuard.Beats {
 	 * {@code false} while the store cannot grant locks. Any thread may call this method.
 	 */
 	public boolean isNewcomer() {
-		return !isKnown() && isQuorum((call) -> trusts(call) || call.awaitsRoll());
+		return !isKnown() && isQuorum((call) -> trusts(call) || call.awaitsView());
 	}
 
 	/**
@@ -133,7 +134,7 @@ public final class RollCall implements RestartGuard.Beats {
 	}
 
 	private static boolean trusts(NodeRollCall call) {
-		return !call.isCalled() || call.standing().isKnown();
+		return !call.isCalled() || call.membership().isKnown();
 	}
 
 	private boolean isQuorum(Predicate<NodeRollCall> condition) {
@@ -163,7 +164,7 @@ public final class RollCall implements RestartGuard.Beats {
 			Duration last = link.latency();
 			return (last != null) ? last.toNanos() : waited;
 		}).sorted().skip(this.nodes.quorum() - 1).findFirst().orElse(0);
-		long limit = Math.min(shortNanos() + ROUND_TRIPS * latency, this.settings.rollTime().toNanos());
+		long limit = Math.min(shortNanos() + ROUND_TRIPS * latency, this.settings.viewTime().toNanos());
 		long left = since + limit - this.thread.nanos();
 		if (left <= 0 || !isNewcomer()) {
 			done.complete(null);
@@ -219,11 +220,11 @@ public final class RollCall implements RestartGuard.Beats {
 		return this.id;
 	}
 
-	Standing standing(int node) {
-		return this.calls.get(node).standing();
+	MembershipState membership(int node) {
+		return this.calls.get(node).membership();
 	}
 
-	Holdings holdings() {
+	InstanceHoldings holdings() {
 		return this.holdings;
 	}
 

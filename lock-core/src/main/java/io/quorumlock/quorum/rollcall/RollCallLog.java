@@ -3,7 +3,7 @@ package io.quorumlock.quorum.rollcall;
 import java.util.Locale;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.quorum.rollcall.Standing.Outlook;
+import io.quorumlock.quorum.rollcall.MembershipState.Outlook;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,7 +19,7 @@ final class RollCallLog {
 
 	private final String node;
 
-	private final Standing standing;
+	private final MembershipState membership;
 
 	private final Ticker ticker;
 
@@ -39,38 +39,38 @@ final class RollCallLog {
 
 	private int members;
 
-	RollCallLog(String node, Standing standing, RollCallSettings settings, Ticker ticker) {
+	RollCallLog(String node, MembershipState membership, RollCallSettings settings, Ticker ticker) {
 		this.node = node;
-		this.standing = standing;
+		this.membership = membership;
 		this.ticker = ticker;
 		this.usualNanos = settings.shortNanos(1) + settings.shortNanos(2);
 	}
 
 	/** Describes the latest outlook, or returns an empty string if all is well. */
 	String describe() {
-		int awaited = this.standing.awaited();
-		return switch (this.standing.outlook()) {
+		int awaited = this.membership.awaited();
+		return switch (this.membership.outlook()) {
 			case KNOWN -> "";
 			case NEWCOMER -> "this instance is new on the roll, and is waiting to be admitted by a running instance";
-			case NOT_SEALED -> "there is no roll call, because an instance without it has used the store within a "
+			case NOT_FLAGGED -> "there is no roll call, because an instance without it has used the store within a "
 					+ "day. That instance may have lock.roll-call=false, connect through a pooler, or belong to "
 					+ "another application";
 			case ALONE -> "there is no roll call, because this instance was the only one. For a shorter wait, run a "
 					+ "second instance or shorten the lease time";
-			case NO_ROLL -> "this instance cannot answer the roll call, because it has no recent roll. The other "
+			case NO_VIEW -> "this instance cannot answer the roll call, because it has no recent roll. The other "
 					+ "instances may still end the quarantine";
 			case CALLING ->
 				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
-						: "the roll call is waiting for " + awaited + " of " + this.standing.roll().members()
+						: "the roll call is waiting for " + awaited + " of " + this.membership.view().members()
 								+ " instances. Those that are missing may be reconnecting, paused, cut off or killed, "
 								+ "and may still hold locks";
 		};
 	}
 
 	void heard(Answer.VotingStatus status) {
-		Outlook outlook = this.standing.outlook();
-		logLift(status);
-		long present = (outlook == Outlook.KNOWN) ? 0 : this.standing.epoch() * (status.voting() ? -1 : 1);
+		Outlook outlook = this.membership.outlook();
+		logEarlyEnd(status);
+		long present = (outlook == Outlook.KNOWN) ? 0 : this.membership.epoch() * (status.voting() ? -1 : 1);
 		if (present != this.wait) {
 			if (this.isLogged && this.wait < 0 && present == 0) {
 				logger.atInfo()
@@ -82,7 +82,7 @@ final class RollCallLog {
 			this.waitingSince = this.ticker.nanos();
 			this.isLogged = false;
 		}
-		boolean isLong = this.ticker.nanos() - this.waitingSince >= this.usualNanos || outlook == Outlook.NOT_SEALED
+		boolean isLong = this.ticker.nanos() - this.waitingSince >= this.usualNanos || outlook == Outlook.NOT_FLAGGED
 				|| outlook == Outlook.ALONE;
 		if (present != 0 && isLong && !this.isLogged) {
 			this.isLogged = true;
@@ -107,7 +107,7 @@ final class RollCallLog {
 	}
 
 	/** Logs that a quarantine in which this instance has reported has ended early. */
-	private void logLift(Answer.VotingStatus status) {
+	private void logEarlyEnd(Answer.VotingStatus status) {
 		Answer.VotingStatus before = this.called;
 		if (before != null && status.voting() && status.incarnation() == before.incarnation()
 				&& (status.nodeMicros() - before.nodeMicros()) / 1000 < before.remainingMillis() - 1) {
@@ -118,8 +118,8 @@ final class RollCallLog {
 						String.format(Locale.ROOT, "%.1f", (status.nodeMicros() - status.incarnation()) / 1e6),
 						this.members);
 		}
-		this.called = (!status.voting() && this.standing.outlook() == Outlook.CALLING) ? status : null;
-		this.members = this.standing.roll().members();
+		this.called = (!status.voting() && this.membership.outlook() == Outlook.CALLING) ? status : null;
+		this.members = this.membership.view().members();
 	}
 
 }

@@ -2,7 +2,7 @@ package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
 
-import io.quorumlock.node.RollRules;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.time.Moment;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public class RollCallRules {
 
 	/** Returns how long a newcomer counts a vote, and how long a roll call takes. */
 	protected Duration shortTime() {
-		return RollRules.SHORT_TIME;
+		return MembershipRules.SHORT_TIME;
 	}
 
 	/** Returns the moment from which an answer counts, which is when it was asked for. */
@@ -45,7 +45,7 @@ public class RollCallRules {
 		return (knownUntil != null && isOfPresentEpoch && knownUntil.nanos() - brief.nanos() > 0) ? knownUntil : brief;
 	}
 
-	boolean isReady(Holdings holdings, int node, long epoch) {
+	boolean isReady(InstanceHoldings holdings, int node, long epoch) {
 		return holdings.areSessionsOf(node, epoch) && !holdings.countsFormerVote(node);
 	}
 
@@ -59,9 +59,10 @@ public class RollCallRules {
 	}
 
 	/**
-	 * Returns whether a seal that is broken again is the last. See {@link SealMemory}.
+	 * Returns whether a seal that is broken again is the last. See
+	 * {@link ProtocolFlagDelay}.
 	 */
-	boolean givesUpSealing() {
+	boolean givesUpFlagging() {
 		return true;
 	}
 

@@ -2,7 +2,7 @@ package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
 
-import io.quorumlock.node.RollRules;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.time.Moment;
 
@@ -20,13 +20,13 @@ public record RollCallSettings(Duration guard, ClockDrift drift, RollCallRules r
 	 * Returns how long a roll stays good. It must run out within a whole quarantine,
 	 * after which newcomers become known without the instances that have not come back.
 	 */
-	Duration rollTime() {
-		return Duration.ofMillis(RollRules.rollMillis(this.guard.toMillis()));
+	Duration viewTime() {
+		return Duration.ofMillis(MembershipRules.viewMillis(this.guard.toMillis()));
 	}
 
 	/** Returns the time between the beats of an idle instance. */
-	long beatNanos() {
-		return rollTime().toNanos() / 3;
+	long heartbeatNanos() {
+		return viewTime().toNanos() / 3;
 	}
 
 	/** Returns a fraction of the short time, from which all brief pauses are derived. */

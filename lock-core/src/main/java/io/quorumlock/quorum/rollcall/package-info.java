@@ -27,7 +27,7 @@
  * <li>A <em>newcomer</em> is not known. It gets locks, but counts each vote only for the
  * <em>short time</em>, which is two seconds.
  * <li>A roll is <em>good</em> for 30 seconds, at most for one restart guard, if it has at
- * least two members and the node is {@linkplain io.quorumlock.node.Seal sealed}.
+ * least two members and the node is {@linkplain io.quorumlock.node.ProtocolFlag sealed}.
  * <li>An instance is <em>ready</em> for an incarnation when it counts no vote from an
  * earlier one, usually because it has registered all its leases again. In a quarantine,
  * it then <em>reports</em> its roll, if that was good when the incarnation began.
@@ -52,11 +52,11 @@
  * version 0.3, so that it gets no further good list. Under its seal, no roll is handed
  * out until its lists have run out.
  * <p>
- * {@link io.quorumlock.node.RollRules} has the node's decisions, and
- * {@link RollCallRules} those of an instance. {@link Standing} has an instance's state
- * for one node, {@link NodeRollCall} the timing, and {@link RollCall} is what the rest of
- * the engine sees. Only the engine thread uses these classes, unless a method says
- * otherwise.
+ * {@link io.quorumlock.node.MembershipRules} has the node's decisions, and
+ * {@link RollCallRules} those of an instance. {@link MembershipState} has an instance's
+ * state for one node, {@link NodeRollCall} the timing, and {@link RollCall} is what the
+ * rest of the engine sees. Only the engine thread uses these classes, unless a method
+ * says otherwise.
  * <p>
  * This package is internal and may change in any version.
  */

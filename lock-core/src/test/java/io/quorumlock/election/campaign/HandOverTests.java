@@ -265,7 +265,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void transferToAnInstanceThatIsGoneCostsItsPatienceOnly() {
+	void transferToAnInstanceThatIsGoneCostsItsTimeoutOnly() {
 		allCampaign();
 		this.third.client.process().kill();
 		command(this.first, LeadershipCommand.Transfer.to(this.third.id()));

@@ -64,7 +64,7 @@ class BatchGroupTests {
 
 	@Test
 	void listingsAreRunLast() {
-		assertThat(run(LISTING, ACQUIRE, LISTING, QUERY).requests()).map(Request::operation)
+		assertThat(run(LISTING, ACQUIRE, LISTING, QUERY).requests()).map(PendingOperation::operation)
 			.containsExactly(ACQUIRE, QUERY, LISTING, LISTING);
 	}
 

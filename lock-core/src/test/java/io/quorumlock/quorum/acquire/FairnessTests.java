@@ -35,7 +35,7 @@ class FairnessTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 30, 7200 })
-	void liftOnOneOfThreeNodesRaisesNoTokens(long leaseSeconds) {
+	void earlyEndOnOneOfThreeNodesRaisesNoTokens(long leaseSeconds) {
 		Cluster cluster = cluster(3);
 		List<Client> clients = start(cluster, 4, leaseSeconds);
 		restart(cluster, 0);
@@ -45,7 +45,7 @@ class FairnessTests {
 	}
 
 	@Test
-	void liftedNodeVotesWhenItIsNeeded() {
+	void nodeVotesWhenItIsNeededAfterAnEarlyEnd() {
 		Cluster cluster = cluster(3);
 		List<Client> clients = start(cluster, 4, 30);
 		restart(cluster, 0);
@@ -67,7 +67,7 @@ class FairnessTests {
 	}
 
 	@Test
-	void tokensOfABusyLockRiseAcrossSeveralLifts() {
+	void tokensOfABusyLockRiseAcrossSeveralEarlyEnds() {
 		Cluster cluster = cluster(1);
 		List<Client> clients = start(cluster, 12, 30);
 		takeTurns(clients, Duration.ofSeconds(10));
@@ -81,7 +81,7 @@ class FairnessTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 30", "2, 7200", "6, 30" })
-	void instancesThatStartAfterALiftGetTheirShare(int half, long leaseSeconds) {
+	void instancesThatStartAfterAnEarlyEndGetTheirShare(int half, long leaseSeconds) {
 		Cluster cluster = cluster(1);
 		List<Client> clients = new ArrayList<>(start(cluster, half, leaseSeconds));
 		restart(cluster, 0);
@@ -90,7 +90,7 @@ class FairnessTests {
 	}
 
 	@Test
-	void distantInstanceIsNotOutrunAfterALift() {
+	void distantInstanceIsNotOutrunAfterAnEarlyEnd() {
 		Cluster cluster = cluster(1);
 		List<Client> clients = new ArrayList<>(start(cluster, 2, 30));
 		restart(cluster, 0);

@@ -3,9 +3,9 @@ package io.quorumlock.quorum.acquire;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.Claim;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.Call;
 import io.quorumlock.simulation.Cluster;
@@ -34,7 +34,7 @@ class ManyKeysTests {
 		for (String key : List.of("a", "b")) {
 			assertThat(new Call(this.cluster.client(), accounts(key)).after(this.cluster, ROUND_TRIP))
 				.isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> assertThat(contended.holder())
-					.isEqualTo(new Claim("client-1", both.lease().fencingToken().value())));
+					.isEqualTo(new LockClaim("client-1", both.lease().fencingToken().value())));
 		}
 	}
 

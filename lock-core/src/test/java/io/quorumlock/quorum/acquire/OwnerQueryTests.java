@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
@@ -47,7 +47,7 @@ class OwnerQueryTests {
 		this.cluster.pass(ROUND_TRIP);
 		this.cluster.host(2).stop();
 		OwnerReport report = look(this.cluster.client());
-		assertThat(report.holder()).isEqualTo(new Claim("client-1", first.lease().fencingToken().value()));
+		assertThat(report.holder()).isEqualTo(new LockClaim("client-1", first.lease().fencingToken().value()));
 		assertThat(report.remaining()).isBetween(Duration.ofSeconds(29), Duration.ofSeconds(30));
 		assertThat(report.answered()).isEqualTo(2);
 		assertThat(report.quorum()).isTrue();
@@ -57,7 +57,7 @@ class OwnerQueryTests {
 	}
 
 	@Test
-	void lookChangesNothing() {
+	void queryChangesNothing() {
 		Client client = this.cluster.client();
 		look(client);
 		assertThat(client.manager().engine().watched()).isZero();

@@ -28,7 +28,7 @@ public class LeaseStateLincheckTests {
 		if (this.state.isHeld()) {
 			return "held";
 		}
-		Loss loss = this.state.loss();
+		LeaseLoss loss = this.state.loss();
 		return (loss != null) ? loss.cause().name() : "released";
 	}
 
@@ -57,7 +57,7 @@ public class LeaseStateLincheckTests {
 	 */
 	@Operation
 	public int expire() {
-		return told(this.state.lose(Loss.of(LossCause.NOT_RENEWED)));
+		return told(this.state.lose(LeaseLoss.of(LossCause.NOT_RENEWED)));
 	}
 
 	/**
@@ -66,7 +66,7 @@ public class LeaseStateLincheckTests {
 	 */
 	@Operation
 	public int forget() {
-		return told(this.state.lose(Loss.of(LossCause.FORGOTTEN)));
+		return told(this.state.lose(LeaseLoss.of(LossCause.FORGOTTEN)));
 	}
 
 	/**
@@ -75,7 +75,7 @@ public class LeaseStateLincheckTests {
 	 */
 	@Operation
 	public int giveUp() {
-		return told(this.state.lose(Loss.of(LossCause.HELD_TOO_LONG)));
+		return told(this.state.lose(LeaseLoss.of(LossCause.HELD_TOO_LONG)));
 	}
 
 	private static int told(@Nullable List<Runnable> callbacks) {

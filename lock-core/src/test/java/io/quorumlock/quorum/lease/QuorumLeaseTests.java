@@ -12,7 +12,7 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallRules;
 import io.quorumlock.quorum.rollcall.RollCallSettings;
-import io.quorumlock.quorum.session.Instance;
+import io.quorumlock.quorum.session.InstanceIdentity;
 import io.quorumlock.quorum.session.Session;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
@@ -125,7 +125,7 @@ class QuorumLeaseTests {
 				new RollCallSettings(Duration.ZERO, settings.drift(), new RollCallRules()), null, null, process);
 		return new LeaseGroup(Duration.ofSeconds(30), nodes, thread, settings, (event) -> {
 		}, (listener) -> new Sessions(links, new SessionTimes(Duration.ofSeconds(30), 0),
-				new Instance("client", "replies", rollCall), listener,
+				new InstanceIdentity("client", "replies", rollCall), listener,
 				new Watchdog(process, process.clock(), (late) -> {
 				}), process.clock(), process));
 	}

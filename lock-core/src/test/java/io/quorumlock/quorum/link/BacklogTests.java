@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
@@ -96,7 +96,7 @@ class BacklogTests {
 
 	@Test
 	void onlyTheLastSaveOfATextIsSentOnceNobodyWaits() {
-		Operation read = new Operation.ReadText(SESSION, 1, "name", "step");
+		Operation read = new Operation.ReadValue(SESSION, 1, "name", "step");
 		add(save("step", 1), read, save("other", 2));
 		this.world.runFor(QUERY_NANOS);
 		add(save("step", 3), read, save("step", 4), release(1));
@@ -105,7 +105,7 @@ class BacklogTests {
 	}
 
 	private static Operation save(String key, int revision) {
-		return new Operation.SaveText(SESSION, 1, "name", key, new SavedText(1, revision, "text"), 1000);
+		return new Operation.SaveValue(SESSION, 1, "name", key, new SavedValue(1, revision, "text"), 1000);
 	}
 
 	private void giveUp(long lease) {
@@ -115,7 +115,7 @@ class BacklogTests {
 
 	private void add(Operation... operations) {
 		for (Operation operation : operations) {
-			this.backlog.add(new Request(operation, (answer) -> {
+			this.backlog.add(new NodeRequest(operation, (answer) -> {
 				assertThat(answer).isInstanceOf(Answer.NotSent.class);
 				this.dropped.add(operation);
 			}));
@@ -123,7 +123,7 @@ class BacklogTests {
 	}
 
 	private List<Operation> take(int room) {
-		return this.backlog.take(room, 256).stream().map(Request::operation).toList();
+		return this.backlog.take(room, 256).stream().map(NodeRequest::operation).toList();
 	}
 
 	private static Operation acquire(long lease) {

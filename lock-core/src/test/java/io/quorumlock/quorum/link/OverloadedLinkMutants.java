@@ -14,7 +14,7 @@ public final class OverloadedLinkMutants {
 	public static final OverloadRules NEVER_DOWN = new OverloadRules() {
 
 		@Override
-		boolean isDown(long silentNanos, long patienceNanos) {
+		boolean isDown(long silentNanos, long timeoutNanos) {
 			return false;
 		}
 

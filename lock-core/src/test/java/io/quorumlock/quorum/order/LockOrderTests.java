@@ -232,7 +232,7 @@ class LockOrderTests {
 
 	@Test
 	void keepsTheFirstPairsOfNames() throws Exception {
-		for (int i = 0; i <= NameGraph.MAX_PAIRS; i++) {
+		for (int i = 0; i <= LockOrderGraph.MAX_PAIRS; i++) {
 			run("a" + i + " b" + i);
 		}
 		run("b1000 a1000");
@@ -243,7 +243,7 @@ class LockOrderTests {
 
 	@Test
 	void fullGraphStoresNoPairThatLeadsIntoIt() throws Exception {
-		for (int i = 0; i < NameGraph.MAX_PAIRS; i++) {
+		for (int i = 0; i < LockOrderGraph.MAX_PAIRS; i++) {
 			run("a" + i + " b" + i);
 		}
 		run("b1 a0; b0 a1");
@@ -253,7 +253,7 @@ class LockOrderTests {
 	@Test
 	void keepsTheLastPairsOfKeys() throws Exception {
 		run("old/1 old/2; used/1 used/2");
-		for (int i = 0; i < RecentKeys.MAX_PAIRS; i++) {
+		for (int i = 0; i < RecentKeyPairs.MAX_PAIRS; i++) {
 			run("a/" + i + " a/x" + ((i == 500) ? "; used/1 used/2" : ""));
 		}
 		run("old/2 old/1");

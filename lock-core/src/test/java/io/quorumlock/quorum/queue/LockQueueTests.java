@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockClaim;
 import io.quorumlock.quorum.Call;
 import io.quorumlock.quorum.EngineAccess;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -84,7 +84,8 @@ class LockQueueTests {
 	void callWithoutWaitTimeLearnsTheHolderAtOnce() {
 		Call impatient = new Call(this.client, ORDER);
 		assertThat(impatient.result()).isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> {
-			assertThat(contended.holder()).isEqualTo(new Claim("client-1", this.holder.lease().fencingToken().value()));
+			assertThat(contended.holder())
+				.isEqualTo(new LockClaim("client-1", this.holder.lease().fencingToken().value()));
 			assertThat(contended.remaining()).isGreaterThan(Duration.ofSeconds(15));
 		});
 	}

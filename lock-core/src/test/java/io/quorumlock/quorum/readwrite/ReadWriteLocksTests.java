@@ -12,8 +12,8 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
-import io.quorumlock.LockParts;
 import io.quorumlock.LossCause;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.Call;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -104,7 +104,7 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void busyReadersNeverWaitForALook() {
+	void busyReadersNeverWaitForAPoll() {
 		this.tenants.hold(this.ann, READ);
 		for (int i = 0; i < 300; i++) {
 			new Call(this.ann, READ).lease().release();
@@ -119,12 +119,12 @@ class ReadWriteLocksTests {
 		long token = 0;
 		for (Call writer : writers) {
 			assertThat(writer.lease().fencingToken().value()).isGreaterThan(token);
-			assertThat(((CallerLease) writer.lease()).seats()).hasSize(LockParts.SEATS);
+			assertThat(((CallerLease) writer.lease()).readerSlots()).hasSize(ReadWriteLockNames.READER_SLOTS);
 			token = writer.lease().fencingToken().value();
 			writer.lease().release();
 		}
 		this.tenants.assertNothingIsLeft(counted.client());
-		assertThat(counted.count(Operation.Release.class)).isEqualTo(LockParts.SEATS + 2);
+		assertThat(counted.count(Operation.Release.class)).isEqualTo(ReadWriteLockNames.READER_SLOTS + 2);
 	}
 
 	@Test
@@ -167,7 +167,7 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void lossOfTheSeatEndsAllItsReaders() {
+	void lossOfTheReaderSlotEndsAllItsReaders() {
 		AtomicInteger losses = new AtomicInteger();
 		this.tenants.askMany(this.ann, READ, 3).forEach((reader) -> reader.lease().onLost(losses::incrementAndGet));
 		this.ann.connections().forEach((connection) -> connection.cut(true));
@@ -176,11 +176,11 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void lossOfOneSeatEndsTheWriterAndFreesTheOtherSeats() {
+	void lossOfOneReaderSlotEndsTheWriterAndFreesTheOtherReaderSlots() {
 		Lease writer = this.tenants.hold(this.ann, WRITE);
 		AtomicInteger losses = new AtomicInteger();
 		writer.onLost(losses::incrementAndGet);
-		((CallerLease) writer).seats().get(17).lose(LossCause.FORGOTTEN);
+		((CallerLease) writer).readerSlots().get(17).lose(LossCause.FORGOTTEN);
 		this.tenants.assertNothingIsLeft(this.ann);
 		assertThat(losses).hasValue(1);
 		assertThat(((CallerLease) writer).lossCause()).isEqualTo(LossCause.FORGOTTEN);
@@ -227,17 +227,17 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void readersAfterALostReaderTakeAnotherSeat() {
+	void readersAfterALostReaderTakeAnotherReaderSlot() {
 		Lease first = this.tenants.hold(this.ann, READ);
 		this.tenants.release(first);
 		Lease lost = this.tenants.hold(this.ann, READ.withMaxHold(Duration.ofSeconds(1)));
 		this.cluster.pass(Duration.ofSeconds(2));
 		Lease next = this.tenants.hold(this.ann, READ);
-		assertThat(seatOf(lost)).isEqualTo(seatOf(first)).isNotEqualTo(seatOf(next));
+		assertThat(readerSlotOf(lost)).isEqualTo(readerSlotOf(first)).isNotEqualTo(readerSlotOf(next));
 	}
 
-	private static LockName seatOf(Lease reader) {
-		return ((CallerLease) reader).seats().get(0).lock();
+	private static LockName readerSlotOf(Lease reader) {
+		return ((CallerLease) reader).readerSlots().get(0).lock();
 	}
 
 	@Test
@@ -269,9 +269,9 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void thirtyThirdInstanceIsToldTheLimitAndGetsTheNextFreeSeat() {
+	void thirtyThirdInstanceIsToldTheLimitAndGetsTheNextFreeReaderSlot() {
 		List<Lease> readers = Stream.generate(this.cluster::client)
-			.limit(LockParts.SEATS)
+			.limit(ReadWriteLockNames.READER_SLOTS)
 			.map((client) -> this.tenants.ask(client, READ, Duration.ZERO).lease())
 			.toList();
 		CompletableFuture<Lease> refused = this.ann.manager()
@@ -290,7 +290,7 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void instancesThatWaitedAtTheSameSeatAllEnter() {
+	void instancesThatWaitedAtTheSameReaderSlotAllEnter() {
 		Lease writer = this.tenants.hold(this.ann, WRITE);
 		List<Call> readers = Stream.generate(this.cluster::client)
 			.limit(20)

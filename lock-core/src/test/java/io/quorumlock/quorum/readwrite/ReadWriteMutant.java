@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 import io.quorumlock.LockName;
-import io.quorumlock.LockParts;
 import io.quorumlock.LossCause;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.simulation.Fault;
 import io.quorumlock.simulation.Plan;
@@ -16,99 +16,101 @@ import io.quorumlock.simulation.ReadWriteHistories;
 public final class ReadWriteMutant extends ReadWriteHistories {
 
 	private static final List<ReadWriteMutant> ALL = List
-		.of(new ReadWriteMutant("a writer omits a seat", 0, new CrowdedSeats() {
+		.of(new ReadWriteMutant("a writer omits a seat", 0, new CrowdedReaderSlots() {
 
 			@Override
-			List<LockName> seatsOfWriter(LockName lock) {
-				return super.seatsOfWriter(lock).subList(1, LockParts.SEATS);
+			List<LockName> slotsOfWriter(LockName lock) {
+				return super.slotsOfWriter(lock).subList(1, ReadWriteLockNames.READER_SLOTS);
 			}
 
-		}), new ReadWriteMutant("a writer starts before it has the last seat", 0, new CrowdedSeats() {
+		}), new ReadWriteMutant("a writer starts before it has the last seat", 0, new CrowdedReaderSlots() {
 
 			@Override
-			boolean mayAskForLock(int missingSeats) {
-				return missingSeats <= 1;
+			boolean mayAskForLock(int missingSlots) {
+				return missingSlots <= 1;
 			}
 
 			@Override
-			boolean mayWrite(int missingSeats) {
-				return missingSeats <= 1;
+			boolean mayWrite(int missingSlots) {
+				return missingSlots <= 1;
 			}
 
-		}), new ReadWriteMutant("a writer omits the lock itself", 21, new CrowdedSeats() {
+		}), new ReadWriteMutant("a writer omits the lock itself", 21, new CrowdedReaderSlots() {
 
 			@Override
 			LockName lockOfWriter(LockName lock) {
 				return LockName.of("another-lock");
 			}
 
-		}), new ReadWriteMutant("a writer takes the lock itself before the seats", 3, new CrowdedSeats() {
+		}), new ReadWriteMutant("a writer takes the lock itself before the seats", 3, new CrowdedReaderSlots() {
 
 			@Override
-			boolean mayAskForLock(int missingSeats) {
+			boolean mayAskForLock(int missingSlots) {
 				return true;
 			}
 
-		}), new ReadWriteMutant("a writer that gives up keeps its seats", 0, new CrowdedSeats() {
+		}), new ReadWriteMutant("a writer that gives up keeps its seats", 0, new CrowdedReaderSlots() {
 
 			@Override
-			List<QuorumLease> toRelease(List<QuorumLease> seats, boolean begun) {
-				return begun ? List.copyOf(seats) : List.of();
+			List<QuorumLease> toRelease(List<QuorumLease> slots, boolean begun) {
+				return begun ? List.copyOf(slots) : List.of();
 			}
 
-		}), new ReadWriteMutant("a writer ignores a lost seat", 22, new CrowdedSeats() {
+		}), new ReadWriteMutant("a writer ignores a lost seat", 22, new CrowdedReaderSlots() {
 
 			@Override
-			List<QuorumLease> vital(List<QuorumLease> seats) {
+			List<QuorumLease> vital(List<QuorumLease> slots) {
 				return List.of();
 			}
 
-		}).amongStrayGrants(),
-				new ReadWriteMutant("readers leave their seat before the last one has ended", 0, new CrowdedSeats() {
+		}).amongStrayGrants(), new ReadWriteMutant("readers leave their seat before the last one has ended", 0,
+				new CrowdedReaderSlots() {
 
 					@Override
 					boolean mayLeave(int readers) {
 						return readers <= 1;
 					}
 
-				}), new ReadWriteMutant("readers ignore the gate", 10, new CrowdedSeats() {
+				}), new ReadWriteMutant("readers ignore the gate", 10, new CrowdedReaderSlots() {
 
 					@Override
-					boolean seesWriter(Look look) {
+					boolean seesWriter(ReadWritePoll poll) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers rely on messages", 14, new CrowdedSeats() {
+				}), new ReadWriteMutant("readers rely on messages", 14, new CrowdedReaderSlots() {
 
 					@Override
 					long openNanos() {
 						return Duration.ofMinutes(1).toNanos();
 					}
 
-				}), new ReadWriteMutant("a line of writers starves the readers", 18, new CrowdedSeats() {
+				}), new ReadWriteMutant("a line of writers starves the readers", 18, new CrowdedReaderSlots() {
 
 					@Override
 					boolean overtakes(long gateToken, long lastWriter) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers overtake the same writer again and again", 14, new CrowdedSeats() {
+				}),
+				new ReadWriteMutant("readers overtake the same writer again and again", 14, new CrowdedReaderSlots() {
 
 					@Override
 					boolean overtakes(long gateToken, long lastWriter) {
 						return true;
 					}
 
-				}),
-				new ReadWriteMutant("readers stay in a queue in which they are passed over", 22, new CrowdedSeats() {
+				}), new ReadWriteMutant("readers stay in a queue in which they are passed over", 22,
+						new CrowdedReaderSlots() {
 
-					@Override
-					boolean changesSeat(int writers) {
-						return false;
-					}
+							@Override
+							boolean changesSlot(int writers) {
+								return false;
+							}
 
-				}), new ReadWriteMutant("a writer that tries again starves the readers beside a slow reader", 22,
-						new CrowdedSeats() {
+						}),
+				new ReadWriteMutant("a writer that tries again starves the readers beside a slow reader", 22,
+						new CrowdedReaderSlots() {
 
 							@Override
 							boolean hasGivenUp(long gateToken, long lastWriter) {
@@ -116,18 +118,18 @@ public final class ReadWriteMutant extends ReadWriteHistories {
 							}
 
 						}),
-				new ReadWriteMutant("readers enter beside a plain holder", 6, new CrowdedSeats() {
+				new ReadWriteMutant("readers enter beside a plain holder", 6, new CrowdedReaderSlots() {
 
 					@Override
-					boolean seesHolder(Look look) {
+					boolean seesHolder(ReadWritePoll poll) {
 						return false;
 					}
 
-				}), new ReadWriteMutant("readers share one maximum hold time", 2, new CrowdedSeats() {
+				}), new ReadWriteMutant("readers share one maximum hold time", 2, new CrowdedReaderSlots() {
 
 					@Override
-					void readerLost(QuorumLease seat) {
-						seat.lose(LossCause.HELD_TOO_LONG);
+					void readerLost(QuorumLease slot) {
+						slot.lose(LossCause.HELD_TOO_LONG);
 					}
 
 				}));

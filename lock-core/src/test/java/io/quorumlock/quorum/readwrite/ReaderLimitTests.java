@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockParts;
+import io.quorumlock.ReadWriteLockNames;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster.Client;
@@ -27,7 +27,7 @@ class ReaderLimitTests {
 	@CsvSource({ "4, 20, 1", "4, 200, 1", "4, 1000, 1", "16, 200, 15", "16, 500, 15" })
 	void everyRefusalNamesTheLimit(int tooMany, long waitMillis, long delayMillis) {
 		List<Client> clients = Stream.generate(() -> this.tenants.cluster.client(delay(delayMillis)))
-			.limit(LockParts.SEATS + tooMany)
+			.limit(ReadWriteLockNames.READER_SLOTS + tooMany)
 			.toList();
 		this.tenants.cluster.pass(Duration.ofSeconds(1));
 		for (int caller = 0; caller < 2; caller++) {

@@ -1,10 +1,10 @@
 package io.quorumlock.quorum.rollcall;
 
-import io.quorumlock.node.RollRules;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.simulation.Plan;
 
 /** A node's rules of production, with times that suit leases of three seconds. */
-public class QuickNodeRules extends RollRules {
+public class QuickNodeRules extends MembershipRules {
 
 	@Override
 	protected long shortMillis() {

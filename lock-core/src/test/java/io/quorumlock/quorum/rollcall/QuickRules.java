@@ -12,7 +12,7 @@ public class QuickRules extends RollCallRules {
 
 	/** The more often older instances meet a seal, the more the simulation sees. */
 	@Override
-	boolean givesUpSealing() {
+	boolean givesUpFlagging() {
 		return false;
 	}
 

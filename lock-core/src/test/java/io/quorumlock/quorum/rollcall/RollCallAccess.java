@@ -1,6 +1,6 @@
 package io.quorumlock.quorum.rollcall;
 
-import io.quorumlock.node.Roll;
+import io.quorumlock.node.MembershipView;
 
 /** Lets the simulation look into the roll call. */
 public final class RollCallAccess {
@@ -9,13 +9,13 @@ public final class RollCallAccess {
 	}
 
 	/** Returns the roll that an instance would report after a loss right now. */
-	public static Roll goodRoll(RollCall instance, int node) {
-		Standing standing = instance.standing(node);
-		return standing.hasGoodRoll() ? standing.roll() : Roll.NONE;
+	public static MembershipView goodView(RollCall instance, int node) {
+		MembershipState membership = instance.membership(node);
+		return membership.hasGoodView() ? membership.view() : MembershipView.NONE;
 	}
 
 	public static boolean isKnown(RollCall instance, int node) {
-		return instance.standing(node).isKnown();
+		return instance.membership(node).isKnown();
 	}
 
 }

@@ -6,17 +6,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.MemberCount;
+import io.quorumlock.node.MembershipEntry;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.MembershipView;
+import io.quorumlock.node.MembershipViewRecord;
+import io.quorumlock.node.MembershipViewRecord.State;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.RollEntry;
-import io.quorumlock.node.RollRecord;
-import io.quorumlock.node.RollRecord.State;
-import io.quorumlock.node.RollRules;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.simulation.Fault;
 import io.quorumlock.simulation.Participation;
@@ -46,7 +46,7 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	public static List<RollCallMutant> all() {
-		return Stream.of(ofInstances(), ofJoining(), ofLifting(), ofMixedVersions()).flatMap(List::stream).toList();
+		return Stream.of(ofInstances(), ofJoining(), ofEarlyEnds(), ofMixedVersions()).flatMap(List::stream).toList();
 	}
 
 	private static List<RollCallMutant> ofInstances() {
@@ -63,13 +63,13 @@ public final class RollCallMutant extends RollCallHistories {
 		}).on(Fault.CUT, Fault.PAUSE, Fault.FLUSH).caughtBy(191),
 				of("ready before the leases are registered again", new QuickRules() {
 					@Override
-					boolean isReady(Holdings holdings, int node, long epoch) {
+					boolean isReady(InstanceHoldings holdings, int node, long epoch) {
 						return holdings.areSessionsOf(node, epoch);
 					}
 				}).on(Fault.DELAY, Fault.CUT, Fault.FLUSH).caughtBy(33),
 				of("ready with a session from before the loss", new QuickRules() {
 					@Override
-					boolean isReady(Holdings holdings, int node, long epoch) {
+					boolean isReady(InstanceHoldings holdings, int node, long epoch) {
 						return !holdings.countsFormerVote(node);
 					}
 				}).on(Fault.DELAY, Fault.FLUSH), of("times count from the answer", new QuickRules() {
@@ -100,66 +100,69 @@ public final class RollCallMutant extends RollCallHistories {
 	private static List<RollCallMutant> ofJoining() {
 		return List.of(of("join does not outdate the roll", new QuickNodeRules() {
 			@Override
-			protected RollRecord joined(RollRecord record) {
+			protected MembershipViewRecord joined(MembershipViewRecord record) {
 				return record;
 			}
 		}), of("join replaces the roll at once", new QuickNodeRules() {
 			@Override
-			protected RollRecord joined(RollRecord record) {
+			protected MembershipViewRecord joined(MembershipViewRecord record) {
 				return givenUp(record);
 			}
 		}), of("non-member gives the roll up", new QuickNodeRules() {
 			@Override
-			protected boolean mayGiveUp(RollRecord record, RollEntry entry) {
+			protected boolean mayGiveUp(MembershipViewRecord record, MembershipEntry entry) {
 				return true;
 			}
 		}), of("non-member voids the roll by leaving", new QuickNodeRules() {
 			@Override
-			protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
-				return super.givesUp(beat, record, entry) || beat.intent() != Operation.Intent.STAYS;
+			protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record,
+					MembershipEntry entry) {
+				return super.givesUp(heartbeat, record, entry) || heartbeat.intent() != Operation.Intent.STAYS;
 			}
 		}).on(Fault.CLOSE, Fault.DEAFNESS, Fault.CUT).caughtBy(341),
 				of("asking counts as giving up", new QuickNodeRules() {
 					@Override
-					protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
-						return super.givesUp(beat, record, entry)
+					protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record,
+							MembershipEntry entry) {
+						return super.givesUp(heartbeat, record, entry)
 								|| (record.state() == State.OUTDATED && mayGiveUp(record, entry));
 					}
 				}).on(Fault.DEAFNESS, Fault.ONE_WAY_CUT, Fault.CLOSE).caughtBy(186),
 				of("giving up names no roll", new QuickNodeRules() {
 					@Override
-					protected boolean givesUp(Operation.Beat beat, RollRecord record, RollEntry entry) {
-						return super.givesUp(beat, record, entry)
-								|| (record.state() == State.OUTDATED && beat.givenUp() != 0);
+					protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record,
+							MembershipEntry entry) {
+						return super.givesUp(heartbeat, record, entry)
+								|| (record.state() == State.OUTDATED && heartbeat.givenUp() != 0);
 					}
 				}).on(Fault.DEAFNESS, Fault.ONE_WAY_CUT, Fault.CLOSE),
 				of("taker is counted late", new QuickNodeRules() {
 					@Override
-					protected boolean isVoid(RollRecord record, long nowMillis) {
+					protected boolean isVoid(MembershipViewRecord record, long nowMillis) {
 						return super.isVoid(record, nowMillis)
 								|| record.goodUntil() - nowMillis > Plan.LEASE.toMillis() - 20;
 					}
 				}), of("roll's end is early", new QuickNodeRules() {
 					@Override
-					protected long goodUntil(RollRecord record, long rollMillis, NodeState node) {
-						return super.goodUntil(record, rollMillis / 2, node);
+					protected long goodUntil(MembershipViewRecord record, long viewMillis, NodeState node) {
+						return super.goodUntil(record, viewMillis / 2, node);
 					}
 				}).on(Fault.CUT, Fault.PAUSE, Fault.CLOSE).caughtBy(182),
 				of("roll's end is not renewed", new QuickNodeRules() {
 					@Override
-					protected long goodUntil(RollRecord record, long rollMillis, NodeState node) {
+					protected long goodUntil(MembershipViewRecord record, long viewMillis, NodeState node) {
 						return (record.goodUntil() > 0) ? record.goodUntil()
-								: super.goodUntil(record, rollMillis, node);
+								: super.goodUntil(record, viewMillis, node);
 					}
 				}), of("lone roll lifts", new QuickNodeRules() {
 					@Override
-					protected boolean isGood(Roll roll, boolean isComplete) {
+					protected boolean isGood(MembershipView view, boolean isComplete) {
 						return isComplete;
 					}
 
 					@Override
-					protected boolean isVoid(RollRecord record, long nowMillis) {
-						return super.isVoid(record, nowMillis) || record.roll().members() == 1;
+					protected boolean isVoid(MembershipViewRecord record, long nowMillis) {
+						return super.isVoid(record, nowMillis) || record.view().members() == 1;
 					}
 				}), of("roll handed out in a quarantine", new QuickNodeRules() {
 					@Override
@@ -169,45 +172,45 @@ public final class RollCallMutant extends RollCallHistories {
 				}));
 	}
 
-	private static List<RollCallMutant> ofLifting() {
+	private static List<RollCallMutant> ofEarlyEnds() {
 		return List.of(of("lift before the short time", new QuickNodeRules() {
 			@Override
-			protected long earliestLiftMillis() {
+			protected long earliestEarlyEndMillis() {
 				return 0;
 			}
 		}).on(Fault.DEAFNESS, Fault.FLUSH, Fault.CLOSE).caughtBy(117),
 				of("reports of different rolls", new QuickNodeRules() {
 					@Override
-					protected boolean isReportOf(Roll counted, Roll reported) {
+					protected boolean isReportOf(MembershipView counted, MembershipView reported) {
 						return true;
 					}
 				}).on(Fault.DEAFNESS, Fault.CUT, Fault.FLUSH, Fault.CLOSE).caughtBy(590),
 				of("report for any incarnation", new QuickNodeRules() {
 					@Override
-					protected boolean counts(Operation.Report report, RollEntry entry) {
+					protected boolean counts(Operation.Report report, MembershipEntry entry) {
 						return true;
 					}
 				}).on(Fault.DELAY, Fault.ONE_WAY_CUT, Fault.FLUSH),
 				of("one report may be missing", new QuickNodeRules() {
 					@Override
-					protected boolean isBack(RollRecord record) {
-						return record.takers() > 0 && record.takers() >= record.roll().members() - 1;
+					protected boolean isBack(MembershipViewRecord record) {
+						return record.takers() > 0 && record.takers() >= record.view().members() - 1;
 					}
 				}), of("lift adopts no roll", new QuickNodeRules() {
 					@Override
-					protected RollRecord adopted(RollRecord reported) {
+					protected MembershipViewRecord adopted(MembershipViewRecord reported) {
 						return givenUp(reported);
 					}
-				}), ofNodes("lift that lowers the token floor", () -> new SealingEagerly(new QuickNodeRules()) {
+				}), ofNodes("lift that lowers the token floor", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
-					protected Incarnation lifted(Incarnation incarnation, NodeState node) {
+					protected Incarnation withEarlyEnd(Incarnation incarnation, NodeState node) {
 						return new Incarnation(incarnation.startedAt(), node.nowMicros(),
-								incarnation.longestLeaseMillis(), incarnation.cause(), Seal.LIFTED);
+								incarnation.longestLeaseMillis(), incarnation.cause(), ProtocolFlag.ENDED_EARLY);
 					}
 				}).on(Fault.FLUSH, Fault.CLOSE),
-				ofNodes("guard that falls at once", () -> new SealingEagerly(new QuickNodeRules()) {
+				ofNodes("guard that falls at once", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
-					protected boolean mayFall(Incarnation incarnation, NodeNotes notes, long nextMillis,
+					protected boolean mayFall(Incarnation incarnation, NodeMetadata metadata, long nextMillis,
 							NodeState node) {
 						return node.votes();
 					}
@@ -215,54 +218,54 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	private static List<RollCallMutant> ofMixedVersions() {
-		return List.of(ofNodes("roll of a node that is not sealed", () -> new SealingEagerly(new QuickNodeRules()) {
+		return List.of(ofNodes("roll of a node that is not sealed", () -> new FlaggingEagerly(new QuickNodeRules()) {
 			@Override
-			protected boolean isComplete(Seal seal, boolean hasStrangers) {
+			protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
 				return true;
 			}
 		}).withOlder().on(Fault.FLUSH, Fault.CUT),
-				ofNodes("seal ignores an older session", () -> new SealingEagerly(new QuickNodeRules()) {
+				ofNodes("seal ignores an older session", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
-					protected boolean isComplete(Seal seal, boolean hasStrangers) {
-						return seal.isPresent();
+					protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
+						return protocolFlag.isPresent();
 					}
 				}).withOlder().on(Fault.FLUSH, Fault.CUT).caughtBy(231),
-				ofNodes("good roll under the seal of 0.4", () -> new SealingEagerly(new QuickNodeRules()) {
+				ofNodes("good roll under the seal of 0.4", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
-					protected boolean isComplete(Seal seal, boolean hasStrangers) {
-						return seal != Seal.NONE && !hasStrangers;
+					protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
+						return protocolFlag != ProtocolFlag.NONE && !hasStrangers;
 					}
 
 					@Override
-					protected long unsealedMillis() {
-						return UNSEALED_MILLIS;
+					protected long unflaggedMillis() {
+						return UNFLAGGED_MILLIS;
 					}
 				}).beside(Version04.HOLDS_LOCKS).on(Fault.CLOSE, Fault.CUT),
-				ofNodes("seal of 0.4 is replaced at once", () -> new SealingEagerly(new QuickNodeRules()) {
+				ofNodes("seal of 0.4 is replaced at once", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
-					protected boolean maySeal(Seal seal, boolean isDue, boolean hasOthers) {
-						return seal.isFormer() || super.maySeal(seal, isDue, hasOthers);
+					protected boolean mayFlag(ProtocolFlag protocolFlag, boolean isDue, boolean hasOthers) {
+						return protocolFlag.isLegacy() || super.mayFlag(protocolFlag, isDue, hasOthers);
 					}
-				}).beside(Version04.LIFTS), of("lists of 0.4 are not waited for", new QuickNodeRules() {
+				}).beside(Version04.EARLY_ENDS), of("lists of 0.4 are not waited for", new QuickNodeRules() {
 					@Override
-					protected boolean awaitsLists(Seal seal, Attendance present, NodeState node) {
+					protected boolean awaitsLists(ProtocolFlag protocolFlag, MemberCount present, NodeState node) {
 						return false;
 					}
-				}).beside(Version04.LIFTS), of("lists of 0.4 are waited for too briefly", new QuickNodeRules() {
+				}).beside(Version04.EARLY_ENDS), of("lists of 0.4 are waited for too briefly", new QuickNodeRules() {
 					@Override
 					protected long listMillis() {
 						return super.listMillis() / 2;
 					}
-				}).beside(Version04.LIFTS).caughtBy(28));
+				}).beside(Version04.EARLY_ENDS).caughtBy(28));
 	}
 
-	private static RollRecord givenUp(RollRecord record) {
-		return new RollRecord(record.incarnation(), record.calledAt(), record.roll(), State.GIVEN_UP, record.takers(),
-				record.goodUntil(), record.recountAt());
+	private static MembershipViewRecord givenUp(MembershipViewRecord record) {
+		return new MembershipViewRecord(record.incarnation(), record.calledAt(), record.view(), State.GIVEN_UP,
+				record.takers(), record.goodUntil(), record.recountAt());
 	}
 
-	private static RollCallMutant of(String name, RollRules rules) {
-		return ofNodes(name, () -> new SealingEagerly(rules));
+	private static RollCallMutant of(String name, MembershipRules rules) {
+		return ofNodes(name, () -> new FlaggingEagerly(rules));
 	}
 
 	private static RollCallMutant of(String name, RollCallRules rules) {

@@ -9,7 +9,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumHealth;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
@@ -156,7 +156,7 @@ class RollCallTests {
 	}
 
 	@Test
-	void newcomerAfterAllWereKilledHasShortLeasesAndNoRoleUntilTheirRollHasRunOut() {
+	void newcomerAfterAllWereKilledHasShortLeasesAndNoRoleUntilTheirViewHasRunOut() {
 		List.of(start(), start()).forEach((client) -> client.process().kill());
 		Client ann = this.cluster.client();
 		CompletableFuture<Void> introduction = rollCall(ann).introduction();
@@ -227,7 +227,7 @@ class RollCallTests {
 	}
 
 	@Test
-	void newcomerIsAdmittedWithoutMessagesWithinOneBeat() {
+	void newcomerIsAdmittedWithoutMessagesWithinOneHeartbeat() {
 		List.of(start(), start()).forEach((client) -> client.connections().get(0).deafen());
 		Client ann = this.cluster.client();
 		pass(11_100);
@@ -254,7 +254,7 @@ class RollCallTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "OLDER_VERSION", "SWITCHED_OFF" })
-	void instanceWithoutTheRollCallCausesOneQuarantineAndADayWithoutLifts(Participation other) {
+	void instanceWithoutTheRollCallCausesOneQuarantineAndADayWithoutEarlyEnds(Participation other) {
 		Client ann = start();
 		start();
 		Client older = this.cluster.with(other).client();
@@ -271,7 +271,7 @@ class RollCallTests {
 	}
 
 	@Test
-	void idleOlderInstanceThatBreaksTheSealAgainEndsTheSealing() {
+	void idleOlderInstanceThatBreaksTheFlagAgainEndsTheFlagging() {
 		Client ann = start();
 		Client older = this.cluster.with(Participation.OLDER_VERSION).client();
 		for (boolean isQuarantined : List.of(true, true, false)) {
@@ -283,7 +283,7 @@ class RollCallTests {
 
 	/** All tokens have to be above the floor, which is 28 seconds ahead of the clocks. */
 	@Test
-	void instancesTakeTurnsAtABusyLockAfterALift() {
+	void instancesTakeTurnsAtABusyLockAfterAnEarlyEnd() {
 		List<Client> clients = List.of(start(), start(), start(), start());
 		this.cluster.host(0).restart(false);
 		pass(2500);
@@ -305,7 +305,7 @@ class RollCallTests {
 	}
 
 	@Test
-	void callAfterALiftTakesTwoRoundTripsAndItsTokenStaysBelowTheNextFloor() {
+	void callAfterAnEarlyEndTakesTwoRoundTripsAndItsTokenStaysBelowTheNextFloor() {
 		Client ann = start();
 		start();
 		this.cluster.host(0).restart(false);
@@ -332,10 +332,10 @@ class RollCallTests {
 	}
 
 	@Test
-	void updateFromVersion04CausesNoQuarantineAndGetsItsOwnSealAfterADay() {
+	void updateFromVersion04CausesNoQuarantineAndGetsItsOwnFlagAfterADay() {
 		Client former = this.cluster.with(Participation.VERSION_0_4).client();
 		acquire(former, "before").release();
-		assertThat(this.cluster.host(0).node().incarnation().seal()).isEqualTo(Seal.FORMERLY_SEALED);
+		assertThat(this.cluster.host(0).node().incarnation().protocolFlag()).isEqualTo(ProtocolFlag.LEGACY_SET);
 		Client ann = this.cluster.with(Participation.TAKES_PART).client();
 		assertThat(millisUntilGrant(ann)).isLessThan(100L);
 		assertThat(rollCall(ann).isKnown()).isFalse();
@@ -345,7 +345,7 @@ class RollCallTests {
 		assertThat(millisUntilGrant(former)).isLessThan(100L);
 		former.process().kill();
 		this.cluster.pass(Duration.ofHours(23));
-		assertThat(this.cluster.host(0).node().incarnation().seal()).isEqualTo(Seal.FORMERLY_SEALED);
+		assertThat(this.cluster.host(0).node().incarnation().protocolFlag()).isEqualTo(ProtocolFlag.LEGACY_SET);
 		this.cluster.pass(Duration.ofMinutes(62));
 		this.cluster.host(0).restart(false);
 		assertThat(millisUntilGrant(ann)).isLessThan(3000L);

@@ -7,7 +7,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
-import io.quorumlock.spring.schedule.tap.SchedulerDecorator;
+import io.quorumlock.spring.schedule.tap.WorkDecorators;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;
@@ -37,7 +37,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
-		SchedulerDecorator.registerHints(hints, classLoader);
+		WorkDecorators.registerHints(hints, classLoader);
 		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()

@@ -15,7 +15,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BeanNames;
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.boot.RedisCacheWriters;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
@@ -192,7 +192,7 @@ class AnnotatedMethodConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	TimeSource lockTimeSource(Environment environment) {
-		return new SystemTimeSource(BootLine.hasVirtualThreads(environment));
+		return new SystemTimeSource(BootVersion.hasVirtualThreads(environment));
 	}
 
 	@Bean

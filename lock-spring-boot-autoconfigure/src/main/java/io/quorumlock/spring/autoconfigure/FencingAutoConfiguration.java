@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.fencing.FencedRedis;
 import io.quorumlock.spring.fencing.FencingTokenExchangeFilter;
 import io.quorumlock.spring.fencing.FencingTokenInterceptor;
@@ -26,7 +26,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
  * transactions. It applies even if locks are disabled, because the application may inject
  * these beans.
  */
-@AutoConfiguration(after = LockAutoConfiguration.class, afterName = { BootLine.REDIS_3, BootLine.REDIS_4 })
+@AutoConfiguration(after = LockAutoConfiguration.class, afterName = { BootVersion.REDIS_3, BootVersion.REDIS_4 })
 @Lazy
 public final class FencingAutoConfiguration {
 

@@ -15,8 +15,8 @@ import io.quorumlock.spring.schedule.item.ItemJobs;
 import io.quorumlock.spring.schedule.item.ItemShutdown;
 import io.quorumlock.spring.schedule.ledger.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobWaits;
@@ -50,19 +50,19 @@ class JobConfiguration {
 	}
 
 	@Bean
-	SchedulerTap lockSchedulerTap(ConfigurableListableBeanFactory beanFactory, TaskOwners owners) {
-		return new SchedulerTap(beanFactory, owners);
+	TaskSchedulerDecorator lockTaskSchedulerDecorator(ConfigurableListableBeanFactory beanFactory, TaskOwners owners) {
+		return new TaskSchedulerDecorator(beanFactory, owners);
 	}
 
 	@Bean
 	JobCoordinator lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
-			SchedulerTap tap, TimeSource time, ConfigurableApplicationContext context) {
+			TaskSchedulerDecorator decorator, TimeSource time, ConfigurableApplicationContext context) {
 		Supplier<JobStore> store = () -> Optional.ofNullable(manager.getIfUnique())
 			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
 			.map((found) -> JobStore.of(found.engine()))
 			.orElseGet(JobStore::none);
 		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
-		JobHost host = new JobHost(context.getBeanFactory(), store, time, tap, context::isClosed,
+		JobHost host = new JobHost(context.getBeanFactory(), store, time, decorator, context::isClosed,
 				(role) -> roles.get().leadership(role));
 		return new JobCoordinator(host, schedules(context.getBeanFactory()));
 	}

@@ -33,7 +33,7 @@ import org.springframework.core.env.Environment;
 @Import({ NoStoreCheck.class, LockEventConfiguration.class, StoreConfiguration.class, LockManagerConfiguration.class,
 		ReplacedLockManager.class, LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class,
 		ListenerConfiguration.class, TransactionConfiguration.class, ObserveConfiguration.class,
-		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, FormerProperties.class,
+		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, LegacyProperties.class,
 		UnknownProperties.class, LockExceptionHandler.class })
 public final class LockAutoConfiguration {
 

@@ -11,7 +11,7 @@ import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -31,7 +31,7 @@ class LockManagerConfiguration {
 
 	@Bean
 	LockCallbacks lockCallbacks(Environment environment) {
-		return BootLine.hasVirtualThreads(environment) ? LockCallbacks.onVirtualThreads()
+		return BootVersion.hasVirtualThreads(environment) ? LockCallbacks.onVirtualThreads()
 				: LockCallbacks.onPlatformThreads();
 	}
 

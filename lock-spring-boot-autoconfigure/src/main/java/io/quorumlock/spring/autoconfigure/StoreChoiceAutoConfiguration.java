@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 
@@ -10,7 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
  * all beans that give a {@link StoreReason} are defined. The auto-configuration of each
  * store runs after this point, so that all of them arrive at the same choice.
  */
-@AutoConfiguration(afterName = { BootLine.REDIS_3, BootLine.REDIS_4,
+@AutoConfiguration(afterName = { BootVersion.REDIS_3, BootVersion.REDIS_4,
 		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
 		"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
 		"org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration",

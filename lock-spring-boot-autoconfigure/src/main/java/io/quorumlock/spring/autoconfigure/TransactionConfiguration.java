@@ -2,9 +2,9 @@ package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.reads.EarlierReads;
-import io.quorumlock.spring.transaction.FurtherFence;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.MissingFence;
+import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.spring.transaction.TransactionalActions;
@@ -27,7 +27,7 @@ class TransactionConfiguration {
 
 	@Bean
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
-			ObjectProvider<FurtherFence> furtherFence, MissingFence missingFence, ObjectProvider<EarlierReads> reads) {
+			ObjectProvider<NonJdbcFence> furtherFence, MissingFence missingFence, ObjectProvider<EarlierReads> reads) {
 		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
 				missingFence, reads.getIfAvailable());
 	}

@@ -73,10 +73,10 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 				boolean areVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream().filter(LOCK::isAncestorOf).forEach((name) -> {
 					if (areVariables) {
-						lookAtVariable(root, name, 1, advice);
+						checkVariable(root, name, 1, advice);
 					}
 					else {
-						look(root, name, 1, advice);
+						check(root, name, 1, advice);
 					}
 				});
 			}
@@ -111,7 +111,7 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 		return members;
 	}
 
-	private static void look(Map<String, Type> group, ConfigurationPropertyName name, int at, Set<String> advice) {
+	private static void check(Map<String, Type> group, ConfigurationPropertyName name, int at, Set<String> advice) {
 		if (at >= name.getNumberOfElements()) {
 			return;
 		}
@@ -120,10 +120,10 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 			advise(group, name, at, advice);
 		}
 		else if (found instanceof Class<?> type && type.isRecord()) {
-			look(members(type), name, at + 1, advice);
+			check(members(type), name, at + 1, advice);
 		}
 		else if (found instanceof ParameterizedType map && map.getRawType() == Map.class) {
-			look(members(map.getActualTypeArguments()[1]), name, at + 2, advice);
+			check(members(map.getActualTypeArguments()[1]), name, at + 2, advice);
 		}
 		else if (found instanceof ParameterizedType list && list.getRawType() == List.class
 				&& at + 1 < name.getNumberOfElements() && !name.isNumericIndex(at + 1)) {
@@ -137,17 +137,17 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	 * distinguish dashes from dots, so it is reported only inside one of this library's
 	 * groups.
 	 */
-	private static void lookAtVariable(Map<String, Type> group, ConfigurationPropertyName name, int at,
+	private static void checkVariable(Map<String, Type> group, ConfigurationPropertyName name, int at,
 			Set<String> advice) {
 		StringBuilder words = new StringBuilder();
 		for (int i = at; i < name.getNumberOfElements(); i++) {
 			Type found = find(group, words.append(name.getElement(i, Form.UNIFORM)).toString());
 			if (found != null) {
 				if (found instanceof Class<?> type && type.isRecord()) {
-					lookAtVariable(members(type), name, i + 1, advice);
+					checkVariable(members(type), name, i + 1, advice);
 				}
 				else if (found instanceof ParameterizedType map && map.getRawType() == Map.class) {
-					lookAtVariable(members(map.getActualTypeArguments()[1]), name, i + 2, advice);
+					checkVariable(members(map.getActualTypeArguments()[1]), name, i + 2, advice);
 				}
 				return;
 			}

@@ -1,6 +1,6 @@
 /**
  * Hides the differences between Spring Boot 3.5 and 4, so that one jar runs on both.
- * Begin with {@code BootLine}. {@code ForeignField} lists the private fields that are
+ * Begin with {@code BootVersion}. {@code ForeignField} lists the private fields that are
  * read from other libraries. Internal: may change in any version.
  */
 @NullMarked

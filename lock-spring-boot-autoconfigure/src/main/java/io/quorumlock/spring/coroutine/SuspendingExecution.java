@@ -138,12 +138,12 @@ public final class SuspendingExecution extends ContinuationImpl {
 	}
 
 	private void cancelOnLoss(SharedLease shared, Job job) {
-		SharedLease.LossWatch watch = shared.onLost(() -> {
+		SharedLease.LossSubscription lossSubscription = shared.onLost(() -> {
 			this.cancelledByLoss = true;
 			job.cancel(new CancellationException("The lease on '" + this.request.lock() + "' was lost"));
 		});
 		job.invokeOnCompletion((failure) -> {
-			watch.end();
+			lossSubscription.end();
 			return Unit.INSTANCE;
 		});
 	}

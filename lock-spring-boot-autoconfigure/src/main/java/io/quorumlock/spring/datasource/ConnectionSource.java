@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +20,13 @@ import org.springframework.jdbc.support.JdbcUtils;
 /**
  * Decides where the next connection for locks comes from. It borrows from the
  * application's pool only as a last resort, and decides anew for each connection. The
- * {@link Origin} of the {@code DataSource} selects one of three paths:
+ * {@link DataSourceOrigin} of the {@code DataSource} selects one of three paths:
  * <ul>
  * <li>Without a pool, the {@code DataSource} simply opens a connection.
  * <li>If the pool and all its wrappers are known, {@link #besideKnownPool} lets the
  * pool's own code open a connection outside of the pool.
  * <li>Otherwise, {@link #behindUnknownWrapper} does the same if it finds the pool, and if
- * the wrapper makes no difference to the {@link Login}.
+ * the wrapper makes no difference to the {@link LoginDetails}.
  * </ul>
  * <p>
  * The threads that open the node's two connections may call this class at the same time.
@@ -46,10 +46,10 @@ final class ConnectionSource {
 
 	private final DataSource dataSource;
 
-	private final Borrower borrower;
+	private final ConnectionBorrower borrower;
 
 	/** Opens connections outside of the pool that is behind an unknown wrapper. */
-	private final Borrower behindWrapper;
+	private final ConnectionBorrower behindWrapper;
 
 	private final String prefix;
 
@@ -65,10 +65,10 @@ final class ConnectionSource {
 	/**
 	 * The login of the latest connection outside of the pool, whether or not it was used.
 	 */
-	private volatile @Nullable Login latest;
+	private volatile @Nullable LoginDetails latest;
 
 	/** The login that has matched a connection from a known pool. */
-	private volatile @Nullable Login confirmed;
+	private volatile @Nullable LoginDetails confirmed;
 
 	/** Whether a connection from a known pool has ever differed. */
 	private volatile boolean hasDiffered;
@@ -76,11 +76,13 @@ final class ConnectionSource {
 	/** Whether the target of a known wrapper has ever been replaced. */
 	private volatile boolean wasReplaced;
 
-	ConnectionSource(DataSource dataSource, Borrower borrower, String prefix, Duration timeout, boolean areKept) {
-		Origin origin = Origin.of(dataSource);
+	ConnectionSource(DataSource dataSource, ConnectionBorrower borrower, String prefix, Duration timeout,
+			boolean areKept) {
+		DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
 		this.dataSource = dataSource;
 		this.borrower = borrower;
-		this.behindWrapper = new Borrower(() -> Origin.anyPoolBehind(dataSource).orElseThrow().opener().open());
+		this.behindWrapper = new ConnectionBorrower(
+				() -> DataSourceOrigin.anyPoolBehind(dataSource).orElseThrow().opener().open());
 		this.prefix = prefix;
 		this.timeout = timeout;
 		this.areKept = areKept;
@@ -102,7 +104,7 @@ final class ConnectionSource {
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private Source currentSource() {
-		Origin origin = Origin.of(this.dataSource);
+		DataSourceOrigin origin = DataSourceOrigin.of(this.dataSource);
 		Source current = this.source;
 		if (origin.dataSource() != current.origin.dataSource()) {
 			current = new Source(origin, origin.opener());
@@ -114,7 +116,7 @@ final class ConnectionSource {
 
 	/** Returns whether the {@code DataSource} may lead elsewhere than it did at first. */
 	boolean mayHaveSwitched() {
-		return currentSource().origin.kind() == Origin.Kind.UNKNOWN || this.wasReplaced;
+		return currentSource().origin.kind() == DataSourceOrigin.Kind.UNKNOWN || this.wasReplaced;
 	}
 
 	private Opened besideKnownPool(Source pool) throws SQLException {
@@ -150,7 +152,7 @@ final class ConnectionSource {
 			return this.borrower.borrow(this.timeout);
 		}
 		try {
-			return this.borrower.borrow(Borrower.BRIEFLY);
+			return this.borrower.borrow(ConnectionBorrower.BRIEFLY);
 		}
 		catch (SQLException ex) {
 			throw refusal;
@@ -163,16 +165,16 @@ final class ConnectionSource {
 	 * confirmed login, so that an exhausted or closed pool does not delay them.
 	 */
 	private @Nullable String differenceFromKnownPool(Outside own) throws SQLException {
-		Login earlier = this.confirmed;
+		LoginDetails earlier = this.confirmed;
 		if (earlier != null && own.login.continues(earlier)) {
 			return null;
 		}
 		Dialect dialect = Dialect.of(own.connection);
 		boolean mayGoOn = earlier == null && !this.hasDiffered
-				&& new Instances(own.connection, dialect, this.prefix).hasTable("name");
-		Login pooled;
-		try (Connection borrowed = this.borrower.borrow(mayGoOn ? Borrower.BRIEFLY : this.timeout)) {
-			pooled = Login.of(borrowed);
+				&& new InstanceRows(own.connection, dialect, this.prefix).hasTable("name");
+		LoginDetails pooled;
+		try (Connection borrowed = this.borrower.borrow(mayGoOn ? ConnectionBorrower.BRIEFLY : this.timeout)) {
+			pooled = LoginDetails.of(borrowed);
 		}
 		catch (SQLTimeoutException | SQLTransientConnectionException ex) {
 			if (!mayGoOn) {
@@ -201,25 +203,25 @@ final class ConnectionSource {
 	 * differ.
 	 * <p>
 	 * Such a wrapper may also switch to another pool without showing it to the
-	 * {@link PoolWatch}. The connection therefore ends whenever the pool would have
-	 * aborted the borrowed connection.
+	 * {@link PoolReplacementDetector}. The connection therefore ends whenever the pool
+	 * would have aborted the borrowed connection.
 	 */
-	private Opened behindUnknownWrapper(Origin wrapper) throws SQLException {
+	private Opened behindUnknownWrapper(DataSourceOrigin wrapper) throws SQLException {
 		Connection borrowed = this.borrower.borrow(this.timeout);
 		// A connection that is returned after a few statements does not burden the pool
-		Origin pool = this.areKept ? Origin.anyPoolBehind(this.dataSource).orElse(null) : null;
+		DataSourceOrigin pool = this.areKept ? DataSourceOrigin.anyPoolBehind(this.dataSource).orElse(null) : null;
 		if (pool == null) {
 			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
-		Dialect dialect = Sql.closingOnFailure(borrowed, () -> beginSession(borrowed));
-		if (dialect == Dialect.POSTGRESQL && Sql.closingOnFailure(borrowed, () -> hasRowSecurity(borrowed))) {
+		Dialect dialect = SessionSql.closingOnFailure(borrowed, () -> beginSession(borrowed));
+		if (dialect == Dialect.POSTGRESQL && SessionSql.closingOnFailure(borrowed, () -> hasRowSecurity(borrowed))) {
 			return keep(borrowed, "the tables for locks have row-level security");
 		}
-		BooleanSupplier isAborted = Loan.abortedByPool(borrowed);
+		BooleanSupplier isAborted = PinnedConnection.abortedByPool(borrowed);
 		if (isAborted == null) {
 			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
-		Login lent = null;
+		LoginDetails lent = null;
 		Outside own;
 		try {
 			lent = loginOf(borrowed);
@@ -235,8 +237,9 @@ final class ConnectionSource {
 		}
 		String difference = own.login.differenceFromWrapped(lent, dialect);
 		if (difference == null) {
-			PoolWatch watch = new PoolWatch(this.dataSource, pool, own.login, this.timeout.dividedBy(2));
-			BooleanSupplier hasEnded = () -> isAborted.getAsBoolean() || watch.hasLeft();
+			PoolReplacementDetector detector = new PoolReplacementDetector(this.dataSource, pool, own.login,
+					this.timeout.dividedBy(2));
+			BooleanSupplier hasEnded = () -> isAborted.getAsBoolean() || detector.hasLeft();
 			return new Opened(ReleasingConnection.until(hasEnded, own.connection), borrowed, "");
 		}
 		JdbcUtils.closeConnection(own.connection);
@@ -249,16 +252,16 @@ final class ConnectionSource {
 	 * these variables.
 	 */
 	private boolean hasRowSecurity(Connection borrowed) throws SQLException {
-		return !Sql
+		return !SessionSql
 			.column(borrowed, "select relname from pg_class where relrowsecurity and strpos(relname, lower(?)) = 1",
 					this.prefix.substring(this.prefix.indexOf('.') + 1))
 			.isEmpty();
 	}
 
 	/** Leaves the connection usable if its role may not ask how it is logged in. */
-	private static Login loginOf(Connection borrowed) throws SQLException {
+	private static LoginDetails loginOf(Connection borrowed) throws SQLException {
 		try {
-			return Login.of(borrowed);
+			return LoginDetails.of(borrowed);
 		}
 		catch (SQLException ex) {
 			if (!borrowed.isClosed() && !borrowed.getAutoCommit()) {
@@ -273,8 +276,8 @@ final class ConnectionSource {
 	 * that the pool last reached. There is then no point in waiting for the pool's
 	 * server.
 	 */
-	private boolean leadsElsewhere(@Nullable Login lent) {
-		Login ofPool = this.latest;
+	private boolean leadsElsewhere(@Nullable LoginDetails lent) {
+		LoginDetails ofPool = this.latest;
 		return lent != null && ofPool != null && lent.isElsewhereThan(ofPool);
 	}
 
@@ -288,18 +291,18 @@ final class ConnectionSource {
 		};
 	}
 
-	private static String reasonOf(Origin origin, Exception failure) {
+	private static String reasonOf(DataSourceOrigin origin, Exception failure) {
 		return (failure instanceof SQLException refusal && refusal.getSQLState() != null)
 				? OUTSIDE + "failed with SQL state " + refusal.getSQLState()
 				: origin.name() + " cannot open a connection outside of the pool in this configuration";
 	}
 
 	private Outside inspect(Connection own) throws SQLException {
-		Login login = Sql.closingOnFailure(own, () -> {
+		LoginDetails login = SessionSql.closingOnFailure(own, () -> {
 			Dialect.of(own);
 			own.setNetworkTimeout(Runnable::run, (int) this.timeout.toMillis());
 			own.setAutoCommit(true);
-			return Login.of(own);
+			return LoginDetails.of(own);
 		});
 		this.latest = login;
 		this.failedAttempts.set(0);
@@ -307,14 +310,15 @@ final class ConnectionSource {
 	}
 
 	/**
-	 * Uses a borrowed connection for locks. A known pool sets it aside as a {@link Loan}.
-	 * Any other pool gets it back with its {@link SessionSettings} restored.
+	 * Uses a borrowed connection for locks. A known pool sets it aside as a
+	 * {@link PinnedConnection}. Any other pool gets it back with its
+	 * {@link SessionSettings} restored.
 	 */
 	private Opened keep(Connection borrowed, String reason) throws SQLException {
-		return Sql.closingOnFailure(borrowed, () -> {
+		return SessionSql.closingOnFailure(borrowed, () -> {
 			if (this.areKept) {
 				beginSession(borrowed);
-				Connection loan = Loan.keep(borrowed, this.borrower::prompt);
+				Connection loan = PinnedConnection.keep(borrowed, this.borrower::prompt);
 				if (loan != null) {
 					return Opened.borrowed(loan, reason);
 				}
@@ -328,7 +332,7 @@ final class ConnectionSource {
 	private static Dialect beginSession(Connection borrowed) throws SQLException {
 		try {
 			Dialect dialect = Dialect.of(borrowed);
-			Sql.run(borrowed, "select 1");
+			SessionSql.run(borrowed, "select 1");
 			if (!borrowed.getAutoCommit()) {
 				borrowed.commit();
 			}
@@ -337,7 +341,7 @@ final class ConnectionSource {
 		catch (SQLException ex) {
 			if (ConnectFailure.of(ex) != ConnectFailure.LASTING) {
 				// A pool that tests nothing would offer this broken connection forever
-				Loan.discard(borrowed);
+				PinnedConnection.discard(borrowed);
 			}
 			throw ex;
 		}
@@ -378,10 +382,10 @@ final class ConnectionSource {
 
 	}
 
-	private record Outside(Connection connection, Login login) {
+	private record Outside(Connection connection, LoginDetails login) {
 	}
 
-	private record Source(Origin origin, Opener opener) {
+	private record Source(DataSourceOrigin origin, PhysicalConnectionOpener opener) {
 	}
 
 }

@@ -35,7 +35,7 @@ public final class LockConnections extends AbstractDataSource {
 	private final ConnectionSource source;
 
 	/** A borrower of its own, so that its requests never hold up those for locks. */
-	private final Borrower probe;
+	private final ConnectionBorrower probe;
 
 	private final @Nullable String url;
 
@@ -53,14 +53,14 @@ public final class LockConnections extends AbstractDataSource {
 	private final AtomicReference<@Nullable String> reported = new AtomicReference<>();
 
 	private LockConnections(DataSource dataSource, String prefix, Member self, Duration timeout, boolean areKept) {
-		Origin origin = Origin.of(dataSource);
-		FormerCopy former = FormerCopy.of(dataSource);
-		FormerCopy named = (former != null) ? former : FormerCopy.of(origin.dataSource());
-		Borrower borrower = new Borrower(dataSource::getConnection);
-		this.probe = new Borrower(dataSource::getConnection);
+		DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
+		LegacyConnectionSettings legacy = LegacyConnectionSettings.of(dataSource);
+		LegacyConnectionSettings named = (legacy != null) ? legacy : LegacyConnectionSettings.of(origin.dataSource());
+		ConnectionBorrower borrower = new ConnectionBorrower(dataSource::getConnection);
+		this.probe = new ConnectionBorrower(dataSource::getConnection);
 		this.url = (named != null) ? named.url() : null;
-		this.schema = new TableSchema(former, prefix, self,
-				new UsedConnections(dataSource, borrower, timeout, areKept));
+		this.schema = new TableSchema(legacy, prefix, self,
+				new ReferenceConnections(dataSource, borrower, timeout, areKept));
 		this.timeout = timeout;
 		this.areKept = areKept;
 		this.source = new ConnectionSource(dataSource, borrower, prefix, timeout, areKept);
@@ -81,7 +81,7 @@ public final class LockConnections extends AbstractDataSource {
 	 * @param prefix the prefix of the tables
 	 * @param timeout how long to wait for the {@code DataSource}
 	 */
-	public static LockConnections toLook(DataSource dataSource, String prefix, Member self, Duration timeout) {
+	public static LockConnections forInspection(DataSource dataSource, String prefix, Member self, Duration timeout) {
 		return new LockConnections(dataSource, prefix, self, timeout, false);
 	}
 
@@ -99,7 +99,7 @@ public final class LockConnections extends AbstractDataSource {
 		if (!this.source.mayHaveSwitched()) {
 			return Optional.empty();
 		}
-		try (Connection borrowed = this.probe.borrow(Borrower.BRIEFLY)) {
+		try (Connection borrowed = this.probe.borrow(ConnectionBorrower.BRIEFLY)) {
 			return Optional.ofNullable(borrowed.getMetaData().getURL());
 		}
 		catch (SQLException | RuntimeException ex) {

@@ -31,9 +31,10 @@ final class PoolOpeners {
 
 	static final String C3P0 = "com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource";
 
-	private static final Map<String, Function<PoolOpeners, Opener>> POOLS = Map.of(HIKARI, (pool) -> pool::hikari,
-			TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource", (pool) -> pool::dbcp2, C3P0,
-			(pool) -> pool::c3p0, "com.alibaba.druid.pool.DruidDataSource", (pool) -> pool::druid);
+	private static final Map<String, Function<PoolOpeners, PhysicalConnectionOpener>> POOLS = Map.of(HIKARI,
+			(pool) -> pool::hikari, TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource",
+			(pool) -> pool::dbcp2, C3P0, (pool) -> pool::c3p0, "com.alibaba.druid.pool.DruidDataSource",
+			(pool) -> pool::druid);
 
 	/**
 	 * A socket timeout of ten seconds, in the unit of each driver. It ends attempts to
@@ -44,15 +45,15 @@ final class PoolOpeners {
 
 	private static final String SOCKET_TIMEOUT = "socketTimeout";
 
-	private final Reflected pool;
+	private final ReflectiveObject pool;
 
 	/**
 	 * The part of the pool that opens connections. It is kept here because a closed pool
 	 * forgets it.
 	 */
-	private volatile @Nullable Reflected factory;
+	private volatile @Nullable ReflectiveObject factory;
 
-	private PoolOpeners(Reflected pool) {
+	private PoolOpeners(ReflectiveObject pool) {
 		this.pool = pool;
 	}
 
@@ -64,12 +65,12 @@ final class PoolOpeners {
 		return POOLS.containsKey(type);
 	}
 
-	static Opener of(String type, Reflected pool) {
+	static PhysicalConnectionOpener of(String type, ReflectiveObject pool) {
 		return Objects.requireNonNull(POOLS.get(type)).apply(new PoolOpeners(pool));
 	}
 
 	private Connection hikari() throws SQLException {
-		Reflected credentials = hikariCredentials();
+		ReflectiveObject credentials = hikariCredentials();
 		String user = credentials.text("getUsername");
 		String password = credentials.text("getPassword");
 		DataSource source = hikariSource(user, password);
@@ -77,10 +78,10 @@ final class PoolOpeners {
 				"getSchema", "getConnectionInitSql");
 	}
 
-	private Reflected hikariCredentials() throws SQLException {
+	private ReflectiveObject hikariCredentials() throws SQLException {
 		Object provider = this.pool.has("getCredentialsProvider") ? this.pool.call("getCredentialsProvider") : null;
 		if (provider != null) {
-			return new Reflected(provider).get("getCredentials");
+			return new ReflectiveObject(provider).get("getCredentials");
 		}
 		boolean usesGetters = Boolean.getBoolean("com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride");
 		return (!usesGetters && this.pool.has("getCredentials")) ? this.pool.get("getCredentials") : this.pool;
@@ -109,7 +110,7 @@ final class PoolOpeners {
 	}
 
 	private Connection tomcat() throws SQLException {
-		Reflected running = this.factory;
+		ReflectiveObject running = this.factory;
 		if (running == null) {
 			// Call this only once, because it would restart a closed pool
 			running = this.pool.get("createPool");
@@ -118,7 +119,7 @@ final class PoolOpeners {
 		if (this.pool.call("getDataSource") instanceof XADataSource) {
 			throw new IllegalStateException("XA connections are not supported");
 		}
-		Reflected physical = this.pool.create("org.apache.tomcat.jdbc.pool.PooledConnection",
+		ReflectiveObject physical = this.pool.create("org.apache.tomcat.jdbc.pool.PooledConnection",
 				this.pool.call("getPoolProperties"), running.target());
 		physical.call("connect");
 		return setUp(physical.get("getConnection").as(Connection.class), "getDefaultCatalog", null, "getInitSQL");
@@ -132,7 +133,8 @@ final class PoolOpeners {
 			start();
 		}
 		Object running = this.pool.call("getConnectionPool");
-		Reflected current = (running != null) ? new Reflected(running).get("getFactory").get("getConnectionFactory")
+		ReflectiveObject current = (running != null)
+				? new ReflectiveObject(running).get("getFactory").get("getConnectionFactory")
 				: Objects.requireNonNull(this.factory);
 		this.factory = current;
 		return setUp(current.get("createConnection").as(Connection.class), "getDefaultCatalog", "getDefaultSchema",
@@ -141,7 +143,8 @@ final class PoolOpeners {
 
 	private Connection c3p0() throws SQLException {
 		Object running = this.pool.call("getConnectionPoolDataSource");
-		Reflected current = (running != null) ? new Reflected(running) : Objects.requireNonNull(this.factory);
+		ReflectiveObject current = (running != null) ? new ReflectiveObject(running)
+				: Objects.requireNonNull(this.factory);
 		this.factory = current;
 		if (current.call("getConnectionCustomizerClassName") != null) {
 			throw new IllegalStateException("A ConnectionCustomizer expects to see the whole life of a connection");
@@ -165,7 +168,7 @@ final class PoolOpeners {
 
 	/** Removes Druid's filters, whose firewall would refuse some statements for locks. */
 	static Connection withoutDruidFilters(Connection connection) throws SQLException {
-		Reflected filtered = new Reflected(connection);
+		ReflectiveObject filtered = new ReflectiveObject(connection);
 		return filtered.has("getRawObject") ? filtered.get("getRawObject").as(Connection.class) : connection;
 	}
 
@@ -188,7 +191,7 @@ final class PoolOpeners {
 				opened.setSchema(name);
 			}
 			for (String sql : values(statements)) {
-				Sql.run(opened, sql);
+				SessionSql.run(opened, sql);
 			}
 			return opened;
 		}

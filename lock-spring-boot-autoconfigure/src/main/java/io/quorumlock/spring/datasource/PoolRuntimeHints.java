@@ -15,19 +15,20 @@ import org.springframework.util.ClassUtils;
 /** Registers hints for the classes of pools and wrappers that are used by reflection. */
 class PoolRuntimeHints implements RuntimeHintsRegistrar {
 
-	private static final List<String> PARTS = List.of(Origin.DATASOURCE_PROXY, Origin.P6SPY, Origin.OPEN_TELEMETRY,
-			"com.zaxxer.hikari.HikariCredentialsProvider", "com.zaxxer.hikari.pool.HikariPool",
-			"com.zaxxer.hikari.pool.PoolEntry", "com.zaxxer.hikari.util.Credentials",
-			"com.zaxxer.hikari.util.DriverDataSource", "org.apache.tomcat.jdbc.pool.PooledConnection",
-			"org.apache.tomcat.jdbc.pool.PoolProperties", "org.apache.tomcat.jdbc.pool.ConnectionPool",
-			"org.apache.commons.pool2.impl.GenericObjectPool", "org.apache.commons.dbcp2.PoolableConnectionFactory",
-			"org.apache.commons.dbcp2.DriverConnectionFactory", "com.mchange.v2.c3p0.WrapperConnectionPoolDataSource",
-			"com.mchange.v2.c3p0.util.ConnectionEventSupport", "com.mchange.v2.resourcepool.BasicResourcePool",
-			"com.mchange.v2.c3p0.impl.C3P0PooledConnectionPool", Loan.C3P0_LISTENER,
-			"com.mchange.v2.c3p0.impl.NewPooledConnection", "com.mchange.v2.c3p0.impl.NewProxyConnection",
-			"com.mchange.v2.c3p0.impl.NewProxyConnectionJdbc43Full", "com.alibaba.druid.pool.DruidConnectionHolder",
+	private static final List<String> PARTS = List.of(DataSourceOrigin.DATASOURCE_PROXY, DataSourceOrigin.P6SPY,
+			DataSourceOrigin.OPEN_TELEMETRY, "com.zaxxer.hikari.HikariCredentialsProvider",
+			"com.zaxxer.hikari.pool.HikariPool", "com.zaxxer.hikari.pool.PoolEntry",
+			"com.zaxxer.hikari.util.Credentials", "com.zaxxer.hikari.util.DriverDataSource",
+			"org.apache.tomcat.jdbc.pool.PooledConnection", "org.apache.tomcat.jdbc.pool.PoolProperties",
+			"org.apache.tomcat.jdbc.pool.ConnectionPool", "org.apache.commons.pool2.impl.GenericObjectPool",
+			"org.apache.commons.dbcp2.PoolableConnectionFactory", "org.apache.commons.dbcp2.DriverConnectionFactory",
+			"com.mchange.v2.c3p0.WrapperConnectionPoolDataSource", "com.mchange.v2.c3p0.util.ConnectionEventSupport",
+			"com.mchange.v2.resourcepool.BasicResourcePool", "com.mchange.v2.c3p0.impl.C3P0PooledConnectionPool",
+			PinnedConnection.C3P0_LISTENER, "com.mchange.v2.c3p0.impl.NewPooledConnection",
+			"com.mchange.v2.c3p0.impl.NewProxyConnection", "com.mchange.v2.c3p0.impl.NewProxyConnectionJdbc43Full",
+			"com.alibaba.druid.pool.DruidConnectionHolder",
 			"com.alibaba.druid.pool.DruidAbstractDataSource$PhysicalConnectionInfo",
-			"com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl", Agroal.HANDLE, Agroal.HANDLER);
+			"com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl", AgroalConnections.HANDLE, AgroalConnections.HANDLER);
 
 	private static final String SPRING = "org.springframework.jdbc.datasource.";
 
@@ -41,7 +42,7 @@ class PoolRuntimeHints implements RuntimeHintsRegistrar {
 			return;
 		}
 		hints.proxies().registerJdkProxy(Connection.class);
-		Stream.of(PARTS, OF_SPRING, Origin.UNPOOLED, PoolOpeners.types(), Loan.types())
+		Stream.of(PARTS, OF_SPRING, DataSourceOrigin.UNPOOLED, PoolOpeners.types(), PinnedConnection.types())
 			.flatMap(Collection::stream)
 			.filter((name) -> ClassUtils.isPresent(name, classLoader))
 			.forEach((name) -> register(hints, ClassUtils.resolveClassName(name, classLoader)));

@@ -42,7 +42,8 @@ final class ReleasingConnection implements InvocationHandler {
 
 	/**
 	 * Returns a view of a connection that goes back to a pool. Closing it first closes
-	 * its statements. An abort leaves them to the pool, unless that is {@link Agroal}.
+	 * its statements. An abort leaves them to the pool, unless that is
+	 * {@link AgroalConnections}.
 	 */
 	static Connection borrowed(Connection target, Release release) {
 		return new ReleasingConnection(target, release, () -> false, new OpenStatements()).proxy();
@@ -75,7 +76,7 @@ final class ReleasingConnection implements InvocationHandler {
 	private @Nullable Object end(boolean abort) throws SQLException {
 		if (this.released.compareAndSet(false, true)) {
 			try {
-				if (this.statements != null && (!abort || Agroal.abort(this.target))) {
+				if (this.statements != null && (!abort || AgroalConnections.abort(this.target))) {
 					this.statements.close();
 				}
 				else if (abort) {

@@ -28,7 +28,7 @@ final class SessionSettings {
 		this.autoCommit = connection.getAutoCommit();
 		this.networkTimeout = connection.getNetworkTimeout();
 		connection.setAutoCommit(true);
-		this.values = Sql.row(connection, switch (this.dialect) {
+		this.values = SessionSql.row(connection, switch (this.dialect) {
 			case POSTGRESQL ->
 				"select current_setting('lock_timeout'), current_setting('search_path'), " + "current_setting('role')";
 			case MYSQL -> "select @@innodb_lock_wait_timeout, database(), @@information_schema_stats_expiry";
@@ -53,14 +53,14 @@ final class SessionSettings {
 	private void restoreOrAbort(boolean subscribes) throws SQLException {
 		try {
 			if (this.connection.isClosed()) {
-				Agroal.abort(this.connection);
+				AgroalConnections.abort(this.connection);
 			}
 			else {
 				restore(subscribes);
 			}
 		}
 		catch (SQLException ex) {
-			if (!Agroal.abort(this.connection)) {
+			if (!AgroalConnections.abort(this.connection)) {
 				this.connection.abort(Runnable::run);
 			}
 		}
@@ -75,23 +75,23 @@ final class SessionSettings {
 		String schema = this.values.get(1);
 		if (this.dialect == Dialect.POSTGRESQL) {
 			if (subscribes) {
-				Sql.run(this.connection, "unlisten *; select pg_advisory_unlock_all()");
+				SessionSql.run(this.connection, "unlisten *; select pg_advisory_unlock_all()");
 			}
-			Sql.row(this.connection,
+			SessionSql.row(this.connection,
 					"select set_config(name, value, false) from (values ('lock_timeout', ?), "
 							+ "('search_path', ?), ('role', ?)) as former(name, value) "
 							+ "where current_setting(name) <> value",
 					wait, schema, this.values.get(2));
 		}
 		else if (this.dialect == Dialect.H2) {
-			Sql.run(this.connection, "set lock_timeout " + Long.parseLong(wait));
+			SessionSql.run(this.connection, "set lock_timeout " + Long.parseLong(wait));
 			this.connection.setSchema(schema);
 		}
 		else {
 			if (subscribes) {
-				Sql.run(this.connection, "do release_all_locks()");
+				SessionSql.run(this.connection, "do release_all_locks()");
 			}
-			Sql.run(this.connection,
+			SessionSql.run(this.connection,
 					"set innodb_lock_wait_timeout = " + Long.parseLong(wait) + ((this.dialect == Dialect.MYSQL)
 							? ", information_schema_stats_expiry = " + Long.parseLong(this.values.get(2)) : ""));
 			if (!schema.isEmpty()) {

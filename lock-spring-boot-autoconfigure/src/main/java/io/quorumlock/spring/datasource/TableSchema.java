@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 
 import io.quorumlock.jdbc.store.AmbiguousTablesException;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.set.Member;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>If the table prefix names a schema, this class does nothing.
  * <li>The choice is normally the schema of a newly opened connection. A borrowed
- * connection may have been left in the schema of a tenant, so {@link UsedConnections}
- * opens a new connection for comparison. Only if that is impossible does the schema of
- * the borrowed connection count.
+ * connection may have been left in the schema of a tenant, so
+ * {@link ReferenceConnections} opens a new connection for comparison. Only if that is
+ * impossible does the schema of the borrowed connection count.
  * <li>If an earlier version has put the tables into another schema, they stay in use.
  * <li>If the connections or the running instances contradict each other, an
  * {@link AmbiguousTablesException} refuses the connection.
@@ -53,18 +53,18 @@ final class TableSchema {
 			select table_schema from information_schema.tables where table_schema = ? and table_name = ?
 			""";
 
-	private final @Nullable FormerCopy former;
+	private final @Nullable LegacyConnectionSettings legacy;
 
 	private final String prefix;
 
 	private final Member self;
 
-	private final UsedConnections used;
+	private final ReferenceConnections used;
 
 	private final AtomicReference<@Nullable Choice> choice = new AtomicReference<>();
 
-	TableSchema(@Nullable FormerCopy former, String prefix, Member self, UsedConnections used) {
-		this.former = former;
+	TableSchema(@Nullable LegacyConnectionSettings legacy, String prefix, Member self, ReferenceConnections used) {
+		this.legacy = legacy;
 		this.prefix = prefix;
 		this.self = self;
 		this.used = used;
@@ -94,16 +94,16 @@ final class TableSchema {
 			return;
 		}
 		Dialect dialect = Dialect.of(connection);
-		Place current = Place.of(connection, this.prefix);
+		TablePlace current = TablePlace.of(connection, this.prefix);
 		Choice known = this.choice.get();
 		if (known == null || known.schema.isEmpty() || !known.database.equals(current.database())) {
 			this.choice.compareAndSet(known, (lent != null) ? chooseForBorrowed(connection, dialect, lent)
 					: choose(connection, dialect, current));
 			known = this.choice.get();
-			current = Place.of(connection, this.prefix);
+			current = TablePlace.of(connection, this.prefix);
 		}
 		if (known != null && lent != null && takeRole(connection, current, known.role)) {
-			current = Place.of(connection, this.prefix);
+			current = TablePlace.of(connection, this.prefix);
 		}
 		if (known != null && !known.schema.isEmpty() && !known.schema.equals(current.schema())) {
 			use(connection, dialect, known.schema);
@@ -115,21 +115,21 @@ final class TableSchema {
 	 * changed. The role is left alone where version 0.3 used the {@code DataSource}
 	 * itself, because the privileges may then depend on a role that a wrapper sets.
 	 */
-	private boolean takeRole(Connection connection, Place current, String role) throws SQLException {
-		boolean differs = this.former != null && !role.isEmpty() && !role.equals(current.role());
+	private boolean takeRole(Connection connection, TablePlace current, String role) throws SQLException {
+		boolean differs = this.legacy != null && !role.isEmpty() && !role.equals(current.role());
 		if (differs) {
-			Sql.row(connection, "select set_config('role', ?, false)", role);
+			SessionSql.row(connection, "select set_config('role', ?, false)", role);
 		}
 		return differs;
 	}
 
 	@SuppressWarnings("ReferenceEquality")
 	private Choice chooseForBorrowed(Connection connection, Dialect dialect, Connection borrowed) throws SQLException {
-		Place current = Place.of(borrowed, this.prefix);
-		Place configured = (connection != borrowed) ? this.used.configured(this.prefix, connection)
+		TablePlace current = TablePlace.of(borrowed, this.prefix);
+		TablePlace configured = (connection != borrowed) ? this.used.configured(this.prefix, connection)
 				: this.used.configured(this.prefix);
 		if (configured == null || configured.schema().isEmpty() || !configured.database().equals(current.database())) {
-			Choice chosen = choose(connection, dialect, new Place(current.database(), current.schema(), ""));
+			Choice chosen = choose(connection, dialect, new TablePlace(current.database(), current.schema(), ""));
 			if (this.used.areKept()) {
 				requireNoDoubt(connection, dialect, current, chosen.schema);
 			}
@@ -143,7 +143,7 @@ final class TableSchema {
 			return chosen;
 		}
 		// Version 0.3 used this DataSource itself, and thus a schema that a wrapper sets
-		if (this.former == null && !find(connection, dialect, lent).isEmpty()) {
+		if (this.legacy == null && !find(connection, dialect, lent).isEmpty()) {
 			boolean hasOwn = !find(connection, dialect, own).isEmpty();
 			if (!hasOwn && wasUsed(connection, dialect, lent)) {
 				return inherit(configured, lent);
@@ -162,9 +162,9 @@ final class TableSchema {
 	 * could be opened. The check fails if a second connection is in another schema, or if
 	 * the other instances are running only in another schema.
 	 */
-	private void requireNoDoubt(Connection connection, Dialect dialect, Place current, String chosen)
+	private void requireNoDoubt(Connection connection, Dialect dialect, TablePlace current, String chosen)
 			throws SQLException {
-		Place other = this.used.another(this.prefix);
+		TablePlace other = this.used.another(this.prefix);
 		if (other != null && !other.schema().equals(current.schema())) {
 			throw ambiguous("connections of the DataSource are in the schemas '" + current.schema() + "' and '"
 					+ other.schema() + "'");
@@ -172,7 +172,7 @@ final class TableSchema {
 		if (hasPeers(connection, dialect, chosen)) {
 			return;
 		}
-		for (String schema : Sql.column(connection, ALL, this.prefix + "name")) {
+		for (String schema : SessionSql.column(connection, ALL, this.prefix + "name")) {
 			if (!schema.equals(chosen) && hasPeers(connection, dialect, schema)) {
 				throw ambiguous("a connection of the DataSource is in the schema '" + current.schema()
 						+ "', but instances of this namespace are running in '" + schema + "'");
@@ -180,9 +180,9 @@ final class TableSchema {
 		}
 	}
 
-	private Choice choose(Connection connection, Dialect dialect, Place place) throws SQLException {
-		if (this.former != null && !this.former.isComplete()) {
-			for (String candidate : this.former.schemas(connection, dialect)) {
+	private Choice choose(Connection connection, Dialect dialect, TablePlace place) throws SQLException {
+		if (this.legacy != null && !this.legacy.isComplete()) {
+			for (String candidate : this.legacy.schemas(connection, dialect)) {
 				String found = find(connection, dialect, candidate);
 				if (!found.isEmpty()) {
 					if (!found.equals(place.schema()) && inherits(connection, dialect, place.schema(), found)) {
@@ -214,7 +214,7 @@ final class TableSchema {
 		return false;
 	}
 
-	private static Choice inherit(Place place, String schema) {
+	private static Choice inherit(TablePlace place, String schema) {
 		return new Choice(place.database(), schema, place.role(), "The tables in the schema '" + schema
 				+ "' are used instead of the schema of the DataSource, because they already exist and other instances "
 				+ "may use them");
@@ -230,14 +230,14 @@ final class TableSchema {
 		String sql = "select 1 from " + quote(dialect, schema) + "." + this.prefix
 				+ "name where name like ? escape '!' limit 1";
 		return hasPeers(connection, dialect, schema)
-				|| !Sql.value(connection, sql, this.self.namespace().replace("_", "!_") + "/%").isEmpty();
+				|| !SessionSql.value(connection, sql, this.self.namespace().replace("_", "!_") + "/%").isEmpty();
 	}
 
 	/**
 	 * Returns the name of the schema if it has the tables, and otherwise an empty text.
 	 */
 	private String find(Connection connection, Dialect dialect, String schema) throws SQLException {
-		return Sql.value(connection, switch (dialect) {
+		return SessionSql.value(connection, switch (dialect) {
 			case POSTGRESQL -> POSTGRESQL_FIND;
 			case MYSQL, MARIADB -> MYSQL_FIND;
 			case H2 -> H2_FIND;
@@ -248,7 +248,7 @@ final class TableSchema {
 		if (find(connection, dialect, schema).isEmpty()) {
 			return false;
 		}
-		Instances instances = new Instances(connection, dialect,
+		InstanceRows instances = new InstanceRows(connection, dialect,
 				Matcher.quoteReplacement(quote(dialect, schema) + "." + this.prefix));
 		try {
 			if (!instances.others(this.self, instances.storedIdentity()).isEmpty()) {
@@ -267,18 +267,18 @@ final class TableSchema {
 	static void use(Connection connection, Dialect dialect, String schema) throws SQLException {
 		String name = quote(dialect, schema);
 		if (dialect == Dialect.POSTGRESQL) {
-			if (!Sql
+			if (!SessionSql
 				.value(connection, "select has_schema_privilege(oid, 'usage') from pg_namespace where nspname = ?",
 						schema)
 				.matches("t.*|")) {
 				// PostgreSQL would skip the schema, and create other tables in the next
 				throw new SQLException("The user may not use the schema of the tables for locks", "42501");
 			}
-			Sql.row(connection, "select set_config('search_path', concat_ws(', ', ?::text, "
+			SessionSql.row(connection, "select set_config('search_path', concat_ws(', ', ?::text, "
 					+ "nullif(current_setting('search_path'), '')), false)", name);
 		}
 		else {
-			Sql.run(connection, ((dialect == Dialect.H2) ? "set schema " : "use ") + name);
+			SessionSql.run(connection, ((dialect == Dialect.H2) ? "set schema " : "use ") + name);
 		}
 	}
 

@@ -15,7 +15,7 @@ import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.spring.schedule.run.JobCommand;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		this.publisher = publisher;
 		this.auditor = auditor;
 		this.ticker = ticker;
-		this.thread = Daemons.thread(this::run, "lock-events");
+		this.thread = DaemonThreads.thread(this::run, "lock-events");
 		this.thread.start();
 	}
 

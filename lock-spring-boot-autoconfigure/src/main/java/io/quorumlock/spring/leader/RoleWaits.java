@@ -7,8 +7,8 @@ import java.util.TreeSet;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
-import io.quorumlock.spring.waits.Startup;
-import io.quorumlock.spring.waits.Wait;
+import io.quorumlock.spring.waits.ApplicationWait;
+import io.quorumlock.spring.waits.StartupBlocker;
 
 /** Finds out for what in the application the roles of this instance are waiting. */
 public record RoleWaits(LeaderElection election, RoleCampaigns campaigns) {
@@ -16,18 +16,18 @@ public record RoleWaits(LeaderElection election, RoleCampaigns campaigns) {
 	/** Listeners that take less for each event are not what a role waits for. */
 	private static final Duration SLOW_LISTENER = Duration.ofSeconds(1);
 
-	public List<Wait> find(Startup startup) {
-		List<Wait> waits = new ArrayList<>();
+	public List<ApplicationWait> find(StartupBlocker startup) {
+		List<ApplicationWait> waits = new ArrayList<>();
 		new TreeSet<>(this.campaigns.awaitingReadiness()).forEach((role) -> waits.add(startup.waitOf(subject(role))));
 		for (String role : new TreeSet<>(this.election.roles())) {
 			RoleStatus status = this.election.leadership(role).status();
 			if (status.listenersBusy().compareTo(SLOW_LISTENER) > 0) {
-				waits.add(new Wait(subject(role), "a listener of its events",
+				waits.add(new ApplicationWait(subject(role), "a listener of its events",
 						"Its state is " + status.state() + ". Let the listener return, and move long work to a method "
 								+ "with @LeaderOnly(runOnGrant = true)"));
 			}
 			else if (status.inFlight() > 0 && !status.state().isLeading()) {
-				waits.add(new Wait(subject(role), "the work of its last term to end",
+				waits.add(new ApplicationWait(subject(role), "the work of its last term to end",
 						"Make that work shorter, or let it check Lease.current().isHeld()"));
 			}
 		}

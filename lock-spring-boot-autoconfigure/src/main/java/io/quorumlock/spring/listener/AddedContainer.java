@@ -11,7 +11,7 @@ import org.springframework.context.SmartLifecycle;
  * and some of these containers return from {@code stop()} while they still deliver
  * messages.
  */
-record AddedContainer(String role, Lifecycle lifecycle, BooleanSupplier applicationRuns) implements Container {
+record AddedContainer(String role, Lifecycle lifecycle, BooleanSupplier applicationRuns) implements ManagedContainer {
 
 	static final Duration QUIET_TIME = Duration.ofMillis(250);
 

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.springframework.context.SmartLifecycle;
 
 /** The container of a Kafka, RabbitMQ or JMS listener. */
-record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolean autoStartup, Broker broker,
-		SmartLifecycle registry, BooleanSupplier applicationRuns) implements Container {
+record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolean autoStartup, BrokerAdapter broker,
+		SmartLifecycle registry, BooleanSupplier applicationRuns) implements ManagedContainer {
 
 	@Override
 	public String name() {
@@ -25,7 +25,7 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 	}
 
 	@Override
-	public boolean drains(HandOver handOver) {
+	public boolean drains(HandOverDeadline handOver) {
 		return this.broker.drains(handOver);
 	}
 

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * run and the role grants a {@link ContainerWorkLease work lease}.</li>
  * <li><em>Running</em>, with a work lease. It begins to stop when the role is being
  * handed over, when the work lease is lost, or when the application asks for it.</li>
- * <li><em>Draining</em>, only in a planned {@link HandOver}. It still runs, but only to
- * finish what it has fetched. The instance leads until that is done.</li>
+ * <li><em>Draining</em>, only in a planned {@link HandOverDeadline}. It still runs, but
+ * only to finish what it has fetched. The instance leads until that is done.</li>
  * <li><em>Stopping</em>, still with the work lease, until the {@link ContainerStop} finds
  * that the last message is done.</li>
  * </ul>
@@ -57,7 +57,7 @@ final class ContainerControl {
 
 	private static final Logger logger = LoggerFactory.getLogger(ContainerControl.class);
 
-	private final Container container;
+	private final ManagedContainer container;
 
 	private final Supplier<Leadership> leadership;
 
@@ -78,7 +78,7 @@ final class ContainerControl {
 	private volatile boolean closed;
 
 	/** The planned hand-over that the container is part of, until it has stopped. */
-	private volatile @Nullable HandOver handOver;
+	private volatile @Nullable HandOverDeadline handOver;
 
 	/** Whether the registry is stopping the container. */
 	private volatile boolean stopExpected;
@@ -120,7 +120,7 @@ final class ContainerControl {
 	 * shutdown
 	 * @param wakeUp asks for a call of {@link #follow()} on the control thread
 	 */
-	ContainerControl(Container container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
+	ContainerControl(ManagedContainer container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
 			Ticker ticker, Runnable wakeUp) {
 		this.container = container;
 		this.leadership = leadership;
@@ -131,7 +131,7 @@ final class ContainerControl {
 		this.wanted = container.autoStartup();
 	}
 
-	Container container() {
+	ManagedContainer container() {
 		return this.container;
 	}
 
@@ -139,7 +139,7 @@ final class ContainerControl {
 		return this.ticker;
 	}
 
-	@Nullable HandOver handOver() {
+	@Nullable HandOverDeadline handOver() {
 		return this.handOver;
 	}
 
@@ -156,7 +156,7 @@ final class ContainerControl {
 			this.endingTerm = null;
 		}
 		correct();
-		HandOver present = this.handOver;
+		HandOverDeadline present = this.handOver;
 		if (present == null || this.stopping != null) {
 			this.prepared.complete(null);
 		}
@@ -205,18 +205,18 @@ final class ContainerControl {
 	 * planned hand-over.
 	 */
 	private boolean drains() {
-		HandOver present = this.handOver;
+		HandOverDeadline present = this.handOver;
 		return present != null && this.wanted && !this.closed && !this.handingBack && this.workLease.isHeld()
 				&& this.container.drains(present);
 	}
 
 	private void beginHandOver(Duration timeout) {
-		HandOver present = this.handOver;
+		HandOverDeadline present = this.handOver;
 		if (present != null) {
 			present.limit(timeout);
 		}
 		else if (this.container.finishesFetched()) {
-			this.handOver = new HandOver(this.ticker, timeout);
+			this.handOver = new HandOverDeadline(this.ticker, timeout);
 		}
 	}
 

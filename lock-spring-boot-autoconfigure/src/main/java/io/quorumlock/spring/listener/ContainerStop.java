@@ -28,7 +28,7 @@ final class ContainerStop {
 
 	private static final Logger logger = LoggerFactory.getLogger(ContainerStop.class);
 
-	private final Container container;
+	private final ManagedContainer container;
 
 	private final ContainerWorkLease workLease;
 
@@ -44,7 +44,7 @@ final class ContainerStop {
 
 	private long quietSince;
 
-	ContainerStop(Container container, ContainerWorkLease workLease, Ticker ticker, Runnable wakeUp) {
+	ContainerStop(ManagedContainer container, ContainerWorkLease workLease, Ticker ticker, Runnable wakeUp) {
 		this.container = container;
 		this.workLease = workLease;
 		this.ticker = ticker;

@@ -91,7 +91,7 @@ final class ContainerWorkLease {
 		}
 		this.messages++;
 		this.unfinished.incrementAndGet();
-		return new Share(workLease);
+		return new MessageLease(workLease);
 	}
 
 	/** Returns how many messages have got a share so far. */
@@ -104,13 +104,13 @@ final class ContainerWorkLease {
 		return this.unfinished.get() > 0;
 	}
 
-	private final class Share extends ForwardingLease {
+	private final class MessageLease extends ForwardingLease {
 
 		private final SharedLease workLease;
 
 		private final AtomicBoolean released = new AtomicBoolean();
 
-		Share(SharedLease workLease) {
+		MessageLease(SharedLease workLease) {
 			super(workLease.lease());
 			this.workLease = workLease;
 		}

@@ -31,7 +31,7 @@ final class ControlThread {
 
 	private final ScheduledExecutorService executor;
 
-	ControlThread(Container container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
+	ControlThread(ManagedContainer container, Supplier<Leadership> leadership, Supplier<Duration> shutdownTimeout,
 			Ticker ticker) {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-container-" + container.role() + "-");
 		threads.setDaemon(true);

@@ -62,7 +62,7 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 	 * nothing to watch
 	 */
 	<R extends SmartLifecycle> @Nullable R watch(Class<R> type, @Nullable R configured, String beanName,
-			Supplier<Broker> brokers) {
+			Supplier<BrokerAdapter> brokers) {
 		if (!this.hasRoles.getAsBoolean() || (configured == null && !this.context.containsBean(beanName))) {
 			return configured;
 		}
@@ -72,11 +72,12 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 						? register(call, registry, brokers.get()) : call.proceed()));
 	}
 
-	private @Nullable Object register(MethodInvocation call, SmartLifecycle registry, Broker broker) throws Throwable {
+	private @Nullable Object register(MethodInvocation call, SmartLifecycle registry, BrokerAdapter broker)
+			throws Throwable {
 		@Nullable Object[] arguments = call.getArguments();
 		Object endpoint = arguments[0];
 		Object factory = arguments[1];
-		Broker.Listener target = (endpoint != null) ? broker.listenerOf(endpoint) : null;
+		BrokerAdapter.Listener target = (endpoint != null) ? broker.listenerOf(endpoint) : null;
 		LeaderListener listener = (target != null) ? LeaderListener.of(target, this.reader) : null;
 		if (endpoint == null || factory == null || listener == null) {
 			return call.proceed();
@@ -100,7 +101,7 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 	 * keeps no running state, {@code autoStartup} is restored after the refresh, so that
 	 * the application can still stop and start all containers through the registry.
 	 */
-	private synchronized void suppressStart(SmartLifecycle container, Broker broker) {
+	private synchronized void suppressStart(SmartLifecycle container, BrokerAdapter broker) {
 		if (container.isAutoStartup() && (broker.isRegistryStateful() || !this.refreshed)) {
 			broker.setAutoStartup(container, false);
 			if (!broker.isRegistryStateful()) {
@@ -125,11 +126,11 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 
 		private final SmartLifecycle registry;
 
-		private final Broker broker;
+		private final BrokerAdapter broker;
 
 		private volatile @Nullable ControlThread thread;
 
-		Registration(LeaderListener listener, SmartLifecycle registry, Broker broker) {
+		Registration(LeaderListener listener, SmartLifecycle registry, BrokerAdapter broker) {
 			this.listener = listener;
 			this.registry = registry;
 			this.broker = broker;

@@ -43,7 +43,7 @@ public final class JmsListeners implements JmsListenerConfigurer {
 		}
 	}
 
-	private static final class Jms implements Broker {
+	private static final class Jms implements BrokerAdapter {
 
 		@Override
 		public @Nullable Listener listenerOf(Object endpoint) {

@@ -79,7 +79,7 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 				&& concurrent.getContainers().stream().anyMatch(SmartLifecycle::isRunning));
 	}
 
-	private final class Kafka implements Broker {
+	private final class Kafka implements BrokerAdapter {
 
 		private @Nullable KafkaErrorHandling errors;
 

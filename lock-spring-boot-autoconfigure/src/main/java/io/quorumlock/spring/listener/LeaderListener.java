@@ -34,7 +34,7 @@ record LeaderListener(String name, String role, List<Method> methods) {
 	 * Describes the listener behind an endpoint. Returns {@code null} if the listener is
 	 * not {@code @LeaderOnly}, and so runs on every instance.
 	 */
-	static @Nullable LeaderListener of(Broker.Listener listener, LeaderDefinitionReader reader) {
+	static @Nullable LeaderListener of(BrokerAdapter.Listener listener, LeaderDefinitionReader reader) {
 		Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(listener.bean()));
 		Method called = listener.method();
 		if (called == null) {

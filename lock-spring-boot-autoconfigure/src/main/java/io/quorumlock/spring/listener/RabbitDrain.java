@@ -58,7 +58,7 @@ final class RabbitDrain {
 	private volatile long lastActiveAt;
 
 	/** The latest hand-over that has had no time for a message. */
-	private volatile @Nullable HandOver outOfTime;
+	private volatile @Nullable HandOverDeadline outOfTime;
 
 	/** Whether the container was idle when the drain ended. Control thread only. */
 	private boolean drained;
@@ -107,7 +107,7 @@ final class RabbitDrain {
 	 * are not refused one by one.
 	 */
 	boolean admits(RabbitChannel channel) {
-		HandOver handOver = this.control.handOver();
+		HandOverDeadline handOver = this.control.handOver();
 		if (handOver == null) {
 			return !this.control.refusesMessage();
 		}
@@ -133,15 +133,15 @@ final class RabbitDrain {
 			this.lastActiveAt = endedAt;
 			call.end();
 			this.calls.remove(call);
-			HandOver handOver = this.control.handOver();
+			HandOverDeadline handOver = this.control.handOver();
 			if (handOver != null) {
 				handOver.recordMessage(endedAt - call.begunAt());
 			}
 		}
 	}
 
-	/** See {@link Container#drains}. */
-	boolean drains(HandOver handOver) {
+	/** See {@link ManagedContainer#drains}. */
+	boolean drains(HandOverDeadline handOver) {
 		this.channels.values().forEach(RabbitChannel::stopFetching);
 		List<RabbitCall> overdue = this.calls.stream()
 			.filter((call) -> handOver.isOverdue(call.begunAt(), shutdownTimeout()))
@@ -160,7 +160,7 @@ final class RabbitDrain {
 		}
 		this.drained = !busy && !unsettled && !refused;
 		if (!this.drained) {
-			Container described = this.control.container();
+			ManagedContainer described = this.control.container();
 			logger.atWarn()
 				.addKeyValue("role", described.role())
 				.log("The drain timeout is too short for the messages that {} has fetched. The rest returns to the "
@@ -172,7 +172,7 @@ final class RabbitDrain {
 	}
 
 	private void giveUp(List<RabbitCall> overdue) {
-		Container described = this.control.container();
+		ManagedContainer described = this.control.container();
 		logger.atWarn()
 			.addKeyValue("role", described.role())
 			.log("The listener has not returned in time for the stop of {}, so its messages return to the queue. "

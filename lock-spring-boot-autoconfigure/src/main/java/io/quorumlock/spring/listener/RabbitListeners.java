@@ -63,7 +63,7 @@ public final class RabbitListeners
 		}
 	}
 
-	private final class Rabbit implements Broker {
+	private final class Rabbit implements BrokerAdapter {
 
 		private volatile @Nullable RabbitDrain drain;
 
@@ -160,7 +160,7 @@ public final class RabbitListeners
 		}
 
 		@Override
-		public boolean drains(HandOver handOver) {
+		public boolean drains(HandOverDeadline handOver) {
 			RabbitDrain present = this.drain;
 			return present != null && present.drains(handOver);
 		}

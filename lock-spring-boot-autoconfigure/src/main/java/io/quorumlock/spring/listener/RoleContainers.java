@@ -107,13 +107,13 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	}
 
 	/** Creates the control of a container, which does nothing until it is added. */
-	ControlThread create(Container container) {
+	ControlThread create(ManagedContainer container) {
 		return new ControlThread(container, () -> this.election.get().leadership(container.role()),
 				() -> this.shutdownTimeouts.apply(container.role()), this.ticker);
 	}
 
 	synchronized void add(ControlThread thread, Collection<Method> listeners) {
-		Container container = thread.control().container();
+		ManagedContainer container = thread.control().container();
 		Assert.isTrue(threadsOf(container.lifecycle()).findAny().isEmpty(),
 				() -> "Cannot add " + container.name() + ", because it follows a role already. Add it only once");
 		this.methods.addAll(listeners);
@@ -129,7 +129,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	}
 
 	private void drainBeforeStepDown(ControlThread thread) {
-		Container container = thread.control().container();
+		ManagedContainer container = thread.control().container();
 		if (container.finishesFetched() && this.election.get() instanceof QuorumLeaderElection own) {
 			Runnable removal = own.beforeStepDown(container.role(), thread::prepareStepDown);
 			CompletableFuture<Void> unused = this.destroyed.thenRun(removal);

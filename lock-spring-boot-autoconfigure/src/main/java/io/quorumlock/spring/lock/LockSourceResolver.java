@@ -80,14 +80,14 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 		JobDefinition job = definition.job();
 		CallKeys keys = definition.keys(call, this.formerArrayKeys);
 		LeaseRequest request = definition.request(keys.lock());
-		LockSource locked = new LockSource(this.locks.get(), request, keys.formerKeys(), definition, null);
+		LockSource locked = new LockSource(this.locks.get(), request, keys.legacyKeys(), definition, null);
 		boolean isFromCode = JobCoordinator.isInTaskFromCode();
 		boolean isJob = job != null && (!isFromCode || this.coordinator.get().registry().hasOwnSchedule(job));
 		if (!isJob && !isFromCode) {
 			return locked;
 		}
 		Function<ScheduledCall, LeaseSource> once = (scheduled) -> new LockSource(this.locks.get(),
-				LockDefinition.scheduled(request, scheduled), keys.formerKeys(), definition, null);
+				LockDefinition.scheduled(request, scheduled), keys.legacyKeys(), definition, null);
 		LockName exclusive = definition.suitsJob() ? definition.jobLock().lock() : null;
 		return (job != null && isJob) ? ScheduledSource.of(job, call, this.coordinator, locked, once)
 				: ScheduledSource.of(this.coordinator.get().claimFromCode(call, exclusive), locked, once);
@@ -104,7 +104,7 @@ public final class LockSourceResolver implements LeaseSourceResolver<LockDefinit
 			reports.refused(LockName.of(definition.name()).in(definition.scope()), ex);
 			return null;
 		}
-		return new LockSource(this.locks.get(), request, keys.formerKeys(), definition, reports);
+		return new LockSource(this.locks.get(), request, keys.legacyKeys(), definition, reports);
 	}
 
 }

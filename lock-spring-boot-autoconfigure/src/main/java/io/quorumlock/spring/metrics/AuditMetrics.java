@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quorumlock.time.Ticker;
-import io.quorumlock.time.Untraced;
+import io.quorumlock.time.TracingSuppression;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +57,7 @@ public final class AuditMetrics implements MeterBinder {
 		long now = this.ticker.nanos();
 		if (now - this.readAt >= PERIOD_NANOS) {
 			this.readAt = now;
-			this.reader.execute(Untraced.task(() -> read(log)));
+			this.reader.execute(TracingSuppression.task(() -> read(log)));
 		}
 		return this.broken;
 	}

@@ -6,11 +6,11 @@
  * <ol>
  * <li>The scheduler calls the method on every instance. The lock's interceptor asks the
  * {@code JobCoordinator} for a {@code ScheduledCall}.</li>
- * <li>The call takes the lock and reads the {@code JobLedger}. {@code JobTiming} decides
- * whether the job is due.</li>
+ * <li>The call takes the lock and reads the {@code JobRepository}. {@code JobTiming}
+ * decides whether the job is due.</li>
  * <li>The method runs under a {@code ScheduledLease}, which saves the run before it
  * releases the lock.</li>
- * <li>Meanwhile, a {@code JobWatch} on each instance polls the store. If the job is due
+ * <li>Meanwhile, a {@code JobPoller} on each instance polls the store. If the job is due
  * and nobody runs it, the watch submits one more call to the scheduler.</li>
  * </ol>
  * <p>

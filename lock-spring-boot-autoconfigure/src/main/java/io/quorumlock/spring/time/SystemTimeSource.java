@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -97,13 +97,13 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 	public void start(String prefix, Runnable task) {
 		String name = prefix + this.started.incrementAndGet();
 		Thread thread = this.virtualThreads ? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task)
-				: Daemons.threadWithoutContext(task, name);
+				: DaemonThreads.threadWithoutContext(task, name);
 		thread.setName(name);
 		thread.start();
 	}
 
 	private Thread newTimerThread(Runnable task) {
-		Thread thread = Daemons.threadWithoutContext(task, "lock-timer");
+		Thread thread = DaemonThreads.threadWithoutContext(task, "lock-timer");
 		this.timerThread = thread;
 		return thread;
 	}

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Commits;
-import io.quorumlock.jdbc.store.Commits.Work;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceSetupCommits;
+import io.quorumlock.jdbc.store.FenceSetupCommits.Work;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
@@ -144,7 +144,7 @@ final class FencedDatabases {
 
 	static void withConnection(DataSource dataSource, Work work) throws SQLException {
 		try (Connection connection = dataSource.getConnection()) {
-			Commits.around(connection, work);
+			FenceSetupCommits.around(connection, work);
 		}
 	}
 
@@ -180,7 +180,7 @@ final class FencedDatabases {
 		DataSource target = DataSourceIdentity.target(dataSource);
 		if (!this.prepared.contains(target)) {
 			if (this.locks.schemaIn(dataSource) == null) {
-				Commits.around(connection, this.fence::createTable);
+				FenceSetupCommits.around(connection, this.fence::createTable);
 			}
 			this.prepared.add(target);
 		}

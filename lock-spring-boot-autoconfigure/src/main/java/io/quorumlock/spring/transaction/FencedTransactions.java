@@ -30,20 +30,20 @@ final class FencedTransactions {
 
 	/** Whether this very transaction has passed with a lock. */
 	boolean contains(Lease lease, DataSource dataSource, ConnectionHolder transaction) {
-		return passages(lease, dataSource).containsKey(transaction);
+		return checks(lease, dataSource).containsKey(transaction);
 	}
 
 	/** Whether a transaction has passed with any lock. */
 	boolean contains(ConnectionHolder transaction) {
-		return this.passed.get().values().stream().anyMatch((passages) -> passages.containsKey(transaction));
+		return this.passed.get().values().stream().anyMatch((checks) -> checks.containsKey(transaction));
 	}
 
 	/** The tables that any open transaction of the thread has passed with a lock. */
 	List<FenceTable> tables(Lease lease, DataSource dataSource) {
-		return passages(lease, dataSource).values().stream().flatMap(List::stream).toList();
+		return checks(lease, dataSource).values().stream().flatMap(List::stream).toList();
 	}
 
-	private Map<ConnectionHolder, List<FenceTable>> passages(Lease lease, DataSource dataSource) {
+	private Map<ConnectionHolder, List<FenceTable>> checks(Lease lease, DataSource dataSource) {
 		return this.passed.get()
 			.getOrDefault(new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource), Map.of());
 	}
@@ -51,16 +51,16 @@ final class FencedTransactions {
 	/** Adds a passage, until the present transaction ends. */
 	void add(Lease lease, DataSource dataSource, ConnectionHolder transaction, List<FenceTable> tables) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			FencedTransaction passage = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
-			this.passed.get().computeIfAbsent(passage, (key) -> new HashMap<>()).put(transaction, tables);
-			TransactionSynchronizationManager.registerSynchronization(new End(passage, transaction));
+			FencedTransaction check = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
+			this.passed.get().computeIfAbsent(check, (key) -> new HashMap<>()).put(transaction, tables);
+			TransactionSynchronizationManager.registerSynchronization(new End(check, transaction));
 		}
 	}
 
-	private void remove(FencedTransaction passage, ConnectionHolder transaction) {
-		this.passed.get().computeIfPresent(passage, (key, passages) -> {
-			passages.remove(transaction);
-			return passages.isEmpty() ? null : passages;
+	private void remove(FencedTransaction check, ConnectionHolder transaction) {
+		this.passed.get().computeIfPresent(check, (key, checks) -> {
+			checks.remove(transaction);
+			return checks.isEmpty() ? null : checks;
 		});
 	}
 
@@ -73,14 +73,14 @@ final class FencedTransactions {
 	 */
 	private final class End implements TransactionSynchronization {
 
-		private final FencedTransaction passage;
+		private final FencedTransaction check;
 
 		private final ConnectionHolder transaction;
 
 		private final Set<Object> laterSavepoints = new HashSet<>();
 
-		End(FencedTransaction passage, ConnectionHolder transaction) {
-			this.passage = passage;
+		End(FencedTransaction check, ConnectionHolder transaction) {
+			this.check = check;
 			this.transaction = transaction;
 		}
 
@@ -92,13 +92,13 @@ final class FencedTransactions {
 		@Override
 		public void savepointRollback(Object savepoint) {
 			if (!this.laterSavepoints.contains(savepoint)) {
-				remove(this.passage, this.transaction);
+				remove(this.check, this.transaction);
 			}
 		}
 
 		@Override
 		public void afterCompletion(int status) {
-			remove(this.passage, this.transaction);
+			remove(this.check, this.transaction);
 		}
 
 	}

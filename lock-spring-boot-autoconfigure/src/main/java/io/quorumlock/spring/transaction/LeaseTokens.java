@@ -31,7 +31,8 @@ final class LeaseTokens {
 
 	/** Returns whether a lease has any token that orders its holders. */
 	static boolean canFence(Lease lease) {
-		return lease != LeaseScope.unlocked() && lease.permits() == 1 && !(isReader(lease) && seats(lease).isEmpty());
+		return lease != LeaseScope.unlocked() && lease.permits() == 1
+				&& !(isReader(lease) && readerSlots(lease).isEmpty());
 	}
 
 	static boolean isReader(Lease lease) {
@@ -39,8 +40,8 @@ final class LeaseTokens {
 	}
 
 	/** Returns the seat of a reader, all seats of a writer, and otherwise nothing. */
-	static List<QuorumLease> seats(Lease lease) {
-		return (ForwardingLease.unwrap(lease) instanceof CallerLease caller) ? caller.seats() : List.of();
+	static List<QuorumLease> readerSlots(Lease lease) {
+		return (ForwardingLease.unwrap(lease) instanceof CallerLease caller) ? caller.readerSlots() : List.of();
 	}
 
 	/**
@@ -50,18 +51,19 @@ final class LeaseTokens {
 	 * @param names returns the stored names of a lock
 	 */
 	static List<Map<String, Long>> of(Lease lease, Function<LockName, List<String>> names) {
-		List<QuorumLease> seats = seats(lease);
+		List<QuorumLease> readerSlots = readerSlots(lease);
 		long own = lease.fencingToken().value();
-		if (seats.isEmpty()) {
+		if (readerSlots.isEmpty()) {
 			return names.apply(lease.lock()).stream().map((name) -> Map.of(name, own)).toList();
 		}
 		Map<String, Long> tokens = new LinkedHashMap<>();
 		if (!isReader(lease)) {
 			names.apply(lease.lock()).forEach((name) -> tokens.put(name, own));
 		}
-		seats.stream()
-			.sorted(Comparator.comparing((seat) -> seat.lock().name()))
-			.forEach((seat) -> names.apply(seat.lock()).forEach((name) -> tokens.put(name, seat.token())));
+		readerSlots.stream()
+			.sorted(Comparator.comparing((readerSlot) -> readerSlot.lock().name()))
+			.forEach((readerSlot) -> names.apply(readerSlot.lock())
+				.forEach((name) -> tokens.put(name, readerSlot.token())));
 		return List.of(tokens);
 	}
 

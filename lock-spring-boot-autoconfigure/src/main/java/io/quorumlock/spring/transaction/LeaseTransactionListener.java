@@ -48,7 +48,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 		if (beginFailure == null) {
-			RollbackWatch.begun(transaction);
+			RollbackSynchronization.begun(transaction);
 		}
 		TransactionFence found = fence(transaction);
 		if (found != null && beginFailure == null && !transaction.isReadOnly()) {
@@ -57,7 +57,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 			}
 			catch (RuntimeException | Error ex) {
 				found.rollBack(transaction);
-				new Refusal(ex).apply(this.manager, this, transaction);
+				new CommitRefusal(ex).apply(this.manager, this, transaction);
 			}
 		}
 	}

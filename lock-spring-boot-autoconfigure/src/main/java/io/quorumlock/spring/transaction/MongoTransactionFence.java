@@ -53,7 +53,7 @@ import org.springframework.util.ReflectionUtils;
  * The requests use the application's client, on the thread of the transaction.
  * Thread-safe.
  */
-public final class MongoTransactionFence implements FurtherFence {
+public final class MongoTransactionFence implements NonJdbcFence {
 
 	private static final Logger logger = LoggerFactory.getLogger(MongoTransactionFence.class);
 
@@ -164,7 +164,7 @@ public final class MongoTransactionFence implements FurtherFence {
 	 * @return the refusal with which to abort the transaction, or {@code null} if the
 	 * transaction may continue
 	 */
-	public @Nullable Refusal begin(MongoDatabaseFactory factory, TransactionExecution execution) {
+	public @Nullable CommitRefusal begin(MongoDatabaseFactory factory, TransactionExecution execution) {
 		if (execution.isReadOnly() || !TransactionSynchronizationManager.isSynchronizationActive()) {
 			return null;
 		}
@@ -183,7 +183,7 @@ public final class MongoTransactionFence implements FurtherFence {
 		catch (Error ex) {
 			transaction.refusal = ex;
 		}
-		return (transaction.refusal != null) ? new Refusal(transaction.refusal) : null;
+		return (transaction.refusal != null) ? new CommitRefusal(transaction.refusal) : null;
 	}
 
 	private void raiseAndEnter(Transaction transaction, List<Lease> leases) {

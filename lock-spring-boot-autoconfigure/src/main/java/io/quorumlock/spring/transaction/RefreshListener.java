@@ -28,7 +28,7 @@ public record RefreshListener(EarlierReads reads,
 			this.reads.transactionBegun(transaction.isReadOnly());
 		}
 		catch (RuntimeException | Error ex) {
-			new Refusal(ex).apply(this.manager, this, transaction);
+			new CommitRefusal(ex).apply(this.manager, this, transaction);
 		}
 	}
 

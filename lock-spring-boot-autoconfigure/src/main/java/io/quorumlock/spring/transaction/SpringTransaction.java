@@ -29,7 +29,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
-	private final Supplier<@Nullable FurtherFence> furtherFence;
+	private final Supplier<@Nullable NonJdbcFence> furtherFence;
 
 	private final @Nullable EarlierReads reads;
 
@@ -39,7 +39,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
-			Supplier<@Nullable FurtherFence> furtherFence, MissingFence missingFence, @Nullable EarlierReads reads) {
+			Supplier<@Nullable NonJdbcFence> furtherFence, MissingFence missingFence, @Nullable EarlierReads reads) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;
@@ -49,7 +49,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
-		return RollbackWatch.around(call, work);
+		return RollbackSynchronization.around(call, work);
 	}
 
 	@Override
@@ -108,7 +108,7 @@ public final class SpringTransaction implements AmbientTransaction {
 			found.join(lease.lease());
 		}
 		this.missingFence.check(lease.lease());
-		FurtherFence further = this.furtherFence.get();
+		NonJdbcFence further = this.furtherFence.get();
 		if (further != null) {
 			further.join(lease.lease());
 		}

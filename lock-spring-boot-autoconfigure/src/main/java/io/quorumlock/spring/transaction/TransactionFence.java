@@ -19,9 +19,9 @@ import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
-import io.quorumlock.jdbc.store.FencePassage;
+import io.quorumlock.jdbc.store.FenceCheck;
 import io.quorumlock.jdbc.store.FenceTable;
-import io.quorumlock.jdbc.store.SeatToken;
+import io.quorumlock.jdbc.store.ReaderSlotToken;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Ticker;
@@ -92,7 +92,7 @@ public final class TransactionFence {
 	private final LateReaders lateReaders = new LateReaders();
 
 	/** The token that the readers of each seat share, for as long as the seat is used. */
-	private final Map<QuorumLease, SeatToken> seatTokens = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<QuorumLease, ReaderSlotToken> readerSlotTokens = Collections.synchronizedMap(new WeakHashMap<>());
 
 	/**
 	 * Creates a fence for transactions.
@@ -252,16 +252,16 @@ public final class TransactionFence {
 			if (transaction.isNew()) {
 				this.databases.prepare(dataSource, transaction.connection());
 			}
-			FencePassage passage = this.databases.tablesOf(transaction.bean())
+			FenceCheck check = this.databases.tablesOf(transaction.bean())
 				.open(transaction.connection(), !this.fenced.contains(holder), wait::secondsLeft);
 			for (Lease lease : leases) {
 				current = lease;
-				if (!enter(lease, passage, transaction, wait)) {
+				if (!enter(lease, check, transaction, wait)) {
 					return false;
 				}
 			}
-			leases.forEach((lease) -> this.fenced.add(lease, transaction.bean(), holder, passage.tables()));
-			this.databases.cleanup().noteUse(transaction.bean(), passage.tables());
+			leases.forEach((lease) -> this.fenced.add(lease, transaction.bean(), holder, check.tables()));
+			this.databases.cleanup().noteUse(transaction.bean(), check.tables());
 			return true;
 		}
 		catch (SQLException ex) {
@@ -283,7 +283,7 @@ public final class TransactionFence {
 		}
 	}
 
-	private boolean enter(Lease lease, FencePassage passage, Transaction transaction, JdbcFenceWait wait)
+	private boolean enter(Lease lease, FenceCheck check, Transaction transaction, JdbcFenceWait wait)
 			throws SQLException {
 		Fence.State ofNew = lease.lock().isRole() ? Fence.State.ONE_OF_SEVERAL : Fence.State.NEW;
 		Fence.State state = transaction.isNew() ? ofNew : Fence.State.RUNNING;
@@ -291,7 +291,7 @@ public final class TransactionFence {
 		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
 		try {
 			for (Map<String, Long> tokens : LeaseTokens.of(lease, this.names)) {
-				Fence.Outcome outcome = enter(lease, tokens, state, passage, passed);
+				Fence.Outcome outcome = enter(lease, tokens, state, check, passed);
 				if (outcome == Fence.Outcome.REFUSED) {
 					throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
 							"has ended, as a later holder has begun a transaction");
@@ -307,17 +307,17 @@ public final class TransactionFence {
 		}
 	}
 
-	private Fence.Outcome enter(Lease lease, Map<String, Long> tokens, Fence.State state, FencePassage passage,
+	private Fence.Outcome enter(Lease lease, Map<String, Long> tokens, Fence.State state, FenceCheck check,
 			List<FenceTable> passed) throws SQLException {
 		if (tokens.size() > 1) {
-			return passage.enterAsWriter(state, tokens, passed);
+			return check.enterAsWriter(state, tokens, passed);
 		}
 		Map.Entry<String, Long> only = tokens.entrySet().iterator().next();
 		if (LeaseTokens.isReader(lease)) {
-			return passage.enterAsReader(this.seatTokens.computeIfAbsent(LeaseTokens.seats(lease).get(0),
-					(seat) -> new SeatToken(only.getKey(), only.getValue())), passed);
+			return check.enterAsReader(this.readerSlotTokens.computeIfAbsent(LeaseTokens.readerSlots(lease).get(0),
+					(readerSlot) -> new ReaderSlotToken(only.getKey(), only.getValue())), passed);
 		}
-		return passage.enter(state, only.getKey(), only.getValue(), passed);
+		return check.enter(state, only.getKey(), only.getValue(), passed);
 	}
 
 	private static DataAccessException translate(Lease lease, SQLException failure) {

@@ -41,13 +41,13 @@ public final class LongWaits implements SmartLifecycle {
 
 	private final TimeSource time;
 
-	private final Function<Startup, List<Wait>> source;
+	private final Function<StartupBlocker, List<ApplicationWait>> source;
 
 	/** How many checks in a row have found each wait, by its summary. */
 	private volatile Map<String, Integer> checks = Map.of();
 
 	/** The present start of the context, or {@code null} while it is stopped. */
-	private volatile @Nullable Startup startup;
+	private volatile @Nullable StartupBlocker startup;
 
 	private Timers.@Nullable Timer timer;
 
@@ -55,7 +55,7 @@ public final class LongWaits implements SmartLifecycle {
 	 * Creates the reporter.
 	 * @param source returns the present waits, and must not block
 	 */
-	public LongWaits(TimeSource time, Function<Startup, List<Wait>> source) {
+	public LongWaits(TimeSource time, Function<StartupBlocker, List<ApplicationWait>> source) {
 		this.time = time;
 		this.source = source;
 	}
@@ -69,22 +69,22 @@ public final class LongWaits implements SmartLifecycle {
 	}
 
 	private List<String> describe() {
-		Startup started = this.startup;
+		StartupBlocker started = this.startup;
 		Map<String, Integer> found = this.checks;
 		return (started == null || found.isEmpty()) ? List.of()
 				: this.source.apply(started)
 					.stream()
 					.filter((wait) -> found.getOrDefault(wait.summary(), 0) >= CHECKS_TO_SHOW)
-					.map(Wait::describe)
+					.map(ApplicationWait::describe)
 					.toList();
 	}
 
-	private void check(Startup started) {
+	private void check(StartupBlocker started) {
 		if (!planCheck(started)) {
 			return;
 		}
 		Map<String, Integer> found = new HashMap<>();
-		for (Wait wait : this.source.apply(started)) {
+		for (ApplicationWait wait : this.source.apply(started)) {
 			int count = this.checks.getOrDefault(wait.summary(), 0) + 1;
 			found.put(wait.summary(), count);
 			if (count == CHECKS_TO_LOG) {
@@ -94,7 +94,7 @@ public final class LongWaits implements SmartLifecycle {
 		this.checks = found;
 	}
 
-	private synchronized boolean planCheck(Startup started) {
+	private synchronized boolean planCheck(StartupBlocker started) {
 		if (this.startup != started) {
 			return false;
 		}
@@ -104,7 +104,7 @@ public final class LongWaits implements SmartLifecycle {
 
 	@Override
 	public synchronized void start() {
-		Startup started = new Startup();
+		StartupBlocker started = new StartupBlocker();
 		this.startup = started;
 		planCheck(started);
 	}

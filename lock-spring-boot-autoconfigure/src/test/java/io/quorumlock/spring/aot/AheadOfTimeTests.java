@@ -15,8 +15,8 @@ import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfi
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,8 @@ class AheadOfTimeTests {
 	@CompileWithForkedClassLoader
 	void processedApplicationLocksAndLeads() {
 		try (RedisQuorum quorum = RedisQuorum.start(3)) {
-			TestPropertyValues nodes = TestPropertyValues.of(Patience.properties()).and("lock.nodes=" + quorum.nodes());
+			TestPropertyValues nodes = TestPropertyValues.of(TestTimeouts.properties())
+				.and("lock.nodes=" + quorum.nodes());
 			start(nodes, (context) -> {
 				Voters.awaitAll(context.getBean(LockManager.class));
 				Jobs jobs = context.getBean(Jobs.class);

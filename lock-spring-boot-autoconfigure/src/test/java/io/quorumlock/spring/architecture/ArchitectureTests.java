@@ -95,7 +95,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyTheLedgerKnowsWhereTheTextsOfAJobAre() {
+	void onlyTheRepositoryKnowsWhereTheValuesOfAJobAre() {
 		check(noClasses().that()
 			.resideInAPackage(SCHEDULE + "..")
 			.and()
@@ -275,7 +275,7 @@ class ArchitectureTests {
 			.doNotHaveSimpleName("SystemTimeSource")
 			// They limit or repeat blocking calls to real servers and listener containers
 			.and()
-			.haveNameNotMatching(".*\\.(NodeInspection|StoreWatch|ControlThread)(\\$.*)?")
+			.haveNameNotMatching(".*\\.(NodeInspection|OtherStoreDetector|ControlThread)(\\$.*)?")
 			.should()
 			.callCodeUnitWhere(DescribedPredicate.describe("a timer is created or set", (call) -> {
 				JavaClass owner = call.getTargetOwner();

@@ -12,8 +12,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import jakarta.annotation.PreDestroy;
 import org.junit.jupiter.api.Test;
 
@@ -131,7 +131,7 @@ class ClosedWhileAtWorkTests {
 
 		Executor() {
 			setWaitForTasksToCompleteOnShutdown(true);
-			setAwaitTerminationMillis(Patience.MILLIS);
+			setAwaitTerminationMillis(TestTimeouts.MILLIS);
 		}
 
 		@Override

@@ -15,7 +15,7 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -155,7 +155,7 @@ class ContextHierarchyTests {
 		Payments payments = child.getBean(Payments.class);
 		assertThat(payments.pay()).isTrue();
 		Lease held = parent.getBean(LockManager.class)
-			.acquire(LeaseRequest.of("payments").withWaitTime(Patience.LIMIT));
+			.acquire(LeaseRequest.of("payments").withWaitTime(TestTimeouts.LIMIT));
 		try (held) {
 			assertThatThrownBy(CompletableFuture.supplyAsync(payments::pay)::join)
 				.hasCauseInstanceOf(LockNotAcquiredException.class);
@@ -171,7 +171,7 @@ class ContextHierarchyTests {
 			Class<?>... beans) {
 		SpringApplicationBuilder builder = new SpringApplicationBuilder(beans).web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.properties("spring.application.name=shop", "lock.jdbc.url=jdbc:h2:mem:hierarchy", "lock.restart-guard=0");
 		// The logging listener would remove the appender of the warnings
 		builder.application().setListeners(List.of());

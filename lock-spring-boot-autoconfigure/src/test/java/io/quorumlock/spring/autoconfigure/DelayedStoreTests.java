@@ -16,9 +16,9 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -45,12 +45,12 @@ class DelayedStoreTests {
 		.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
 		.withBean(Reports.class)
-		.withPropertyValues(Patience.properties())
+		.withPropertyValues(TestTimeouts.properties())
 		.withPropertyValues("spring.application.name=delayed", "lock.node-timeout=10ms", "lock.restart-guard=0",
 				"lock.startup-check=none");
 
 	private final ApplicationContextRunner patient = this.runner
-		.withPropertyValues("lock.store-timeout=" + Patience.LIMIT);
+		.withPropertyValues("lock.store-timeout=" + TestTimeouts.LIMIT);
 
 	@Test
 	void callsOnRedisAreSlowButSucceed() {

@@ -11,8 +11,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.LateCacheWrites;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class LateCacheWritesTests {
 		redis = RedisQuorum.shared(1);
 		connections = new LettuceConnectionFactory(
 				new RedisStandaloneConfiguration("127.0.0.1", redis.servers().get(0).port()),
-				LettuceClientConfiguration.builder().commandTimeout(Patience.LIMIT).build());
+				LettuceClientConfiguration.builder().commandTimeout(TestTimeouts.LIMIT).build());
 		connections.start();
 	}
 
@@ -90,7 +90,7 @@ class LateCacheWritesTests {
 		try (FaultProxy proxy = FaultProxy.start(redis.servers().get(0).port())) {
 			LettuceConnectionFactory distant = new LettuceConnectionFactory(
 					new RedisStandaloneConfiguration("127.0.0.1", proxy.port()),
-					LettuceClientConfiguration.builder().commandTimeout(Patience.LIMIT).build());
+					LettuceClientConfiguration.builder().commandTimeout(TestTimeouts.LIMIT).build());
 			distant.start();
 			try {
 				warnings((factory) -> RedisCacheManager.create(distant), (locked, balances) -> {
@@ -149,7 +149,7 @@ class LateCacheWritesTests {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))
-				.withPropertyValues(Patience.properties())
+				.withPropertyValues(TestTimeouts.properties())
 				.withPropertyValues("spring.application.name=shop", "lock.nodes=" + redis.nodes())
 				.withUserConfiguration(Caching.class, Locked.class, Balances.class)
 				.withBean(CacheManager.class, () -> caches.apply(connections))

@@ -23,7 +23,7 @@ import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.leader.ReadinessWatch;
+import io.quorumlock.spring.leader.ReadinessListener;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import io.quorumlock.spring.leader.RoleCheck;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
@@ -318,10 +318,10 @@ class LockAutoConfigurationTests {
 					.contains("default: " + new LeadershipCommand.Pause(PauseReason.UNHEALTHY)));
 			});
 		this.runner.withBean(FakeLeaderElection.class)
-			.run((context) -> assertThat(context.getBean(ReadinessWatch.class).isRunning()).isTrue());
+			.run((context) -> assertThat(context.getBean(ReadinessListener.class).isRunning()).isTrue());
 		this.runner.withBean(FakeLeaderElection.class)
 			.withPropertyValues("lock.leader.step-down-when-unready=0")
-			.run((context) -> assertThat(context.getBean(ReadinessWatch.class).isRunning()).isFalse());
+			.run((context) -> assertThat(context.getBean(ReadinessListener.class).isRunning()).isFalse());
 	}
 
 	@Test

@@ -8,7 +8,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -97,7 +97,7 @@ class LockExceptionHandlerTests {
 		WebTestClient.bindToController(new Orders())
 			.controllerAdvice(new LockExceptionHandler())
 			.configureClient()
-			.responseTimeout(Patience.LIMIT)
+			.responseTimeout(TestTimeouts.LIMIT)
 			.build()
 			.get()
 			.uri("/mono")

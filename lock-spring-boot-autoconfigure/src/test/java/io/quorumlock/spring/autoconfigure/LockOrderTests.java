@@ -125,7 +125,7 @@ class LockOrderTests {
 	}
 
 	@Test
-	void arrayKeysCountDespiteTheirFormerKeys() {
+	void arrayKeysCountDespiteTheirLegacyKeys() {
 		run((shop) -> {
 			shop.account(new byte[] { 1 }, () -> shop.account(new byte[] { 2 }, NOTHING));
 			assertThat(this.warnings.messages()).isEmpty();

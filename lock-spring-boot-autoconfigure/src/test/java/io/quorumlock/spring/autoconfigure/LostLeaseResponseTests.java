@@ -11,7 +11,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -70,11 +70,11 @@ class LostLeaseResponseTests {
 				check(MockMvcWebTestClient.bindToController(new Bookings())
 					.controllerAdvice(new LockExceptionHandler())
 					.configureClient()
-					.responseTimeout(Patience.LIMIT));
+					.responseTimeout(TestTimeouts.LIMIT));
 				check(WebTestClient.bindToController(new Bookings())
 					.controllerAdvice(new LockExceptionHandler())
 					.configureClient()
-					.responseTimeout(Patience.LIMIT));
+					.responseTimeout(TestTimeouts.LIMIT));
 			});
 	}
 

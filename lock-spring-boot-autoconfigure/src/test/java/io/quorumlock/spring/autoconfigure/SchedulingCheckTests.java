@@ -4,7 +4,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -26,7 +26,7 @@ class SchedulingCheckTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, JdbcLockAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop", "lock.jdbc.url=jdbc:h2:mem:unscheduled")
-		.withPropertyValues(Patience.properties())
+		.withPropertyValues(TestTimeouts.properties())
 		.withBean(Chores.class);
 
 	@Test

@@ -13,7 +13,7 @@ import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.FakeLockManager;
-import io.quorumlock.spring.transaction.FurtherFence;
+import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,7 +169,7 @@ class TransactionTests {
 	@ParameterizedTest
 	@EnumSource
 	void errorInTheFenceReleasesTheLease(Kind kind) {
-		FurtherFence broken = (lease) -> {
+		NonJdbcFence broken = (lease) -> {
 			throw new LinkageError("driver");
 		};
 		Orders orders = run(

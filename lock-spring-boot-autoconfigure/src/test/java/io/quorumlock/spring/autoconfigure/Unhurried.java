@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.Voters;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ApplicationContextInitializer;
@@ -45,10 +45,10 @@ public final class Unhurried implements ApplicationContextInitializer<Configurab
 	}
 
 	private static void addLongTimes(ConfigurableEnvironment environment) {
-		Map<String, Object> times = new HashMap<>(Patience.propertyMap());
-		times.put("lock.leader.drain-timeout", Patience.LIMIT.toString());
+		Map<String, Object> times = new HashMap<>(TestTimeouts.propertyMap());
+		times.put("lock.leader.drain-timeout", TestTimeouts.LIMIT.toString());
 		// The library warns unless this is longer than the drain timeout
-		times.put("spring.lifecycle.timeout-per-shutdown-phase", Patience.LIMIT.multipliedBy(2).toString());
+		times.put("spring.lifecycle.timeout-per-shutdown-phase", TestTimeouts.LIMIT.multipliedBy(2).toString());
 		times.keySet().removeIf(environment::containsProperty);
 		environment.getPropertySources().addLast(new MapPropertySource("unhurried", times));
 	}

@@ -1,6 +1,6 @@
 package io.quorumlock.spring.chaos;
 
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 
 /**
  * What a pod has reported of a piece of work that has ended, with the due times that it
@@ -17,13 +17,13 @@ record Period(String work, String pod, long first, long last, long begunAt, long
 	static final String PAUSABLE = "pausable";
 
 	static Period parse(String report) {
-		return Words.read(report.substring(PREFIX.length()), (words) -> new Period(words.next(), words.next(),
-				words.number(), words.number(), words.number(), words.number(), words.number()));
+		return LineCodec.read(report.substring(PREFIX.length()), (fields) -> new Period(fields.next(), fields.next(),
+				fields.number(), fields.number(), fields.number(), fields.number(), fields.number()));
 	}
 
 	String report() {
-		return PREFIX
-				+ Words.join(this.work, this.pod, this.first, this.last, this.begunAt, this.heldUntil, this.endedAt);
+		return PREFIX + LineCodec.join(this.work, this.pod, this.first, this.last, this.begunAt, this.heldUntil,
+				this.endedAt);
 	}
 
 }

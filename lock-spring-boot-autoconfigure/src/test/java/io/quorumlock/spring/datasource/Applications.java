@@ -5,7 +5,7 @@ import javax.sql.DataSource;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -30,7 +30,7 @@ public final class Applications {
 					TransactionFenceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
 					TransactionManagerCustomizationAutoConfiguration.class))
 			.withPropertyValues("spring.application.name=shop")
-			.withPropertyValues(Patience.properties());
+			.withPropertyValues(TestTimeouts.properties());
 	}
 
 }

@@ -8,8 +8,8 @@ import javax.sql.DataSource;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -71,8 +71,8 @@ class ConnectionNameTests {
 	}
 
 	private static LockConnections forLocks(DataSource dataSource) {
-		Member self = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
-		return LockConnections.toKeep(dataSource, "lock_", self, Patience.LIMIT);
+		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		return LockConnections.toKeep(dataSource, "lock_", self, TestTimeouts.LIMIT);
 	}
 
 	private static String nameOf(DataSource dataSource) throws SQLException {
@@ -82,7 +82,8 @@ class ConnectionNameTests {
 	}
 
 	private static String nameOf(Connection connection) throws SQLException {
-		return Sql.value(connection, "select application_name from pg_stat_activity where pid = pg_backend_pid()");
+		return SessionSql.value(connection,
+				"select application_name from pg_stat_activity where pid = pg_backend_pid()");
 	}
 
 }

@@ -20,9 +20,9 @@ import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.apache.tomcat.jdbc.pool.ConnectionPool;
 import org.apache.tomcat.jdbc.pool.JdbcInterceptor;
@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** When a connection outside of the pool is used, and what becomes of a borrowed one. */
 class LockConnectionsTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
+	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 
 	private static final String BORROWED = "Connections come from the DataSource itself, because ";
 
@@ -106,7 +106,7 @@ class LockConnectionsTests {
 					() -> leaked.stream().skip(1).allMatch(LockConnectionsTests::isClosed));
 			assertThat(warnings.lines()).filteredOn((line) -> line.contains("leak detection")).hasSize(1);
 			for (Connection connection : kept) {
-				assertThat(Sql.value(connection, "select 1")).isEqualTo("1");
+				assertThat(SessionSql.value(connection, "select 1")).isEqualTo("1");
 				connection.close();
 			}
 		}
@@ -125,7 +125,7 @@ class LockConnectionsTests {
 			LockConnections connections = connections(Wrapper.HIDING.around(pool.dataSource()));
 			try (Connection broken = connections.getConnection()) {
 				assertThatExceptionOfType(SQLException.class)
-					.isThrownBy(() -> Sql.run(broken, "select pg_terminate_backend(pg_backend_pid())"));
+					.isThrownBy(() -> SessionSql.run(broken, "select pg_terminate_backend(pg_backend_pid())"));
 			}
 			connections.getConnection().abort(Runnable::run);
 			assertThat(new JdbcTemplate(pool.dataSource()).queryForObject("select 1", Integer.class)).isOne();
@@ -256,8 +256,8 @@ class LockConnectionsTests {
 	void connectionThatTheApplicationLeftInAnotherSchemaDoesNotDecide() throws SQLException {
 		try (HikariDataSource pool = hikari(postgres.url())) {
 			try (Connection one = pool.getConnection(); Connection other = pool.getConnection()) {
-				Sql.run(one, "set search_path to tenant");
-				Sql.run(other, "set search_path to tenant");
+				SessionSql.run(one, "set search_path to tenant");
+				SessionSql.run(other, "set search_path to tenant");
 			}
 			LockConnections connections = connections(pool);
 			assertThat(value(connections, "select current_schema()")).isEqualTo("public");
@@ -271,8 +271,8 @@ class LockConnectionsTests {
 			LockConnections connections = connections(Wrapper.HIDING.around(pool));
 			connections.getConnection().close();
 			try (Connection one = pool.getConnection(); Connection other = pool.getConnection()) {
-				Sql.run(one, "set search_path to tenant");
-				Sql.run(other, "set search_path to tenant");
+				SessionSql.run(one, "set search_path to tenant");
+				SessionSql.run(other, "set search_path to tenant");
 			}
 			assertThat(value(connections, "select current_schema()")).isEqualTo("public");
 		}
@@ -311,7 +311,7 @@ class LockConnectionsTests {
 		if (!mariaDb) {
 			try (Connection plain = DriverManager.getConnection(url + "&sslMode=DISABLED");
 					Connection encrypted = DriverManager.getConnection(url + "&sslMode=REQUIRED")) {
-				assertThat(Login.of(plain).differenceFromPooled(Login.of(encrypted), Dialect.of(plain)))
+				assertThat(LoginDetails.of(plain).differenceFromPooled(LoginDetails.of(encrypted), Dialect.of(plain)))
 					.isEqualTo("has weaker encryption");
 			}
 		}
@@ -350,7 +350,7 @@ class LockConnectionsTests {
 			DelegatingDataSource wrapper = new DelegatingDataSource(before.dataSource());
 			LockConnections connections = connections(wrapper);
 			try (Connection connection = connections.getConnection()) {
-				Sql.run(connection, "create user next password '" + Pool.password("next") + "' admin");
+				SessionSql.run(connection, "create user next password '" + Pool.password("next") + "' admin");
 			}
 			wrapper.setTargetDataSource(after.dataSource());
 			assertThat(value(connections, "select current_user")).isEqualTo("NEXT");
@@ -367,7 +367,7 @@ class LockConnectionsTests {
 					.execute(LeaseRequest.of("report"),
 							(lease) -> new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
 								.execute((status) -> new JdbcTemplate(lazy).queryForList("select 1"))));
-			assertThat(Origin.of(lazy).dataSource()).isSameAs(pool.dataSource());
+			assertThat(DataSourceOrigin.of(lazy).dataSource()).isSameAs(pool.dataSource());
 		}
 	}
 
@@ -425,7 +425,7 @@ class LockConnectionsTests {
 		pool.setMaxActive(1);
 		pool.setJdbcInterceptors(Changing.class.getName() + "(sql=" + change + ")");
 		try (Connection fresh = DriverManager.getConnection(url)) {
-			String expected = Sql.value(fresh, query);
+			String expected = SessionSql.value(fresh, query);
 			assertThat(value(pool, query)).isNotEqualTo(expected);
 			LockConnections connections = connections(pool);
 			assertThat(value(connections, query)).isEqualTo(expected);
@@ -440,8 +440,8 @@ class LockConnectionsTests {
 	private static void requireRestored(String url, String setUp, String change, String query) throws SQLException {
 		try (SingleConnectionDataSource only = new SingleConnectionDataSource(url, true)) {
 			Connection pooled = only.getConnection();
-			Sql.run(pooled, setUp);
-			List<String> before = Sql.row(pooled, query);
+			SessionSql.run(pooled, setUp);
+			List<String> before = SessionSql.row(pooled, query);
 			pooled.setAutoCommit(false);
 			LockConnections connections = connections(new AbstractDataSource() {
 				@Override
@@ -455,10 +455,10 @@ class LockConnectionsTests {
 				}
 			});
 			try (Connection borrowed = connections.getConnection()) {
-				Sql.run(borrowed, change);
-				assertThat(Sql.row(borrowed, query)).isNotEqualTo(before);
+				SessionSql.run(borrowed, change);
+				assertThat(SessionSql.row(borrowed, query)).isNotEqualTo(before);
 			}
-			assertThat(Sql.row(pooled, query)).isEqualTo(before);
+			assertThat(SessionSql.row(pooled, query)).isEqualTo(before);
 			assertThat(pooled.getAutoCommit()).isFalse();
 			assertThat(pooled.getNetworkTimeout()).isZero();
 			assertThat(connections.report()).contains(BORROWED + LockConnectionsTests.class.getName(),
@@ -474,7 +474,7 @@ class LockConnectionsTests {
 			@Override
 			public Connection getConnection() throws SQLException {
 				Connection connection = super.getConnection();
-				Sql.run(connection, sql);
+				SessionSql.run(connection, sql);
 				return connection;
 			}
 
@@ -491,7 +491,7 @@ class LockConnectionsTests {
 	}
 
 	private static LockConnections connections(DataSource dataSource) {
-		return LockConnections.toKeep(dataSource, "lock_", SELF, Patience.LIMIT);
+		return LockConnections.toKeep(dataSource, "lock_", SELF, TestTimeouts.LIMIT);
 	}
 
 	private static Pool.Settings onH2() {
@@ -503,13 +503,13 @@ class LockConnectionsTests {
 		pool.setJdbcUrl(url);
 		pool.setMinimumIdle(0);
 		pool.setMaximumPoolSize(2);
-		pool.setConnectionTimeout(Patience.MILLIS);
+		pool.setConnectionTimeout(TestTimeouts.MILLIS);
 		return pool;
 	}
 
 	private static String value(DataSource dataSource, String query) throws SQLException {
 		try (Connection connection = dataSource.getConnection()) {
-			return Sql.value(connection, query);
+			return SessionSql.value(connection, query);
 		}
 	}
 
@@ -539,7 +539,7 @@ class LockConnectionsTests {
 		public void reset(ConnectionPool pool, PooledConnection connection) {
 			try {
 				if (connection != null) {
-					Sql.run(connection.getConnection(), getProperties().get("sql").getValue());
+					SessionSql.run(connection.getConnection(), getProperties().get("sql").getValue());
 				}
 			}
 			catch (SQLException ex) {

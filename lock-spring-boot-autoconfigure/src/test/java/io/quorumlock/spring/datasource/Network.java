@@ -6,7 +6,7 @@ import java.util.Properties;
 import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -37,7 +37,7 @@ final class Network extends DriverManagerDataSource {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setDataSource(this);
 		pool.setMaximumPoolSize(1);
-		pool.setConnectionTimeout(Patience.MILLIS);
+		pool.setConnectionTimeout(TestTimeouts.MILLIS);
 		pool.getConnection().close();
 		return pool;
 	}

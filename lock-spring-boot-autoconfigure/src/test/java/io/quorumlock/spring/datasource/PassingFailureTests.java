@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Where the connections come from during and after a restart or a failover. */
 class PassingFailureTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
+	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 
 	private final Network network = new Network();
 
@@ -144,7 +144,7 @@ class PassingFailureTests {
 			Await.until("the locks connect again", () -> stateOf(connections::getConnection), ""::equals);
 			assertThat(connections.report()).isEmpty();
 			try (Connection kept = connections.getConnection()) {
-				assertThat(Sql.value(kept, "select 1")).isEqualTo("1");
+				assertThat(SessionSql.value(kept, "select 1")).isEqualTo("1");
 				assertThat(real.getMaximumPoolSize()).isEqualTo(2);
 				assertThat(real.getHikariPoolMXBean().getActiveConnections()).isZero();
 			}
@@ -166,7 +166,7 @@ class PassingFailureTests {
 		}
 	}
 
-	private static String stateOf(Opener opener) {
+	private static String stateOf(PhysicalConnectionOpener opener) {
 		try {
 			opener.open().close();
 			return "";
@@ -189,7 +189,7 @@ class PassingFailureTests {
 	}
 
 	private static LockConnections connections(DataSource dataSource) {
-		return LockConnections.toKeep(dataSource, "lock_", SELF, Patience.LIMIT);
+		return LockConnections.toKeep(dataSource, "lock_", SELF, TestTimeouts.LIMIT);
 	}
 
 }

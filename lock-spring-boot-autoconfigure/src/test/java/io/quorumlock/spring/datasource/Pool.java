@@ -14,7 +14,7 @@ import com.alibaba.druid.pool.DruidDataSource;
 import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.apache.commons.dbcp2.BasicDataSource;
 
 import org.springframework.boot.jdbc.DatabaseDriver;
@@ -78,7 +78,7 @@ public enum Pool {
 			pool.setMinIdle(0);
 			pool.setMaxIdle(settings.size());
 			pool.setMaxActive(settings.size());
-			pool.setMaxWait(Patience.MILLIS);
+			pool.setMaxWait(TestTimeouts.MILLIS);
 			pool.setRemoveAbandoned(settings.findsLeaks());
 			pool.setRemoveAbandonedTimeout(1);
 			pool.setTimeBetweenEvictionRunsMillis(1000);
@@ -192,7 +192,7 @@ public enum Pool {
 		pool.setSchema(settings.schema());
 		pool.setMinimumIdle(0);
 		pool.setMaximumPoolSize(settings.size());
-		pool.setConnectionTimeout(Patience.MILLIS);
+		pool.setConnectionTimeout(TestTimeouts.MILLIS);
 		pool.setLeakDetectionThreshold(settings.findsLeaks() ? 2000 : 0);
 		return pool;
 	}

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.node.set.Member;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +41,7 @@ class ReplacedPoolTests {
 				assertThat(kept.isClosed()).as("with a successor for the same database").isFalse();
 				try (Pool.Running third = switchTo(kind, green.url())) {
 					assertThat(kept.isClosed()).as("while the former pool is open").isFalse();
-					assertThat(Sql.value(kept, "select 1")).isEqualTo("1");
+					assertThat(SessionSql.value(kept, "select 1")).isEqualTo("1");
 					second.close();
 					assertThat(kept.isClosed()).as("after the move").isTrue();
 				}
@@ -111,8 +111,8 @@ class ReplacedPoolTests {
 	}
 
 	private Connection open(Wrapper wrapper) throws SQLException {
-		Member self = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
-		return LockConnections.toKeep(wrapper.around(this.target), "lock_", self, Patience.LIMIT).getConnection();
+		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		return LockConnections.toKeep(wrapper.around(this.target), "lock_", self, TestTimeouts.LIMIT).getConnection();
 	}
 
 }

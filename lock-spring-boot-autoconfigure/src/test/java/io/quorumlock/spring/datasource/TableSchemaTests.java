@@ -11,7 +11,7 @@ import io.quorumlock.jdbc.store.AmbiguousTablesException;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.set.Member;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** All instances of a deployment choose the same tables, or refuse to choose. */
 class TableSchemaTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
+	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
 
@@ -38,10 +38,10 @@ class TableSchemaTests {
 
 	@BeforeEach
 	void createSchemas() throws SQLException {
-		Sql.run(this.admin.getConnection(), "create schema t1; create schema t2");
+		SessionSql.run(this.admin.getConnection(), "create schema t1; create schema t2");
 		this.pool.setJdbcUrl(this.url);
 		this.pool.setMaximumPoolSize(2);
-		this.pool.setConnectionTimeout(Patience.MILLIS);
+		this.pool.setConnectionTimeout(TestTimeouts.MILLIS);
 	}
 
 	@AfterEach
@@ -86,7 +86,7 @@ class TableSchemaTests {
 			RUNNING, USED,    T1
 			RUNNING, RUNNING, refused
 			""")
-	void tablesOfTheFormerCopyNeedEvidence(Tables own, Tables former, String expected) throws SQLException {
+	void tablesOfTheLegacySettingsNeedEvidence(Tables own, Tables former, String expected) throws SQLException {
 		create("T1", own);
 		create("PUBLIC", former);
 		this.pool.setSchema("T1");
@@ -116,8 +116,8 @@ class TableSchemaTests {
 
 	private void leaveIn(String first, String second) throws SQLException {
 		try (Connection one = this.pool.getConnection(); Connection other = this.pool.getConnection()) {
-			Sql.run(one, "set schema " + first);
-			Sql.run(other, "set schema " + second);
+			SessionSql.run(one, "set schema " + first);
+			SessionSql.run(other, "set schema " + second);
 		}
 	}
 
@@ -128,25 +128,27 @@ class TableSchemaTests {
 			Schema.create(connection, Dialect.H2, "lock_");
 		}
 		if (tables == Tables.USED || tables == Tables.FOREIGN) {
-			Sql.run(connection, "insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, "
-					+ "version) values ('" + ((tables == Tables.USED) ? "shop" : "mail") + "/x', 0, 0, 0, 0, 0)");
+			SessionSql.run(connection,
+					"insert into lock_name (name, fence, fence_kept_until, queue_kept_until, kept_until, "
+							+ "version) values ('" + ((tables == Tables.USED) ? "shop" : "mail")
+							+ "/x', 0, 0, 0, 0, 0)");
 		}
 		if (tables == Tables.RUNNING) {
-			Sql.run(connection, "insert into lock_instance (namespace, instance, format, expires_at) "
+			SessionSql.run(connection, "insert into lock_instance (namespace, instance, format, expires_at) "
 					+ "values ('shop', 'shop-2/03', '1', " + Long.MAX_VALUE + ")");
 		}
 	}
 
 	private static void requireChoice(DataSource dataSource, String expected) throws SQLException {
-		LockConnections connections = LockConnections.toKeep(dataSource, "lock_", SELF, Patience.LIMIT);
+		LockConnections connections = LockConnections.toKeep(dataSource, "lock_", SELF, TestTimeouts.LIMIT);
 		if (expected.equals("refused")) {
 			assertThatExceptionOfType(AmbiguousTablesException.class).isThrownBy(connections::getConnection)
 				.withMessageContaining("lock.jdbc.table-prefix");
-			LockConnections.toKeep(dataSource, "t1.lock_", SELF, Patience.LIMIT).getConnection().close();
+			LockConnections.toKeep(dataSource, "t1.lock_", SELF, TestTimeouts.LIMIT).getConnection().close();
 			return;
 		}
 		try (Connection connection = connections.getConnection()) {
-			assertThat(Sql.value(connection, "select current_schema")).isEqualTo(expected);
+			assertThat(SessionSql.value(connection, "select current_schema")).isEqualTo(expected);
 		}
 	}
 

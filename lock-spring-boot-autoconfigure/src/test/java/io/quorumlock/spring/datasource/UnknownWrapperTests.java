@@ -13,9 +13,9 @@ import io.quorumlock.LockManager;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +73,7 @@ class UnknownWrapperTests {
 			pool.setUsername("frugal");
 			LockConnections connections = connections(Wrapper.ROUTING.around(pool));
 			try (Connection kept = connections.getConnection()) {
-				assertThat(Sql.value(kept, "select current_user")).isEqualTo("frugal");
+				assertThat(SessionSql.value(kept, "select current_user")).isEqualTo("frugal");
 				assertThat(connections.report()).isEmpty();
 			}
 		}
@@ -97,17 +97,17 @@ class UnknownWrapperTests {
 			pool.setConnectionInitSql(setMode + "read only");
 			LockConnections connections = connections(wrapper(pool, () -> {
 				Connection connection = pool.getConnection();
-				Sql.run(connection, setMode + "read write");
+				SessionSql.run(connection, setMode + "read write");
 				return connection;
 			}));
 			try (Connection kept = connections.getConnection()) {
-				Sql.run(kept, "create temporary table written (id int)");
+				SessionSql.run(kept, "create temporary table written (id int)");
 				assertThat(connections.report()).contains("a connection outside of the pool is read-only");
 			}
 		}
 	}
 
-	private static DataSource wrapper(DataSource visible, Opener opener) {
+	private static DataSource wrapper(DataSource visible, PhysicalConnectionOpener opener) {
 		return new DelegatingDataSource(visible) {
 			@Override
 			public Connection getConnection() throws SQLException {
@@ -124,8 +124,8 @@ class UnknownWrapperTests {
 	}
 
 	private static LockConnections connections(DataSource dataSource) {
-		Member self = Member.ofApplication("shop", "shop-1", Patience.LEASE_TIME);
-		return LockConnections.toKeep(dataSource, "lock_", self, Patience.LIMIT);
+		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		return LockConnections.toKeep(dataSource, "lock_", self, TestTimeouts.LIMIT);
 	}
 
 }

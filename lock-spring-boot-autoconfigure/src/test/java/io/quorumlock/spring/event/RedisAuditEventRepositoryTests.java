@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Entropy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class RedisAuditEventRepositoryTests {
 
 	private final LettuceConnectionFactory connections = new LettuceConnectionFactory(
 			new RedisStandaloneConfiguration("127.0.0.1", this.server.port()),
-			LettuceClientConfiguration.builder().commandTimeout(Patience.LIMIT).build());
+			LettuceClientConfiguration.builder().commandTimeout(TestTimeouts.LIMIT).build());
 
 	private StringRedisTemplate redis;
 

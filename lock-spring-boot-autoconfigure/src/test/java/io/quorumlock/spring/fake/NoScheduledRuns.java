@@ -2,8 +2,8 @@ package io.quorumlock.spring.fake;
 
 import io.quorumlock.spring.schedule.ledger.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.time.SystemTimeSource;
@@ -25,7 +25,7 @@ public final class NoScheduledRuns {
 	public static JobCoordinator create() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		JobHost host = new JobHost(beans, JobStore::none, new SystemTimeSource(false),
-				new SchedulerTap(beans, new TaskOwners(beans)), () -> false, (role) -> null);
+				new TaskSchedulerDecorator(beans, new TaskOwners(beans)), () -> false, (role) -> null);
 		return new JobCoordinator(host, new JobDefinitionReader((text) -> text));
 	}
 

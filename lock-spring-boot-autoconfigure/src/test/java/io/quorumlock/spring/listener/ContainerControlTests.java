@@ -415,8 +415,8 @@ class ContainerControlTests {
 		this.control.follow();
 	}
 
-	private Container inbox(boolean autoStartup) {
-		Container inbox = mock(Container.class);
+	private ManagedContainer inbox(boolean autoStartup) {
+		ManagedContainer inbox = mock(ManagedContainer.class);
 		given(inbox.name()).willReturn("the inbox");
 		given(inbox.role()).willReturn("orders");
 		given(inbox.lifecycle()).willReturn(this.container);

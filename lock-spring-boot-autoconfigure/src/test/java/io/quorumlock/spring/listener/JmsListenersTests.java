@@ -146,49 +146,49 @@ class JmsListenersTests extends AbstractBrokerTests {
 
 	static class WithoutAnnotation {
 
-		final Inbox inbox;
+		final Inbox receiver;
 
-		WithoutAnnotation(Inbox inbox) {
-			this.inbox = inbox;
+		WithoutAnnotation(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
 
 	static class Orders extends WithoutAnnotation {
 
-		Orders(Inbox inbox) {
-			super(inbox);
+		Orders(Inbox receiver) {
+			super(receiver);
 		}
 
 		@Override
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
 
 	static class WithFallback extends WithoutAnnotation {
 
-		WithFallback(Inbox inbox) {
-			super(inbox);
+		WithFallback(Inbox receiver) {
+			super(receiver);
 		}
 
 		@Override
 		@LeaderOnly(role = "orders", onFollower = OnFollower.THROW, fallbackMethod = "ignore")
 		@JmsListener(destination = "${queue}")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 		void ignore(String message) {
-			this.inbox.givenUp.add(message);
+			this.receiver.givenUp.add(message);
 		}
 
 	}
@@ -209,32 +209,32 @@ class JmsListenersTests extends AbstractBrokerTests {
 
 	static class WithSession {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		WithSession(Inbox inbox) {
-			this.inbox = inbox;
+		WithSession(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(String message, Session session) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
 
 	static class WithMessage {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		WithMessage(Inbox inbox) {
-			this.inbox = inbox;
+		WithMessage(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(TextMessage message) throws JMSException {
-			this.inbox.handle(message.getText());
+			this.receiver.handle(message.getText());
 		}
 
 	}

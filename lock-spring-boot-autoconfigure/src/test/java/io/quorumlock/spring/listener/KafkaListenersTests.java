@@ -13,7 +13,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.KafkaBroker;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -83,7 +83,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 			List<Future<RecordMetadata>> sent = Stream.of(messages)
 				.map((message) -> producer.send(new ProducerRecord<>(this.queue, message)))
 				.toList();
-			assertThat(sent).allSatisfy((each) -> assertThat(each).succeedsWithin(Patience.LIMIT));
+			assertThat(sent).allSatisfy((each) -> assertThat(each).succeedsWithin(TestTimeouts.LIMIT));
 		}
 	}
 
@@ -189,12 +189,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void asynchronousFailureJustBeforeTheRoleEndsReachesItsRetryTopic(boolean planned) {
-		this.inbox.during = once("1", () -> {
+		this.receiver.during = once("1", () -> {
 			throw new IllegalStateException("A passing failure");
 		});
 		withRetryTopic().run((context) -> {
 			AtomicBoolean ended = new AtomicBoolean();
-			this.inbox.before = once("2", () -> {
+			this.receiver.before = once("2", () -> {
 				this.election.led.clear();
 				if (!planned) {
 					lose(ended);
@@ -212,8 +212,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void asynchronousListenerGoesOnAfterFailuresHaveBeenGivenUp() {
-		this.inbox.before = (message) -> Assert.state(!message.equals("thrown"), "A bad message");
-		this.inbox.during = (message) -> Assert.state(!message.equals("returned"), "A bad message");
+		this.receiver.before = (message) -> Assert.state(!message.equals("thrown"), "A bad message");
+		this.receiver.during = (message) -> Assert.state(!message.equals("returned"), "A bad message");
 		lead();
 		withRetryTopic().run((context) -> {
 			// Without asyncAcks, Spring for Apache Kafka 4.2 stalls after a thrown
@@ -225,7 +225,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 				int failures = 2 * round;
 				send(context, asyncAcks ? "thrown" : "returned", "returned", "good " + round);
 				awaitHandled("good " + round);
-				Await.until("the bad messages are given up", () -> this.inbox.givenUp,
+				Await.until("the bad messages are given up", () -> this.receiver.givenUp,
 						(seen) -> seen.size() == failures);
 			}
 		});
@@ -269,7 +269,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void containerThatItsErrorHandlerStopsIsReportedAsFailed() {
-		this.inbox.during = (message) -> {
+		this.receiver.during = (message) -> {
 			throw new IllegalStateException("A bad message");
 		};
 		lead();
@@ -305,7 +305,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	}
 
 	private void giveUp(ConsumerRecord<?, ?> failed, Exception cause) {
-		this.inbox.givenUp.add((String) failed.value());
+		this.receiver.givenUp.add((String) failed.value());
 	}
 
 	private ApplicationContextRunner givingUp(ApplicationContextRunner application, boolean seeks) {
@@ -317,59 +317,59 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	private ApplicationContextRunner withErrorHandlerOfListener() {
 		return application(Orders.class).withPropertyValues("handler=swallow")
 			.withBean("swallow", KafkaListenerErrorHandler.class, () -> (message, exception) -> {
-				this.inbox.givenUp.add((String) message.getPayload());
+				this.receiver.givenUp.add((String) message.getPayload());
 				return null;
 			});
 	}
 
 	abstract static class Listener {
 
-		final Inbox inbox;
+		final Inbox receiver;
 
-		Listener(Inbox inbox) {
-			this.inbox = inbox;
+		Listener(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 	}
 
 	static class Orders extends Listener {
 
-		Orders(Inbox inbox) {
-			super(inbox);
+		Orders(Inbox receiver) {
+			super(receiver);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
 
 	static class Batches extends Listener {
 
-		Batches(Inbox inbox) {
-			super(inbox);
+		Batches(Inbox receiver) {
+			super(receiver);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", batch = "true")
 		void on(List<String> messages) {
-			messages.forEach(this.inbox::handle);
+			messages.forEach(this.receiver::handle);
 		}
 
 	}
 
 	static class Asynchronous extends Listener {
 
-		Asynchronous(Inbox inbox) {
-			super(inbox);
+		Asynchronous(Inbox receiver) {
+			super(receiver);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", properties = "max.poll.records=1")
 		CompletableFuture<Void> on(String message) {
-			return CompletableFuture.runAsync(() -> this.inbox.handle(message));
+			return CompletableFuture.runAsync(() -> this.receiver.handle(message));
 		}
 
 	}
@@ -377,14 +377,14 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	@KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}")
 	static class OnClass extends Listener {
 
-		OnClass(Inbox inbox) {
-			super(inbox);
+		OnClass(Inbox receiver) {
+			super(receiver);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaHandler
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
@@ -410,8 +410,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		private volatile Supplier<CompletableFuture<Void>> begin = AT_ONCE;
 
-		RetriedAsynchronously(Inbox inbox) {
-			super(inbox);
+		RetriedAsynchronously(Inbox receiver) {
+			super(receiver);
 		}
 
 		void beginAfter(Supplier<CompletableFuture<Void>> signal) {
@@ -422,12 +422,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		@RetryableTopic(attempts = "2")
 		@KafkaListener(topics = "${queue}")
 		CompletableFuture<Void> on(String message) {
-			return this.begin.get().thenRun(() -> this.inbox.handle(message));
+			return this.begin.get().thenRun(() -> this.receiver.handle(message));
 		}
 
 		@DltHandler
 		void giveUp(String message) {
-			this.inbox.givenUp.add(message);
+			this.receiver.givenUp.add(message);
 		}
 
 	}
@@ -437,8 +437,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		private final String topic;
 
-		WithGetter(Inbox inbox, Environment environment) {
-			super(inbox);
+		WithGetter(Inbox receiver, Environment environment) {
+			super(receiver);
 			this.topic = environment.getProperty("queue");
 		}
 
@@ -448,7 +448,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		@KafkaListener(topics = "#{__listener.topic}")
 		public void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}

@@ -25,8 +25,8 @@ import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RabbitBroker;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		return runner.withConfiguration(AutoConfigurations.of(RabbitAutoConfiguration.class))
 			.withBean(Queue.class, () -> this.declared)
 			.withPropertyValues(RabbitBroker.shared().properties())
-			.withPropertyValues("lock.leader.drain-timeout=" + Patience.MILLIS + "ms")
+			.withPropertyValues("lock.leader.drain-timeout=" + TestTimeouts.MILLIS + "ms")
 			// A listener that throws loses its message with these
 			.withPropertyValues("spring.rabbitmq.listener.simple.default-requeue-rejected=false",
 					"spring.rabbitmq.listener.direct.default-requeue-rejected=false");
@@ -133,7 +133,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 		this.declared = QueueBuilder.durable(this.queue).quorum().deliveryLimit(0).build();
 		application(type, listener).run((context) -> {
 			fetchAndHold(context);
-			prepareStepDown(context, Patience.LIMIT);
+			prepareStepDown(context, TestTimeouts.LIMIT);
 			follow(context);
 			// A quorum queue still counts a cancelled consumer, so ask over the same
 			// channel
@@ -141,7 +141,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			send(context, "later");
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
+			assertThat(this.receiver.handled).containsExactlyInAnyOrder(FETCHED);
 			beginNextTerm(context);
 			awaitHandled("later");
 		});
@@ -159,12 +159,12 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			this.released.complete(null);
 			closed.join();
 		});
-		assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
+		assertThat(this.receiver.handled).containsExactlyInAnyOrder(FETCHED);
 		application(Orders.class).run((context) -> {
 			send(context, "later");
 			awaitHandled("later");
 		});
-		assertThat(this.inbox.handled).doesNotHaveDuplicates();
+		assertThat(this.receiver.handled).doesNotHaveDuplicates();
 	}
 
 	@ParameterizedTest
@@ -176,7 +176,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			.withPropertyValues("queue=" + this.queue, "spring.application.name=shop",
 					"lock.jdbc.url=jdbc:h2:mem:" + this.queue, "lock.restart-guard=0")
 			.withInitializer(new Unhurried())
-			.withBean(Inbox.class, () -> this.inbox)
+			.withBean(Inbox.class, () -> this.receiver)
 			.withBean(Orders.class)
 			.run((context) -> {
 				LeaderElection real = context.getBean(LeaderElection.class);
@@ -184,7 +184,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				Leadership other = real.campaign("other");
 				Await.until("the other role is led", other::isLeader);
 				fetchAndHold(context, () -> real.campaign("orders"));
-				this.inbox.during = (message) -> {
+				this.receiver.during = (message) -> {
 					assertThat(orders.term()).isPresent();
 					assertThat(other.term()).isPresent();
 				};
@@ -200,7 +200,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				this.released.complete(null);
 				asked.join();
 				Await.until("the term ends", () -> !orders.isLeader());
-				assertThat(this.inbox.handled).containsExactly(FETCHED);
+				assertThat(this.receiver.handled).containsExactly(FETCHED);
 			});
 	}
 
@@ -208,11 +208,11 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	void noMessageBeginsOnceTheInstanceNoLongerLeads() {
 		application(Orders.class).run((context) -> {
 			fetchAndHold(context);
-			prepareStepDown(context, Patience.LIMIT);
+			prepareStepDown(context, TestTimeouts.LIMIT);
 			this.election.led.clear();
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			assertThat(this.inbox.handled).containsExactly("1");
+			assertThat(this.receiver.handled).containsExactly("1");
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
 		});
@@ -231,7 +231,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			assertThat(context.getBean(RoleContainers.class).stopped("orders")).hasSize(byRegistry ? 0 : 1);
 			this.released.complete(null);
 			stop.join();
-			assertThat(this.inbox.handled).containsExactly("1");
+			assertThat(this.receiver.handled).containsExactly("1");
 			target.start();
 			awaitHandled(FETCHED);
 		});
@@ -250,11 +250,11 @@ class RabbitListenersTests extends AbstractBrokerTests {
 					.contains("has not returned")
 					.doesNotContain("prefetch");
 			}
-			assertThat(this.inbox.handled).isEmpty();
+			assertThat(this.receiver.handled).isEmpty();
 			this.released.complete(null);
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
-			assertThat(this.inbox.givenUp).isEmpty();
+			assertThat(this.receiver.givenUp).isEmpty();
 		});
 	}
 
@@ -270,7 +270,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				thread(context).submit((control) -> control.shutDown(done)).join();
 				this.released.complete(null);
 				Await.until("the role is free", this.election.permits::isEmpty);
-				assertThat(this.inbox.handled).containsExactly("1");
+				assertThat(this.receiver.handled).containsExactly("1");
 			});
 	}
 
@@ -295,7 +295,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				Await.until("the role is free", this.election.permits::isEmpty);
 				assertThat(warnings.messages()).singleElement().asString().contains("Lower its prefetch");
 			}
-			assertThat(this.inbox.handled).containsExactly("1");
+			assertThat(this.receiver.handled).containsExactly("1");
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
 		});
@@ -342,7 +342,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(1);
 			CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 			AtomicBoolean lost = new AtomicBoolean();
-			this.inbox.during = once("1", () -> {
+			this.receiver.during = once("1", () -> {
 				lose(lost);
 				this.released.join();
 				interrupted.complete(Thread.interrupted());
@@ -361,7 +361,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	void registryThatIsStoppedDuringAHandOverStaysStopped() {
 		application(Orders.class).run((context) -> {
 			fetchAndHold(context);
-			prepareStepDown(context, Patience.LIMIT);
+			prepareStepDown(context, TestTimeouts.LIMIT);
 			registry(context).stop(() -> {
 			});
 			this.released.complete(null);
@@ -401,7 +401,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	void containerThatTheApplicationIsStillStoppingAtAHandOverStaysStopped() {
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		this.inbox.during = (message) -> {
+		this.receiver.during = (message) -> {
 			begun.complete(null);
 			done.join();
 		};
@@ -410,7 +410,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			AbstractMessageListenerContainer container = (AbstractMessageListenerContainer) containers(context)
 				.iterator()
 				.next();
-			container.setShutdownTimeout(Patience.MILLIS);
+			container.setShutdownTimeout(TestTimeouts.MILLIS);
 			send(context, "1");
 			Await.until("the message arrives", begun::isDone);
 			try (Warnings warnings = new Warnings(ContainerControl.class)) {
@@ -480,7 +480,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	}
 
 	private void giveUp(Message message, Throwable cause) {
-		this.inbox.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
+		this.receiver.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -491,9 +491,9 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	}
 
 	private void fetchAndHold(ApplicationContext context, Runnable lead) {
-		((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(Patience.MILLIS);
+		((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(TestTimeouts.MILLIS);
 		AtomicBoolean begun = new AtomicBoolean();
-		this.inbox.during = (message) -> {
+		this.receiver.during = (message) -> {
 			begun.set(true);
 			try {
 				this.released.get();
@@ -525,16 +525,16 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Orders {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		Orders(Inbox inbox) {
-			this.inbox = inbox;
+		Orders(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
@@ -560,17 +560,17 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Manual {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		Manual(Inbox inbox) {
-			this.inbox = inbox;
+		Manual(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
 		void on(String message, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) throws IOException {
 			try {
-				this.inbox.handle(message);
+				this.receiver.handle(message);
 				channel.basicAck(tag, false);
 			}
 			catch (RuntimeException ex) {
@@ -582,48 +582,48 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Interruptible {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		Interruptible(Inbox inbox) {
-			this.inbox = inbox;
+		Interruptible(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly(role = "orders", onLeaseLost = OnLeaseLost.INTERRUPT)
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}
 
 	static class Asynchronous {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		Asynchronous(Inbox inbox) {
-			this.inbox = inbox;
+		Asynchronous(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL", errorHandler = "${handler:}")
 		CompletableFuture<Void> on(String message) {
-			return CompletableFuture.runAsync(() -> this.inbox.handle(message), new SimpleAsyncTaskExecutor());
+			return CompletableFuture.runAsync(() -> this.receiver.handle(message), new SimpleAsyncTaskExecutor());
 		}
 
 	}
 
 	static class Batches {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		Batches(Inbox inbox) {
-			this.inbox = inbox;
+		Batches(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}")
 		void on(List<String> messages) {
-			messages.forEach(this.inbox::handle);
+			messages.forEach(this.receiver::handle);
 		}
 
 	}
@@ -632,15 +632,15 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	@RabbitListener(id = "orders", queues = "${queue}")
 	static class OnClass {
 
-		private final Inbox inbox;
+		private final Inbox receiver;
 
-		OnClass(Inbox inbox) {
-			this.inbox = inbox;
+		OnClass(Inbox receiver) {
+			this.receiver = receiver;
 		}
 
 		@RabbitHandler
 		void on(String message) {
-			this.inbox.handle(message);
+			this.receiver.handle(message);
 		}
 
 	}

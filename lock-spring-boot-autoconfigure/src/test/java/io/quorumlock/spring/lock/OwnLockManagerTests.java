@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OwnLockManagerTests {
 
 	@Test
-	void arrayIsLockedTogetherWithAFormerKey() {
+	void arrayIsLockedTogetherWithALegacyKey() {
 		byte[] digest = { 7, 7 };
 		assertThat(LockedProxies.of(new FakeLockManager(), new Documents()).keys(digest))
 			.containsExactly(LockName.keyOf(digest), "7");

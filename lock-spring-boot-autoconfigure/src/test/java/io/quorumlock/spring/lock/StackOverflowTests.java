@@ -11,8 +11,8 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,12 +71,12 @@ class StackOverflowTests {
 			QuorumSettings usual = QuorumSettings.defaults("application", "recursion", 1);
 			return RedisLocks.builder()
 				.nodes(uri)
-				.settings(new QuorumSettings(usual.namespace(), usual.instanceId(), 1, Patience.LEASE_TIME,
-						Patience.LIMIT, null, Patience.NODE_TIMEOUT, Patience.NODE_TIMEOUT, usual.drift(),
-						usual.retry(), Patience.LEASE_TIME))
+				.settings(new QuorumSettings(usual.namespace(), usual.instanceId(), 1, TestTimeouts.LEASE_TIME,
+						TestTimeouts.LIMIT, null, TestTimeouts.NODE_TIMEOUT, TestTimeouts.NODE_TIMEOUT, usual.drift(),
+						usual.retry(), TestTimeouts.LEASE_TIME))
 				.nodeSettings(RedisNodeSettings.defaults()
-					.withNodeTimeout(Patience.NODE_TIMEOUT)
-					.withPatience(Patience.LIMIT, Patience.LIMIT))
+					.withNodeTimeout(TestTimeouts.NODE_TIMEOUT)
+					.withPatience(TestTimeouts.LIMIT, TestTimeouts.LIMIT))
 				.connect();
 		}
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.Unhurried;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 
 import org.springframework.boot.WebApplicationType;
@@ -49,7 +49,7 @@ final class FencedShop implements AutoCloseable {
 			.properties("spring.application.name=shop", "spring.datasource.url=" + url, "lock.nodes=datasource",
 					"lock.restart-guard=0", "spring.flyway.enabled=false",
 					"spring.datasource.hikari.maximum-pool-size=2",
-					"spring.datasource.hikari.connection-timeout=" + Patience.MILLIS)
+					"spring.datasource.hikari.connection-timeout=" + TestTimeouts.MILLIS)
 			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
 	}
 

@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
-
 import io.quorumlock.etcd.EtcdLocks;
 import io.quorumlock.etcd.EtcdRecords;
 import io.quorumlock.etcd.EtcdSettings;
@@ -20,7 +19,7 @@ import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 /** A {@link FilledStore} in MongoDB or etcd. */
 final class FilledRecords implements FilledStore {
@@ -41,7 +40,7 @@ final class FilledRecords implements FilledStore {
 			this.stop = server::close;
 			this.instances = () -> EtcdLocks.connect(NAMESPACE, settings);
 			// Holds at any speed: this is the limit of every test
-			this.store = new EtcdRecords(settings.withTimeout(Patience.LIMIT));
+			this.store = new EtcdRecords(settings.withTimeout(TestTimeouts.LIMIT));
 		}
 		else {
 			String uri;
@@ -58,7 +57,7 @@ final class FilledRecords implements FilledStore {
 			this.instances = () -> MongoLocks.connect(NAMESPACE, uri);
 			this.store = new MongoRecords(
 					MongoClientSettings.builder().applyConnectionString(new ConnectionString(uri)).build(), NAMESPACE,
-					MongoRecords.DEFAULT_COLLECTION, Patience.LIMIT);
+					MongoRecords.DEFAULT_COLLECTION, TestTimeouts.LIMIT);
 		}
 		this.store.open();
 	}

@@ -94,7 +94,8 @@ class RareMappingsTests extends OpenView {
 		assertThat(flight().seats).hasSize(1);
 		this.service.locked(() -> assertThat(flight().seats).hasSize(1));
 		change("update seat set flight_id = 1");
-		this.service.locked(() -> assertThat(flight().seats).extracting((seat) -> seat.id).containsOnly(1, 3));
+		this.service
+			.locked(() -> assertThat(flight().seats).extracting((readerSlot) -> readerSlot.id).containsOnly(1, 3));
 	}
 
 	@Test
@@ -111,9 +112,9 @@ class RareMappingsTests extends OpenView {
 
 	@Test
 	void secondMappingOfAForeignKeyDoesNotShowWhatTheSessionHasWritten() {
-		Seat seat = this.entities.find(Seat.class, 3);
-		asCaller(true, () -> flight().seats.add(seat));
-		this.service.locked(() -> assertThat(seat.flightId).isNull());
+		Seat readerSlot = this.entities.find(Seat.class, 3);
+		asCaller(true, () -> flight().seats.add(readerSlot));
+		this.service.locked(() -> assertThat(readerSlot.flightId).isNull());
 	}
 
 	@Test
@@ -127,11 +128,11 @@ class RareMappingsTests extends OpenView {
 
 	@Test
 	void columnThatHibernateNeverWritesIsRefreshedInAnEntityThatWasJustSaved() {
-		Seat seat = new Seat();
-		seat.id = 4;
-		asCaller(true, () -> this.entities.persist(seat));
+		Seat readerSlot = new Seat();
+		readerSlot.id = 4;
+		asCaller(true, () -> this.entities.persist(readerSlot));
 		change("update seat set flight_id = 1 where id = 4");
-		this.service.locked(() -> assertThat(seat.flightId).isOne());
+		this.service.locked(() -> assertThat(readerSlot.flightId).isOne());
 	}
 
 	@Test

@@ -240,7 +240,7 @@ class Shop {
 
 		@OneToMany(mappedBy = "supplier")
 		@OrderBy("place")
-		List<Note> notes = new ArrayList<>();
+		List<Note> events = new ArrayList<>();
 
 	}
 

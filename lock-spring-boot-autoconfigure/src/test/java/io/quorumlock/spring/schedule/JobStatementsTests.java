@@ -18,7 +18,7 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.tap.CallReason;
-import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Tag;
@@ -84,7 +84,7 @@ class JobStatementsTests {
 			this.context.refresh();
 		}
 
-		JobWatch job() {
+		JobPoller job() {
 			return this.context.getBean(JobCoordinator.class).registry().find("report");
 		}
 
@@ -95,7 +95,7 @@ class JobStatementsTests {
 			this.context.getBean(Reports.class).setWork(work);
 			int before = this.statements.get();
 			CompletableFuture<Integer> after = new CompletableFuture<>();
-			job().job().origin().slot().call(CallReason.TICK, () -> after.complete(this.statements.get()));
+			job().job().origin().handle().call(CallReason.TICK, () -> after.complete(this.statements.get()));
 			return after.join() - before;
 		}
 

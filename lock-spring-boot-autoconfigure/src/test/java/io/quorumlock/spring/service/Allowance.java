@@ -21,7 +21,7 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 
 	static final Allowance NONE = new Allowance(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
 
-	private static final Duration ROLL_TIME = Duration.ofSeconds(30);
+	private static final Duration VIEW_TIME = Duration.ofSeconds(30);
 
 	/** Without announcements, a new roll reaches all instances within this time. */
 	private static final long SETTLING_MILLIS = 10_000;
@@ -58,7 +58,7 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 					running--;
 					victims++;
 					hits++;
-					settledIn = ROLL_TIME.toMillis();
+					settledIn = VIEW_TIME.toMillis();
 				}
 				case WAIT -> {
 					settledIn -= step.number();
@@ -81,7 +81,7 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 				}
 			}
 		}
-		return new Allowance(Duration.ofMillis(outages.totalMillis), hasNewcomer ? ROLL_TIME : Duration.ZERO,
+		return new Allowance(Duration.ofMillis(outages.totalMillis), hasNewcomer ? VIEW_TIME : Duration.ZERO,
 				(hits > 0) ? plan.leaseTime() : Duration.ZERO,
 				LEASES_PER_INSTANCE * (hits + ((outages.totalMillis > 0) ? running : 0)));
 	}
@@ -99,26 +99,26 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 		 */
 		private long afterLossMillis;
 
-		private long withoutRollMillis;
+		private long withoutViewMillis;
 
-		void lose(boolean hasNoRoll, long quarantineMillis) {
+		void lose(boolean hasNoView, long quarantineMillis) {
 			this.afterLossMillis = ROLL_CALL_MILLIS;
-			if (hasNoRoll || this.withoutRollMillis > 0) {
+			if (hasNoView || this.withoutViewMillis > 0) {
 				this.totalMillis += Math.max(0, quarantineMillis - this.leftMillis);
 				this.leftMillis = Math.max(this.leftMillis, quarantineMillis);
 				this.afterLossMillis += this.leftMillis;
 			}
-			this.withoutRollMillis = this.afterLossMillis;
+			this.withoutViewMillis = this.afterLossMillis;
 		}
 
 		void heal() {
-			this.withoutRollMillis = Math.max(this.withoutRollMillis, this.afterLossMillis);
+			this.withoutViewMillis = Math.max(this.withoutViewMillis, this.afterLossMillis);
 			this.afterLossMillis = 0;
 		}
 
 		void pass(long millis) {
 			this.leftMillis = Math.max(0, this.leftMillis - millis);
-			this.withoutRollMillis -= millis;
+			this.withoutViewMillis -= millis;
 		}
 
 	}

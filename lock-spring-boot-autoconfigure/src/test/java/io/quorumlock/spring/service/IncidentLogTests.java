@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +56,7 @@ class IncidentLogTests {
 	@ParameterizedTest
 	@EnumSource(names = { "POSTGRESQL", "REDIS" })
 	void aRollingUpdateLogsNoWarning(StoreKind store) throws IOException {
-		List<String> times = new ArrayList<>(List.of(Patience.properties()));
+		List<String> times = new ArrayList<>(List.of(TestTimeouts.properties()));
 		times.add("lock.restart-guard=0");
 		Scene scene = begin("rolling-update", store, times);
 		for (IncidentHost host : scene.both()) {

@@ -24,7 +24,7 @@ class KnownFaultsTests {
 	}
 
 	@Test
-	void findsThatVersion04StarvesInstancesAfterALift() throws InterruptedException {
+	void findsThatVersion04StarvesInstancesAfterAnEarlyEnd() throws InterruptedException {
 		Plan plan = FixedPlans.ONE_OF_THREE_RESTARTS;
 		assertThat(worse(plan, Run.sideBySide("known-starvation", plan, "0.4", "0.3"))).contains(Figure.EVENNESS);
 	}

@@ -66,7 +66,7 @@ class RecoveryMeasurement {
 	/** The older instance joins just after a roll call, while tokens are ahead. */
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.2", "REDIS, 0.3", "REDIS, 0.4", "POSTGRESQL, 0.2", "POSTGRESQL, 0.3", "POSTGRESQL, 0.4" })
-	void olderInstanceJoinsASealedStore(StoreKind store, String release) throws InterruptedException {
+	void olderInstanceJoinsAFlaggedStore(StoreKind store, String release) throws InterruptedException {
 		measure(store, "sealed", String.join("+", Run.PRESENT, Run.PRESENT, Run.PRESENT, release),
 				FixedPlans.THREE_INSTANCES + "CRASH, HEAL, MEASURE, START 3, WAIT 38000");
 	}

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
@@ -115,7 +115,7 @@ class AgentTracingTests {
 		ProcessBuilder command = ChildJvm.command(TracedApplication.class, options).redirectErrorStream(true);
 		command.command().set(0, Programs.find(JAVA).orElseThrow().toString());
 		command.command().addAll(List.of(arguments));
-		List.of(Patience.properties()).forEach((property) -> command.command().add("--" + property));
+		List.of(TestTimeouts.properties()).forEach((property) -> command.command().add("--" + property));
 		List<String> output = new CopyOnWriteArrayList<>();
 		try (ChildJvm jvm = ChildJvm.start("the traced application", command, output::add)) {
 			jvm.expect(ChildJvm.ENDED);

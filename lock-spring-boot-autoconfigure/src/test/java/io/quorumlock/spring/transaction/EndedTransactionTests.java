@@ -12,9 +12,9 @@ import javax.sql.DataSource;
 
 import io.quorumlock.LockName;
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterEach;
@@ -265,7 +265,7 @@ class EndedTransactionTests {
 		String schema = this.observer.execute((ConnectionCallback<String>) new Fence("lock_")::schemaOfTable);
 		this.fence = new TransactionFence(new Fence("lock_"), this.dataSource, (any) -> schema,
 				(lock) -> List.of(lock.name()), Ticker.system(), (task) -> () -> {
-				}, Patience.LIMIT);
+				}, TestTimeouts.LIMIT);
 	}
 
 	private TransactionTemplate transactions(Place place) {

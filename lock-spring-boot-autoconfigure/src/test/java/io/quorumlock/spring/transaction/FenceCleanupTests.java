@@ -19,10 +19,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -346,7 +346,7 @@ class FenceCleanupTests {
 		// Creating the database would wait for a locked table
 		this.pool.setJdbcUrl(address.replace("createDatabaseIfNotExist=true", "createDatabaseIfNotExist=false"));
 		this.pool.setMaximumPoolSize(1);
-		this.pool.setConnectionTimeout(Patience.MILLIS);
+		this.pool.setConnectionTimeout(TestTimeouts.MILLIS);
 	}
 
 	private CleaningInstance instance() {

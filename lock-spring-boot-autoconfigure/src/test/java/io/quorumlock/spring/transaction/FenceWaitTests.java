@@ -33,10 +33,10 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterEach;
@@ -147,7 +147,7 @@ class FenceWaitTests {
 		assertThat(timeouts(this.pool)).isEqualTo(before);
 		frozen.commit();
 		assertThat(this.observer.queryForList("select id from booking")).isEmpty();
-		deposit(use, Patience.LIMIT);
+		deposit(use, TestTimeouts.LIMIT);
 		assertThat(this.observer.queryForObject("select balance from account", Integer.class)).isEqualTo(2);
 	}
 
@@ -165,7 +165,7 @@ class FenceWaitTests {
 		Connection other = freeze("other", 1);
 		Connection frozen = freeze("account", 1);
 		CompletableFuture<Throwable> next = CompletableFuture.supplyAsync(
-				() -> catchThrowable(() -> deposit(Use.NEW, Patience.LIMIT)), (task) -> new Thread(task).start());
+				() -> catchThrowable(() -> deposit(Use.NEW, TestTimeouts.LIMIT)), (task) -> new Thread(task).start());
 		String waiting = " from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()";
 		Await.until("the next holder waits", () -> !this.observer.queryForList("select pid" + waiting).isEmpty());
 		this.delayed.forEach(Runnable::run);
@@ -362,7 +362,7 @@ class FenceWaitTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 					TransactionFenceAutoConfiguration.class, TransactionAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withPropertyValues("spring.application.name=shop", "lock.nodes=datasource", "lock.restart-guard=0s")
 			.withBean(DataSource.class, () -> dataSource)
 			.withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(dataSource))
@@ -388,7 +388,7 @@ class FenceWaitTests {
 		this.observer.execute("insert into account values (0)");
 		this.pool.setJdbcUrl(this.url);
 		this.pool.setMaximumPoolSize(1);
-		this.pool.setConnectionTimeout(Patience.MILLIS);
+		this.pool.setConnectionTimeout(TestTimeouts.MILLIS);
 		if (product.startsWith("m")) {
 			this.pool.setConnectionInitSql("set innodb_lock_wait_timeout = 3600");
 		}
@@ -445,7 +445,7 @@ class FenceWaitTests {
 	}
 
 	private TransactionTemplate transactions(DataSource dataSource) {
-		return fenced(new DataSourceTransactionManager(dataSource), fence(dataSource, Patience.LIMIT));
+		return fenced(new DataSourceTransactionManager(dataSource), fence(dataSource, TestTimeouts.LIMIT));
 	}
 
 	private static TransactionTemplate fenced(AbstractPlatformTransactionManager manager, TransactionFence fence) {

@@ -185,7 +185,8 @@ class MongoFenceFailureTests {
 
 			@Override
 			public void afterBegin(TransactionExecution transaction, Throwable beginFailure) {
-				Refusal refusal = MongoFenceFailureTests.this.fence.begin(manager.getResourceFactory(), transaction);
+				CommitRefusal refusal = MongoFenceFailureTests.this.fence.begin(manager.getResourceFactory(),
+						transaction);
 				if (refusal != null) {
 					refusal.abort(manager, this, (DefaultTransactionStatus) transaction);
 				}

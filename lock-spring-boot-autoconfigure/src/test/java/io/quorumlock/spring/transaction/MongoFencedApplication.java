@@ -18,7 +18,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.transaction.MongoFenceAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLease;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.bson.Document;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -50,7 +50,7 @@ final class MongoFencedApplication implements AutoCloseable {
 	MongoFencedApplication(String uri, String database) {
 		this.client = MongoClients.create(uri);
 		this.factory = new SimpleMongoClientDatabaseFactory(this.client, database);
-		TestPropertyValues.of(Patience.properties())
+		TestPropertyValues.of(TestTimeouts.properties())
 			.and("spring.application.name=shop", "lock.nodes=datasource", "lock.fence-transactions=true")
 			.applyTo(this.context);
 		this.context.registerBean(DataSource.class,

@@ -21,7 +21,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoShardedCluster;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonString;
@@ -101,7 +101,7 @@ class MongoReadWriteFenceTests implements TransactionExecutionListener, CommandL
 		manager.addListener(this);
 		this.transactions = new TransactionTemplate(manager);
 		this.transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-		restart(Patience.LIMIT);
+		restart(TestTimeouts.LIMIT);
 	}
 
 	/** Starts a fence that remembers nothing. */
@@ -126,15 +126,15 @@ class MongoReadWriteFenceTests implements TransactionExecutionListener, CommandL
 		book(writer);
 		book(later);
 		assertRefused(() -> book(writer));
-		restart(Patience.LIMIT);
+		restart(TestTimeouts.LIMIT);
 		assertRefused(() -> book(writer));
 		book(later);
 		assertThat(bookings()).isEqualTo(5);
 	}
 
 	@Test
-	void writersOnTheSameSeatsRefuseEachOther() {
-		List<Lease> writers = holders.writersOnTheSameSeats();
+	void writersOnTheSameReaderSlotsRefuseEachOther() {
+		List<Lease> writers = holders.writersOnTheSameReaderSlots();
 		writers.forEach(this::book);
 		assertRefused(() -> book(writers.get(0)));
 		assertThat(bookings()).isEqualTo(2);

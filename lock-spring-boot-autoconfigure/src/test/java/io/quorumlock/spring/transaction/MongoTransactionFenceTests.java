@@ -29,7 +29,7 @@ import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonDocument;
@@ -258,7 +258,7 @@ class MongoTransactionFenceTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 					TransactionFenceAutoConfiguration.class, MongoFenceAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withPropertyValues("spring.application.name=shop", "lock.nodes=datasource", "lock.fence-transactions=true")
 			.withBean(DataSource.class,
 					() -> new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"))

@@ -21,8 +21,8 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,7 +98,7 @@ class ReadWriteFenceTests {
 	private void use(String product) {
 		this.product = product;
 		this.database = new TenantDatabase(product, postgres);
-		use(this.database.dataSource(), Patience.LIMIT);
+		use(this.database.dataSource(), TestTimeouts.LIMIT);
 	}
 
 	/** Starts an instance that remembers nothing. */
@@ -123,7 +123,7 @@ class ReadWriteFenceTests {
 		pay(writer);
 		pay(later);
 		assertRefused(() -> pay(writer));
-		use(this.dataSource, Patience.LIMIT);
+		use(this.dataSource, TestTimeouts.LIMIT);
 		assertRefused(() -> pay(writer));
 		assertRefused(() -> pay(readers.get(1)));
 		pay(later);
@@ -132,9 +132,9 @@ class ReadWriteFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	void writersOnTheSameSeatsRefuseEachOther(String product) {
+	void writersOnTheSameReaderSlotsRefuseEachOther(String product) {
 		use(product);
-		List<Lease> writers = holders.writersOnTheSameSeats();
+		List<Lease> writers = holders.writersOnTheSameReaderSlots();
 		writers.forEach(this::pay);
 		assertRefused(() -> pay(writers.get(0)));
 		assertThat(paid()).isEqualTo(2);
@@ -201,7 +201,7 @@ class ReadWriteFenceTests {
 	@MethodSource("io.quorumlock.spring.transaction.TransactionFenceTests#isolationLevels")
 	void readersThatBeginTogetherOverlap(String product, String isolation) {
 		use(product);
-		use(connections(""), Patience.LIMIT);
+		use(connections(""), TestTimeouts.LIMIT);
 		this.transactions.setIsolationLevelName("ISOLATION_" + isolation);
 		for (int round = 0; round < 5; round++) {
 			CyclicBarrier all = new CyclicBarrier(8);
@@ -218,9 +218,9 @@ class ReadWriteFenceTests {
 	}
 
 	@Test
-	void readerWhoseFirstLockHasTakenTheSnapshotEntersASeatThatWasPublishedSince() {
+	void readerWhoseFirstLockHasTakenTheSnapshotEntersAReaderSlotThatWasPublishedSince() {
 		use("postgresql");
-		use(connections(""), Patience.LIMIT);
+		use(connections(""), TestTimeouts.LIMIT);
 		this.transactions.setIsolationLevelName("ISOLATION_REPEATABLE_READ");
 		pay(holders.reader());
 		pay(plain(1));
@@ -244,8 +244,8 @@ class ReadWriteFenceTests {
 	void optionsOfTheDriverChangeNothing(String product) {
 		use(product);
 		use(connections(product.equals("postgresql") ? "&preferQueryMode=simple&stringtype=unspecified&autosave=always"
-				: "&useServerPrepStmts=true&useAffectedRows=true"), Patience.LIMIT);
-		List<Lease> writers = holders.writersOnTheSameSeats();
+				: "&useServerPrepStmts=true&useAffectedRows=true"), TestTimeouts.LIMIT);
+		List<Lease> writers = holders.writersOnTheSameReaderSlots();
 		for (Lease writer : writers) {
 			pay(writer);
 			pay(writer);
@@ -291,7 +291,7 @@ class ReadWriteFenceTests {
 		boolean isPostgres = product.equals("postgresql");
 		try (Connection connection = connections(isPostgres ? "&socketFactory=" + CountedSockets.class.getName() : "")
 			.getConnection()) {
-			use(new SingleConnectionDataSource(connection, true), Patience.LIMIT);
+			use(new SingleConnectionDataSource(connection, true), TestTimeouts.LIMIT);
 			LongSupplier requests = isPostgres ? CountedSockets.ROUND_TRIPS::get : () -> this.jdbc
 				.queryForObject("show session status like 'Questions'", (row, index) -> row.getLong(2));
 			pay(plain(1));
@@ -300,7 +300,7 @@ class ReadWriteFenceTests {
 			assertThat(plain).isEqualTo(Map.of("postgresql", 1L, "mariadb", 2L, "mysql", 3L).get(product));
 			assertThat(count(requests, () -> pay(holders.writer())) - unlocked).as("first use")
 				.isEqualTo(isPostgres ? 1 : plain + 1);
-			List<Lease> writers = holders.writersOnTheSameSeats();
+			List<Lease> writers = holders.writersOnTheSameReaderSlots();
 			assertThat(count(requests, () -> pay(writers.get(0))) - unlocked).as("new seats").isEqualTo(plain);
 			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same seats").isEqualTo(plain);
 			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same lease").isOne();
@@ -439,7 +439,7 @@ class ReadWriteFenceTests {
 	@MethodSource("databases")
 	void lazyConnectionIsFencedAtItsFirstStatement(String product) {
 		use(product);
-		use(new LazyConnectionDataSourceProxy(this.dataSource), Patience.LIMIT);
+		use(new LazyConnectionDataSourceProxy(this.dataSource), TestTimeouts.LIMIT);
 		String tenant = this.database.schema("late");
 		Lease former = holders.reader();
 		Lease writer = holders.writer();
@@ -457,7 +457,7 @@ class ReadWriteFenceTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	void longestNameWithTheLongestKeyHasARowForEachSeat(String product) {
+	void longestNameWithTheLongestKeyHasARowForEachReaderSlot(String product) {
 		use(product);
 		for (String key : List.of("東".repeat(LockName.MAX_KEY_LENGTH), "東".repeat(390) + "'?")) {
 			LockName lock = LockName.of("n".repeat(LockName.MAX_NAME_LENGTH), key);
@@ -486,7 +486,7 @@ class ReadWriteFenceTests {
 	}
 
 	@Test
-	void leasesOfAnotherLockManagerHaveNoSeats() {
+	void leasesOfAnotherLockManagerHaveNoReaderSlots() {
 		use("h2");
 		pay(foreign(2, LockAccess.SHARED));
 		pay(foreign(1, LockAccess.SHARED));

@@ -22,7 +22,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -47,7 +47,7 @@ final class ReadWriteHolders implements AutoCloseable {
 
 	private AnnotationConfigApplicationContext start() {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of(Patience.properties())
+		TestPropertyValues.of(TestTimeouts.properties())
 			.and("spring.application.name=shop", "lock.nodes=datasource", "lock.restart-guard=0")
 			.applyTo(context);
 		context.registerBean(DataSource.class, () -> new DriverManagerDataSource(this.url));
@@ -85,7 +85,7 @@ final class ReadWriteHolders implements AutoCloseable {
 	}
 
 	/** Returns two writers, of which the first has handed its seats on to the second. */
-	List<Lease> writersOnTheSameSeats() {
+	List<Lease> writersOnTheSameReaderSlots() {
 		for (;;) {
 			List<CompletableFuture<Lease>> line = Stream
 				.generate(() -> acquire(1, TENANT, LockAccess.EXCLUSIVE).thenApplyAsync(ReadWriteHolders::paused,
@@ -94,7 +94,7 @@ final class ReadWriteHolders implements AutoCloseable {
 				.toList();
 			List<Lease> writers = line.stream().map(CompletableFuture::join).toList();
 			for (int i = 1; i < writers.size(); i++) {
-				if (LeaseTokens.seats(writers.get(i - 1)).equals(LeaseTokens.seats(writers.get(i)))) {
+				if (LeaseTokens.readerSlots(writers.get(i - 1)).equals(LeaseTokens.readerSlots(writers.get(i)))) {
 					return writers.subList(i - 1, i + 1);
 				}
 			}

@@ -24,8 +24,8 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
@@ -69,8 +69,8 @@ class RedisFailoverTests {
 	@CsvSource({ "0, false", "0, true", "1, false" })
 	void twoMastersGrantTheSameLocksUnlessReplicasConfirmThem(int replicas, boolean fenced) throws Exception {
 		JdbcDataSource database = new JdbcDataSource();
-		database
-			.setURL("jdbc:h2:mem:failover-" + replicas + fenced + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + Patience.MILLIS);
+		database.setURL(
+				"jdbc:h2:mem:failover-" + replicas + fenced + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + TestTimeouts.MILLIS);
 		JdbcTemplate jdbc = new JdbcTemplate(database);
 		jdbc.execute("create table account (id int primary key, balance int)");
 		jdbc.execute("insert into account select x, 0 from system_range(0, " + (ACCOUNTS - 1) + ")");

@@ -28,10 +28,10 @@ import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -124,7 +124,7 @@ class TransactionFenceTests {
 			return new DriverManagerDataSource(installed.get(database));
 		}
 		JdbcDataSource h2 = new JdbcDataSource();
-		h2.setURL("jdbc:h2:mem:fence;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + Patience.MILLIS);
+		h2.setURL("jdbc:h2:mem:fence;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + TestTimeouts.MILLIS);
 		return h2;
 	}
 

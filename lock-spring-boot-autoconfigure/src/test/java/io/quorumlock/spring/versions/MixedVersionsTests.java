@@ -47,7 +47,7 @@ class MixedVersionsTests {
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
 
 	/** Longer than the two seconds before which no quarantine is lifted. */
-	private static final Duration TIME_FOR_A_LIFT = Duration.ofSeconds(3);
+	private static final Duration TIME_FOR_AN_EARLY_END = Duration.ofSeconds(3);
 
 	private static final Map<String, VersionJvm> releases = new HashMap<>();
 
@@ -238,14 +238,14 @@ class MixedVersionsTests {
 	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL" })
 	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
-		try (Store store = Store.startSealable(product)) {
+		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
 			for (VersionJvm version : List.of(former, present)) {
 				start(version);
 				version.run("vault await-known");
 			}
 			long token = Long.parseLong(former.ask("vault acquire"));
-			Await.sparinglyUntil("both have the roll", () -> StoredState.roll(store),
+			Await.sparinglyUntil("both have the roll", () -> StoredState.view(store),
 					new StoredState.Roll(2, 2)::equals);
 			store.loseData();
 			Await.sparinglyUntil("the roll call has ended the quarantine", () -> present.ask("try"),
@@ -263,9 +263,9 @@ class MixedVersionsTests {
 	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL" })
-	void updateOfASealedStoreCausesNoQuarantine(String release, Product product) throws Exception {
+	void updateOfAFlaggedStoreCausesNoQuarantine(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
-		try (Store store = Store.startSealable(product)) {
+		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
 			start(former);
 			former.run("vault await-known");
@@ -287,9 +287,9 @@ class MixedVersionsTests {
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL" })
 	@Tag("slow")
-	void releaseLiftsNoQuarantineBesideAKnownInstance(String release, Product product) throws Exception {
+	void releaseEndsNoQuarantineEarlyBesideAKnownInstance(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
-		try (Store store = Store.startSealable(product)) {
+		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
 			for (VersionJvm version : List.of(former, present)) {
 				start(version);
@@ -313,7 +313,7 @@ class MixedVersionsTests {
 		long begin = System.nanoTime();
 		Await.sparinglyUntil("a lift would have come", () -> {
 			assertThat(version.ask("vault health")).isNotEqualTo(Vault.VOTING);
-			return System.nanoTime() - begin > TIME_FOR_A_LIFT.toNanos();
+			return System.nanoTime() - begin > TIME_FOR_AN_EARLY_END.toNanos();
 		});
 	}
 

@@ -9,11 +9,11 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.EtcdServer;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import org.h2.tools.Server;
 
 import org.springframework.dao.PessimisticLockingFailureException;
@@ -61,7 +61,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 	 * Provides an empty store of one server, which the first instance seals if the
 	 * product has a roll call.
 	 */
-	static Store startSealable(Product product) {
+	static Store startFlaggable(Product product) {
 		if (product != Product.REDIS) {
 			return start(product, 1);
 		}
@@ -112,7 +112,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 	}
 
 	static List<String> patientArguments() {
-		return List.of(Patience.properties()).stream().map((property) -> "--" + property).toList();
+		return List.of(TestTimeouts.properties()).stream().map((property) -> "--" + property).toList();
 	}
 
 	/**

@@ -177,24 +177,24 @@ final class StoredState {
 					default -> "";
 				};
 				try (ResultSet rows = statement.executeQuery(
-						"select " + RecordedMark.columns(store.product(), table) + " from " + table + others)) {
+						"select " + RecordedMarker.columns(store.product(), table) + " from " + table + others)) {
 					while (rows.next()) {
 						script.append(insert(store, table, rows));
 					}
 				}
 			}
 		}
-		RecordedMark.place(store).ifPresent((place) -> replace(script, place, RecordedMark.PLACE));
+		RecordedMarker.place(store).ifPresent((place) -> replace(script, place, RecordedMarker.PLACE));
 		return script.toString();
 	}
 
 	private static String insert(Store store, String table, ResultSet row) throws SQLException {
-		Map<String, String> expressions = RecordedMark.expressions(store.product(), table, row);
+		Map<String, String> expressions = RecordedMarker.expressions(store.product(), table, row);
 		List<String> columns = new ArrayList<>();
 		List<String> values = new ArrayList<>();
 		for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
 			String value = row.getString(i);
-			if (value != null && !row.getMetaData().getColumnName(i).equals(RecordedMark.WRITER)) {
+			if (value != null && !row.getMetaData().getColumnName(i).equals(RecordedMarker.WRITER)) {
 				String column = row.getMetaData().getColumnName(i).toLowerCase(Locale.ROOT);
 				String quoted = "'" + (store.product().dialect().equals("mysql") ? value.replace("\\", "\\\\") : value)
 						+ "'";
@@ -225,7 +225,7 @@ final class StoredState {
 	}
 
 	/** Removes the entries of the roll call of version 0.4, as if they had expired. */
-	static void removeFormerEntries(Store store) throws SQLException {
+	static void removeLegacyEntries(Store store) throws SQLException {
 		if (store.product() == Product.REDIS) {
 			onRedis(store, (redis) -> redis.hdel("lock:{0}:v1", "roll"));
 			return;
@@ -237,7 +237,7 @@ final class StoredState {
 	}
 
 	/** Returns the size of the roll, and how many of its members have taken it. */
-	static Roll roll(Store store) {
+	static Roll view(Store store) {
 		if (store.product() == Product.REDIS) {
 			try (RedisClient client = RedisClient.create(store.url())) {
 				String[] call = client.connect().sync().hget("lock:{0}:v1", "call").split(" ", -1);
@@ -250,8 +250,8 @@ final class StoredState {
 	}
 
 	private static void loadRows(Store store, String state) throws SQLException {
-		String script = RecordedMark.place(store)
-			.map((place) -> state.replace(RecordedMark.PLACE, place))
+		String script = RecordedMarker.place(store)
+			.map((place) -> state.replace(RecordedMarker.PLACE, place))
 			.orElse(state);
 		try (Connection connection = DriverManager.getConnection(store.url());
 				Statement statement = connection.createStatement()) {

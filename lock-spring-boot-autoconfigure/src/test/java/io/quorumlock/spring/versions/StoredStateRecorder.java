@@ -24,7 +24,7 @@ class StoredStateRecorder {
 	@ParameterizedTest
 	@EnumSource
 	void record(Product product, @TempDir Path folder) throws Exception {
-		try (Store store = Store.startSealable(product);
+		try (Store store = Store.startFlaggable(product);
 				VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"),
 						CounterApplication.Job.RUN::equals)) {
 			// An earlier deployment pauses a job, which then never runs on its new

@@ -74,7 +74,7 @@ class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2" })
-	void schedulesRoundsAndTheRollAreKnownToo(String release, Product product) throws Exception {
+	void schedulesRoundsAndTheRollCallAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
 			if (release.equals("0.4") && product.hasRollCall()) {
@@ -89,14 +89,14 @@ class StoredStateTests {
 				assertScheduleCountsFromTheStartOfTheRelease(context);
 				assertOnlyTheFailedStepIsRepeated(context.getBean(Shipping.class));
 				if (!release.equals("0.4")) {
-					assertReaderAndWriterKeepTheirSeats(context.getBean(Archive.class));
+					assertReaderAndWriterKeepTheirReaderSlots(context.getBean(Archive.class));
 				}
 				if (product.hasRollCall()) {
 					if (release.equals("0.4")) {
 						assertReleaseKeepsTheRollCallOff(store, context);
 					}
 					else {
-						assertReleaseIsOnTheSameRoll(store, context);
+						assertReleaseIsOnTheSameView(store, context);
 					}
 				}
 			}
@@ -108,7 +108,7 @@ class StoredStateTests {
 			"0.5, MONGODB", "0.5, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
-		schedulesRoundsAndTheRollAreKnownToo(release, product);
+		schedulesRoundsAndTheRollCallAreKnownToo(release, product);
 	}
 
 	@ParameterizedTest
@@ -213,15 +213,15 @@ class StoredStateTests {
 		assertThat(shipping.answer("work")).isEqualTo("[send piano]");
 	}
 
-	private static void assertReaderAndWriterKeepTheirSeats(Archive archive) throws InterruptedException {
+	private static void assertReaderAndWriterKeepTheirReaderSlots(Archive archive) throws InterruptedException {
 		assertThat(archive.answer(List.of("try", "SHARED", "index"))).isEqualTo("refused");
 		assertThat(archive.answer(List.of("try", "EXCLUSIVE", "letters"))).isEqualTo("refused");
 		archive.answer(List.of("take", "SHARED", "letters"));
 	}
 
 	/** The entry of the release counts, and its seal leaves the roll call on. */
-	private static void assertReleaseIsOnTheSameRoll(Store store, ConfigurableApplicationContext context) {
-		Await.sparinglyUntil("the roll has both instances", () -> StoredState.roll(store),
+	private static void assertReleaseIsOnTheSameView(Store store, ConfigurableApplicationContext context) {
+		Await.sparinglyUntil("the roll has both instances", () -> StoredState.view(store),
 				new StoredState.Roll(2, 1)::equals);
 		store.loseData();
 		Await.until("the roll call waits for the release", () -> health(context).detail(),
@@ -234,7 +234,7 @@ class StoredStateTests {
 		try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
 			Await.until("the instance is a newcomer", () -> health(context).detail().contains("new on the roll"));
 		}
-		StoredState.removeFormerEntries(store);
+		StoredState.removeLegacyEntries(store);
 	}
 
 	/** The seal of the release is recognized, and keeps the present roll call off. */

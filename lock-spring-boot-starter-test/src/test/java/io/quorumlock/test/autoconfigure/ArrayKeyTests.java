@@ -38,7 +38,7 @@ class ArrayKeyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "1", "2" })
-	void callTakesAFormerKeyThatIsFree(String taken) {
+	void callTakesALegacyKeyThatIsFree(String taken) {
 		this.runner.run((context) -> {
 			context.getBean(TestLocks.class).holdElsewhere("documents", taken);
 			assertThat(context.getBean(Documents.class).lock(DIGEST).keys()).containsExactly(KEY,
@@ -47,7 +47,7 @@ class ArrayKeyTests {
 	}
 
 	@Test
-	void formerKeysCanBeSwitchedOff() {
+	void legacyKeysCanBeSwitchedOff() {
 		this.runner.withPropertyValues("lock.former-array-keys=false").run((context) -> {
 			context.getBean(TestLocks.class).holdElsewhere("documents", "1", "2");
 			assertThat(context.getBean(Documents.class).lock(DIGEST).keys()).containsExactly(KEY);
@@ -55,7 +55,7 @@ class ArrayKeyTests {
 	}
 
 	@Test
-	void instanceWithoutFormerKeysIsExcluded() {
+	void instanceWithoutLegacyKeysIsExcluded() {
 		this.runner.run((context) -> {
 			context.getBean(TestLocks.class).holdElsewhere("documents", KEY);
 			assertThatExceptionOfType(LockNotAcquiredException.class)
@@ -72,7 +72,7 @@ class ArrayKeyTests {
 	}
 
 	@Test
-	void nestedCallSharesAFormerKeyThatItsCallerHolds() {
+	void nestedCallSharesALegacyKeyThatItsCallerHolds() {
 		this.runner.run((context) -> {
 			Documents documents = context.getBean(Documents.class);
 			byte[] inner = { 1 };
@@ -85,7 +85,7 @@ class ArrayKeyTests {
 	}
 
 	@Test
-	void checkpointIsFoundUnderAnotherFormerKey() {
+	void checkpointIsFoundUnderAnotherLegacyKey() {
 		this.runner.run((context) -> {
 			Documents documents = context.getBean(Documents.class);
 			documents.run(DIGEST, () -> Lease.current().checkpoint("page").save("17", Duration.ofDays(1)));

@@ -18,7 +18,7 @@ public final class InstanceMain {
 	 */
 	public static void main(String[] args) {
 		Commands commands = new Commands();
-		ParentWatch.start(commands::run);
+		ParentProcessMonitor.start(commands::run);
 		new SpringApplicationBuilder(OrderServiceApplication.class, InstanceConfiguration.class)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("commands", commands))
 			.run(args);

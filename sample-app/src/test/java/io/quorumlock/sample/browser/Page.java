@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.openqa.selenium.By;
 import org.openqa.selenium.NotFoundException;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -70,7 +70,7 @@ final class Page {
 	}
 
 	Object asyncScript(String script, Object... arguments) {
-		this.driver.manage().timeouts().scriptTimeout(Patience.LIMIT);
+		this.driver.manage().timeouts().scriptTimeout(TestTimeouts.LIMIT);
 		return this.driver.executeAsyncScript(script, arguments);
 	}
 

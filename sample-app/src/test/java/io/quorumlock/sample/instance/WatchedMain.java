@@ -17,7 +17,7 @@ public final class WatchedMain {
 	 */
 	public static void main(String[] args) throws InterruptedException {
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("in good order")));
-		ParentWatch.start(System.out::println);
+		ParentProcessMonitor.start(System.out::println);
 		System.out.println("watching");
 		new CountDownLatch(1).await();
 	}

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * A frozen member gives no sign, and a request that a follower has forwarded to a dead
  * leader is lost without an error. A short timeout would find both, but would also fail
  * all requests to a slow cluster. So a request that takes long makes this class probe all
- * members. It gives up early only if the {@link Survey} shows that another attempt would
- * do better.
+ * members. It gives up early only if the {@link MemberSurvey} shows that another attempt
+ * would do better.
  */
 final class EtcdCluster implements AutoCloseable {
 
@@ -46,7 +46,7 @@ final class EtcdCluster implements AutoCloseable {
 
 	private final String probe;
 
-	private final Transport transport;
+	private final HttpTransport transport;
 
 	private final Map<URI, EtcdMember> members = new HashMap<>();
 
@@ -60,10 +60,10 @@ final class EtcdCluster implements AutoCloseable {
 	/** The Raft term of the latest answer. */
 	private volatile long term;
 
-	EtcdCluster(EtcdSettings settings, Requests requests) {
+	EtcdCluster(EtcdSettings settings, EtcdRequests requests) {
 		this.settings = settings;
 		this.probe = requests.probe();
-		this.transport = new Transport(settings);
+		this.transport = new HttpTransport(settings);
 		settings.members().forEach((uri) -> this.members.put(uri, new EtcdMember(uri, settings, this.transport)));
 	}
 
@@ -123,18 +123,18 @@ final class EtcdCluster implements AutoCloseable {
 		return member;
 	}
 
-	Transport transport() {
+	HttpTransport transport() {
 		return this.transport;
 	}
 
 	/** Sends a request to a member, and returns the answer within the timeout. */
-	Answer call(EtcdMember member, String path, String body) {
+	EtcdResponse call(EtcdMember member, String path, String body) {
 		this.clusterIds.requireAgreement();
 		long start = this.ticker.nanos();
 		long termBefore = this.term;
-		Future<Answer> request = this.transport.start(() -> ask(member, path, body));
+		Future<EtcdResponse> request = this.transport.start(() -> ask(member, path, body));
 		try {
-			Answer answer = await(request, Math.min(SUSPICION_NANOS, this.settings.timeout().toNanos()));
+			EtcdResponse answer = await(request, Math.min(SUSPICION_NANOS, this.settings.timeout().toNanos()));
 			return (answer != null) ? answer : awaitWhileProbing(request, member.uri(), start, termBefore);
 		}
 		finally {
@@ -142,13 +142,13 @@ final class EtcdCluster implements AutoCloseable {
 		}
 	}
 
-	private Answer awaitWhileProbing(Future<Answer> request, URI member, long start, long termBefore) {
+	private EtcdResponse awaitWhileProbing(Future<EtcdResponse> request, URI member, long start, long termBefore) {
 		try (Probes probes = new Probes()) {
 			while (this.ticker.nanos() - start < this.settings.timeout().toNanos()) {
 				probes.sendDue();
 				boolean wasElection = probes.survey.showsElectionSince(termBefore);
 				boolean isLeftBehind = probes.survey.isLeftBehind(member, this.ticker.nanos());
-				Answer answer = await(request, STEP_NANOS);
+				EtcdResponse answer = await(request, STEP_NANOS);
 				if (answer != null) {
 					return answer;
 				}
@@ -160,14 +160,14 @@ final class EtcdCluster implements AutoCloseable {
 		}
 	}
 
-	private Answer ask(EtcdMember member, String path, String body) throws InterruptedException {
-		Answer answer = member.call(path, body);
+	private EtcdResponse ask(EtcdMember member, String path, String body) throws InterruptedException {
+		EtcdResponse answer = member.call(path, body);
 		this.clusterIds.record(member.uri(), answer.cluster());
 		this.term = answer.term();
 		return answer;
 	}
 
-	private static @Nullable Answer await(Future<Answer> request, long nanos) {
+	private static @Nullable EtcdResponse await(Future<EtcdResponse> request, long nanos) {
 		try {
 			return request.get(nanos, TimeUnit.NANOSECONDS);
 		}
@@ -198,7 +198,7 @@ final class EtcdCluster implements AutoCloseable {
 	/** Sends the probes of one survey. */
 	private final class Probes implements AutoCloseable {
 
-		private final Survey survey = new Survey(EtcdCluster.this.settings.members());
+		private final MemberSurvey survey = new MemberSurvey(EtcdCluster.this.settings.members());
 
 		private final Map<URI, Future<?>> sent = new HashMap<>();
 
@@ -213,7 +213,7 @@ final class EtcdCluster implements AutoCloseable {
 		private boolean send(URI uri) {
 			try {
 				EtcdMember member = Objects.requireNonNull(EtcdCluster.this.members.get(uri));
-				Answer answer = ask(member, "kv/range", EtcdCluster.this.probe);
+				EtcdResponse answer = ask(member, "kv/range", EtcdCluster.this.probe);
 				this.survey.recordAnswer(uri, answer.term(), EtcdCluster.this.ticker.nanos());
 				return true;
 			}

@@ -29,7 +29,7 @@ final class EtcdMember {
 
 	private final EtcdSettings settings;
 
-	private final Transport transport;
+	private final HttpTransport transport;
 
 	private final PortCheck port;
 
@@ -42,7 +42,7 @@ final class EtcdMember {
 	/** How many more requests may fail before the port is examined. */
 	private final AtomicInteger credit = new AtomicInteger();
 
-	EtcdMember(URI uri, EtcdSettings settings, Transport transport) {
+	EtcdMember(URI uri, EtcdSettings settings, HttpTransport transport) {
 		this.uri = uri;
 		this.settings = settings;
 		this.transport = transport;
@@ -57,7 +57,7 @@ final class EtcdMember {
 	 * Sends a request and returns the answer. A request that is refused for its token has
 	 * had no effect, so even a write can be sent again after a login.
 	 */
-	Answer call(String path, String body) throws InterruptedException {
+	EtcdResponse call(String path, String body) throws InterruptedException {
 		String known = this.token;
 		HttpResponse<String> response = post(path, body, (known != null) ? known : login(), null);
 		if (response.statusCode() != 200 && EtcdProblems.needsLogin(response.body())) {
@@ -80,7 +80,7 @@ final class EtcdMember {
 	}
 
 	private String requestToken(String username, String password) throws InterruptedException {
-		HttpResponse<String> response = post("auth/authenticate", Requests.login(username, password), "", null);
+		HttpResponse<String> response = post("auth/authenticate", EtcdRequests.login(username, password), "", null);
 		if (response.statusCode() != 200 && response.body().contains("authentication is not enabled")) {
 			return "";
 		}
@@ -91,10 +91,10 @@ final class EtcdMember {
 		return issued;
 	}
 
-	private Answer answer(HttpResponse<String> response) throws InterruptedException {
+	private EtcdResponse answer(HttpResponse<String> response) throws InterruptedException {
 		requireSuccess(response);
 		try {
-			return Answer.of(response.body(), response.headers().firstValue("Date").orElse(""));
+			return EtcdResponse.of(response.body(), response.headers().firstValue("Date").orElse(""));
 		}
 		catch (IllegalArgumentException ex) {
 			throw EtcdProblems.malformed(ex);

@@ -37,13 +37,13 @@ public final class EtcdRecords implements RecordStore {
 
 	private final EtcdSettings settings;
 
-	private final Requests requests;
+	private final EtcdRequests requests;
 
-	private final Revisions revisions = new Revisions();
+	private final RevisionCheck revisions = new RevisionCheck();
 
-	private final RangeEnds rangeEnds = new RangeEnds();
+	private final RangeEstimator rangeEnds = new RangeEstimator();
 
-	private final Set<EtcdWatch> watches = ConcurrentHashMap.newKeySet();
+	private final Set<EtcdWatchStream> watches = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable EtcdCluster cluster;
 
@@ -55,13 +55,13 @@ public final class EtcdRecords implements RecordStore {
 	/** Creates a store, which connects when it is opened. */
 	public EtcdRecords(EtcdSettings settings) {
 		this.settings = settings;
-		this.requests = new Requests(settings.prefix());
+		this.requests = new EtcdRequests(settings.prefix());
 	}
 
 	@Override
 	public void open() {
 		createCluster().choose();
-		this.watches.forEach(EtcdWatch::endIfMoved);
+		this.watches.forEach(EtcdWatchStream::endIfMoved);
 		query("kv/txn", this.requests.trialWrite(), (answer) -> responses(answer, 1));
 	}
 
@@ -112,7 +112,7 @@ public final class EtcdRecords implements RecordStore {
 
 	private String grantLease(long millis) {
 		// The revision in this answer may be out of date, so it is not recorded
-		return call("lease/grant", Requests.lease((millis + 999) / 1000), (answer) -> {
+		return call("lease/grant", EtcdRequests.lease((millis + 999) / 1000), (answer) -> {
 			String id = answer.body().get("ID").text();
 			if (id.isEmpty()) {
 				throw new IllegalArgumentException("The answer names no lease");
@@ -161,22 +161,22 @@ public final class EtcdRecords implements RecordStore {
 		});
 	}
 
-	private Written written(Answer answer, List<Write> made, List<String> thenRead, List<Json> responses) {
+	private Written written(EtcdResponse answer, List<Write> made, List<String> thenRead, List<Json> responses) {
 		// All changes of a transaction get the same revision
 		String revision = Long.toString(answer.revision());
 		Map<String, String> versions = new HashMap<>();
 		made.forEach((write) -> versions.put(write.key(), (write.text() != null) ? revision : ""));
-		this.revisions.record(answer.revision(), !made.isEmpty(), revision.equals(versions.get(MARK)));
+		this.revisions.record(answer.revision(), !made.isEmpty(), revision.equals(versions.get(MARKER)));
 		return new Written(versions, thenRead.isEmpty() ? null : reading(answer, responses));
 	}
 
 	/** Collects the ranges among the responses. The last one is that of the mark. */
-	private Reading reading(Answer answer, List<Json> responses) {
+	private Reading reading(EtcdResponse answer, List<Json> responses) {
 		Map<String, Stored> records = new HashMap<>();
 		responses.forEach((each) -> collect(each.get("response_range"), records));
-		List<Json> mark = responses.get(responses.size() - 1).get("response_range").get("kvs").items();
+		List<Json> marker = responses.get(responses.size() - 1).get("response_range").get("kvs").items();
 		// A copy of the mark, in this cluster or in another, has another origin
-		String origin = answer.cluster() + "/" + (mark.isEmpty() ? 0 : mark.get(0).get("create_revision").number());
+		String origin = answer.cluster() + "/" + (marker.isEmpty() ? 0 : marker.get(0).get("create_revision").number());
 		return new Reading(records, this.revisions.reportFall() ? "" : origin, answer.clock());
 	}
 
@@ -207,12 +207,12 @@ public final class EtcdRecords implements RecordStore {
 
 	private void collect(Json range, Map<String, Stored> records) {
 		for (Json pair : range.get("kvs").items()) {
-			records.put(this.requests.keyOf(pair),
-					new Stored(Long.toString(pair.get("mod_revision").number()), Requests.decode(pair.get("value"))));
+			records.put(this.requests.keyOf(pair), new Stored(Long.toString(pair.get("mod_revision").number()),
+					EtcdRequests.decode(pair.get("value"))));
 		}
 	}
 
-	private static List<Json> responses(Answer answer, int expected) {
+	private static List<Json> responses(EtcdResponse answer, int expected) {
 		List<Json> responses = answer.body().get("responses").items();
 		if (responses.size() != expected) {
 			throw new IllegalArgumentException("Expected " + expected + " responses, but got " + responses.size());
@@ -233,7 +233,7 @@ public final class EtcdRecords implements RecordStore {
 	@Override
 	public String locate(String key) {
 		return "the key '%s%s%s' in etcd, whose prefix lock.etcd.prefix names".formatted(this.settings.prefix(),
-				Requests.SEPARATOR, key);
+				EtcdRequests.SEPARATOR, key);
 	}
 
 	/** Returns whether a message was ever published, whose key is not a record. */
@@ -244,12 +244,12 @@ public final class EtcdRecords implements RecordStore {
 
 	@Override
 	public void publish(String text) {
-		query("kv/put", this.requests.put(Requests.MESSAGES, text), Answer::revision);
+		query("kv/put", this.requests.put(EtcdRequests.MESSAGES, text), EtcdResponse::revision);
 	}
 
 	@Override
 	public void listen(Runnable started, Consumer<String> listener) {
-		EtcdWatch watch = new EtcdWatch(cluster(), this.requests, this.settings);
+		EtcdWatchStream watch = new EtcdWatchStream(cluster(), this.requests, this.settings);
 		this.watches.add(watch);
 		try {
 			watch.run(started, listener);
@@ -263,16 +263,16 @@ public final class EtcdRecords implements RecordStore {
 	}
 
 	/** Sends a request that changes no record. */
-	private <T> T query(String path, String body, Function<Answer, T> reader) {
+	private <T> T query(String path, String body, Function<EtcdResponse, T> reader) {
 		return call(path, body, (answer) -> {
 			this.revisions.record(answer.revision(), false, false);
 			return reader.apply(answer);
 		});
 	}
 
-	private <T> T call(String path, String body, Function<Answer, T> reader) {
+	private <T> T call(String path, String body, Function<EtcdResponse, T> reader) {
 		EtcdCluster connected = cluster();
-		Answer answer = connected.call(connected.current(), path, body);
+		EtcdResponse answer = connected.call(connected.current(), path, body);
 		try {
 			return reader.apply(answer);
 		}

@@ -43,7 +43,8 @@ public record EtcdSettings(List<URI> members, String prefix, @Nullable String us
 		if (members.isEmpty()) {
 			throw new IllegalArgumentException("At least one member of the etcd cluster must be named");
 		}
-		if (!prefix.endsWith("/") || prefix.length() > MAX_PREFIX_LENGTH || prefix.indexOf(Requests.SEPARATOR) >= 0) {
+		if (!prefix.endsWith("/") || prefix.length() > MAX_PREFIX_LENGTH
+				|| prefix.indexOf(EtcdRequests.SEPARATOR) >= 0) {
 			throw new IllegalArgumentException(
 					"The prefix for etcd must end with a slash, contain no '~', and have at most " + MAX_PREFIX_LENGTH
 							+ " characters, such as '" + DEFAULT_PREFIX + "'");

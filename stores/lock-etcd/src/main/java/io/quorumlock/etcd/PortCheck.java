@@ -42,9 +42,9 @@ final class PortCheck {
 
 	private final EtcdSettings settings;
 
-	private final Transport transport;
+	private final HttpTransport transport;
 
-	PortCheck(URI uri, EtcdSettings settings, Transport transport) {
+	PortCheck(URI uri, EtcdSettings settings, HttpTransport transport) {
 		this.uri = uri;
 		this.settings = settings;
 		this.transport = transport;

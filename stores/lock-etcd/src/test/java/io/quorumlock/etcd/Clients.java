@@ -13,7 +13,7 @@ import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Creates the clients of a test, and closes them afterwards. */
 final class Clients implements AfterEachCallback {
 
-	static final List<String> ONLY_MARK = List.of(RecordStore.MARK);
+	static final List<String> ONLY_MARKER = List.of(RecordStore.MARKER);
 
 	private static final AtomicInteger prefixes = new AtomicInteger();
 
@@ -39,7 +39,7 @@ final class Clients implements AfterEachCallback {
 	 * Returns settings with the prefix of this test and a timeout that is never reached.
 	 */
 	EtcdSettings settings(URI... members) {
-		return new EtcdSettings(List.of(members), this.prefix, null, null, null, Patience.LIMIT);
+		return new EtcdSettings(List.of(members), this.prefix, null, null, null, TestTimeouts.LIMIT);
 	}
 
 	<T extends AutoCloseable> T closeLater(T resource) {

@@ -71,14 +71,14 @@ class EtcdChaosTests {
 	void clientLeavesTheMemberInUseAndItsWatchEnds(Fault fault, boolean isLeader) {
 		EtcdServer member = isLeader ? cluster.leader() : follower();
 		EtcdRecords store = using(member, this.clients::open);
-		String version = Clients.create(store, RecordStore.MARK);
+		String version = Clients.create(store, RecordStore.MARKER);
 		CompletableFuture<Void> ended = Clients.listen(store, new ArrayList<String>()::add);
 		fault.during(member, () -> {
-			assertThat(Clients.succeeds(() -> store.read(Clients.ONLY_MARK))).isFalse();
+			assertThat(Clients.succeeds(() -> store.read(Clients.ONLY_MARKER))).isFalse();
 			Await.until("the store is open again", () -> Clients.succeeds(store::open));
 			Clients.awaitEnd(ended);
-			Reading reading = store.read(Clients.ONLY_MARK);
-			assertThat(reading.records().get(RecordStore.MARK).version()).isEqualTo(version);
+			Reading reading = store.read(Clients.ONLY_MARKER);
+			assertThat(reading.records().get(RecordStore.MARKER).version()).isEqualTo(version);
 			assertThat(reading.origin()).isNotEmpty();
 		});
 	}

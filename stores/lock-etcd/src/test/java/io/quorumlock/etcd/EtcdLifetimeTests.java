@@ -10,7 +10,7 @@ import io.quorumlock.records.testing.ForwardingStore;
 import io.quorumlock.records.testing.ShortProcesses;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.EtcdServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,12 @@ class EtcdLifetimeTests {
 			.versions()
 			.get("renewed");
 		long start = System.nanoTime();
-		Written written = store.write(List.of(new Write("renewed", renewed, "text", Patience.LEASE_TIME.toMillis()),
+		Written written = store.write(List.of(new Write("renewed", renewed, "text", TestTimeouts.LEASE_TIME.toMillis()),
 				new Write("refused", "1", "text", 4001), new Write("short", null, "text", 4001),
 				new Write("stays", null, "text")), List.of());
 		Await.sparinglyUntil("the record is gone", () -> store.list("short", "").records().isEmpty());
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(4001));
-		assertThat(store.read(List.of("renewed", "stays", RecordStore.MARK)).records().keySet()).contains("stays")
+		assertThat(store.read(List.of("renewed", "stays", RecordStore.MARKER)).records().keySet()).contains("stays")
 			.containsAll(written.versions().keySet().stream().filter("renewed"::equals).toList());
 	}
 

@@ -52,7 +52,7 @@ class EtcdLoginTests {
 		Thread.sleep(3500);
 		String version = Clients.create(store, "key");
 		assertThat(store.list("k", "").records()).containsOnlyKeys("key");
-		assertThat(store.write(List.of(new Write("key", version, null)), Clients.ONLY_MARK).versions()).hasSize(1);
+		assertThat(store.write(List.of(new Write("key", version, null)), Clients.ONLY_MARKER).versions()).hasSize(1);
 		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
 		store.publish("hello");
 		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));

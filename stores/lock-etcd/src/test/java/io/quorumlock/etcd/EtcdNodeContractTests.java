@@ -6,7 +6,7 @@ import java.util.List;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.testing.RecordNodeContract;
 import io.quorumlock.testkit.EtcdServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 
@@ -18,7 +18,7 @@ class EtcdNodeContractTests extends RecordNodeContract {
 	@Override
 	protected RecordStore connect() {
 		List<URI> members = List.of(EtcdServer.shared().uri());
-		return new EtcdRecords(new EtcdSettings(members, "node-contract/", null, null, null, Patience.LIMIT));
+		return new EtcdRecords(new EtcdSettings(members, "node-contract/", null, null, null, TestTimeouts.LIMIT));
 	}
 
 }

@@ -39,7 +39,7 @@ class EtcdProblemsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "{}", "[]", "OK", "{\"header\":{\"cluster_id\":\"1\",\"revision\":\"x\"}}" })
 	void answerOfAnotherServerIsNotTakenForAnEmptyStore(String body) {
-		assertThatIllegalArgumentException().isThrownBy(() -> Answer.of(body, ""));
+		assertThatIllegalArgumentException().isThrownBy(() -> EtcdResponse.of(body, ""));
 	}
 
 }

@@ -49,14 +49,14 @@ class EtcdRecordsTests {
 	@Test
 	void writeReturnsTheRefusedAndTheWantedRecordsWithTheTime() {
 		EtcdRecords store = this.clients.open(this.settings);
-		String mark = Clients.create(store, RecordStore.MARK);
+		String marker = Clients.create(store, RecordStore.MARKER);
 		String taken = Clients.create(store, "taken");
 		Written written = store.write(List.of(new Write("taken", null, "mine"), new Write("free", null, "mine")),
-				List.of("free", RecordStore.MARK));
+				List.of("free", RecordStore.MARKER));
 		assertThat(written.versions()).containsOnlyKeys("free");
 		assertThat(written.after().records()).isEqualTo(Map.of("taken", new Stored(taken, "text"), "free",
-				new Stored(written.versions().get("free"), "mine"), RecordStore.MARK, new Stored(mark, "text")));
-		assertThat(written.after().origin()).isEqualTo(store.read(Clients.ONLY_MARK).origin()).isNotEmpty();
+				new Stored(written.versions().get("free"), "mine"), RecordStore.MARKER, new Stored(marker, "text")));
+		assertThat(written.after().origin()).isEqualTo(store.read(Clients.ONLY_MARKER).origin()).isNotEmpty();
 		assertThat(written.after().clock().name()).isEmpty();
 	}
 
@@ -99,7 +99,7 @@ class EtcdRecordsTests {
 					.add(new Write("key" + i, version, (version != null && random.nextBoolean()) ? null : "t" + round));
 				made.addAll(isStale ? Set.of() : Set.of("key" + i));
 			}
-			Written written = store.write(writes, Clients.ONLY_MARK);
+			Written written = store.write(writes, Clients.ONLY_MARKER);
 			assertThat(written.versions().keySet()).as("seed %d", Cases.seed()).isEqualTo(made);
 			for (Write write : writes) {
 				String key = write.key();
@@ -122,7 +122,7 @@ class EtcdRecordsTests {
 		List<Write> writes = IntStream.range(1, store.maxKeys())
 			.mapToObj((i) -> new Write("k".repeat(1197) + i, (i == 1) ? "1" : null, text))
 			.toList();
-		assertThat(store.write(writes, Clients.ONLY_MARK).versions()).hasSize(writes.size() - 1);
+		assertThat(store.write(writes, Clients.ONLY_MARKER).versions()).hasSize(writes.size() - 1);
 	}
 
 	@Test
@@ -137,7 +137,7 @@ class EtcdRecordsTests {
 	@Test
 	void keyOfSomebodyElseIsNamedAndLeftAlone() {
 		EtcdRecords store = this.clients.open(this.settings);
-		String version = Clients.create(store, RecordStore.MARK);
+		String version = Clients.create(store, RecordStore.MARKER);
 		try (QuorumLockManager manager = EtcdLocks.connect(PatientSettings.of("shop", "ann", 1), this.settings,
 				RecordNodeSettings.defaults())) {
 			assertThatExceptionOfType(QuorumUnavailableException.class)
@@ -145,26 +145,26 @@ class EtcdRecordsTests {
 				.withMessageContaining("the key '" + this.clients.prefix() + "~a'")
 				.withMessageContaining("lock.etcd.prefix");
 		}
-		assertThat(store.read(List.of("d", RecordStore.MARK)).records())
-			.isEqualTo(Map.of(RecordStore.MARK, new Stored(version, "text")));
+		assertThat(store.read(List.of("d", RecordStore.MARKER)).records())
+			.isEqualTo(Map.of(RecordStore.MARKER, new Stored(version, "text")));
 	}
 
 	@Test
-	void markThatWasCopiedHasAnotherOrigin() {
+	void markerThatWasCopiedHasAnotherOrigin() {
 		EtcdRecords store = this.clients.open(this.settings);
-		Clients.create(store, RecordStore.MARK);
-		String origin = store.read(Clients.ONLY_MARK).origin();
+		Clients.create(store, RecordStore.MARKER);
+		String origin = store.read(Clients.ONLY_MARKER).origin();
 		this.server.delete(this.clients.prefix());
-		Clients.create(store, RecordStore.MARK);
-		assertThat(store.read(Clients.ONLY_MARK).origin()).isNotEqualTo(origin);
+		Clients.create(store, RecordStore.MARKER);
+		assertThat(store.read(Clients.ONLY_MARKER).origin()).isNotEqualTo(origin);
 	}
 
 	@Test
-	void watchOutlastsChangesOfTheMarkAndEndsWithItsDeletion() {
+	void watchOutlastsChangesOfTheMarkerAndEndsWithItsDeletion() {
 		EtcdRecords store = this.clients.open(this.settings);
 		List<String> texts = new CopyOnWriteArrayList<>();
 		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
-		Clients.create(store, RecordStore.MARK);
+		Clients.create(store, RecordStore.MARKER);
 		store.publish("hello");
 		this.server.delete(this.clients.prefix());
 		Clients.awaitEnd(ended);

@@ -54,7 +54,7 @@ class EtcdTlsTests {
 		List<String> texts = new CopyOnWriteArrayList<>();
 		CompletableFuture<Void> ended = Clients.listen(store, texts::add);
 		String text = "t".repeat(800_000);
-		Written written = store.write(List.of(new Write("key", null, text)), List.of("key", RecordStore.MARK));
+		Written written = store.write(List.of(new Write("key", null, text)), List.of("key", RecordStore.MARKER));
 		assertThat(written.after().records().get("key").text()).isEqualTo(text);
 		store.publish("hello");
 		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));

@@ -12,7 +12,7 @@ import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLServerSocketFactory;
 
 import io.quorumlock.testkit.EtcdServer;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 
 /**
  * Stands for the port that {@code --listen-client-http-urls} leaves to gRPC, because the
@@ -32,7 +32,7 @@ final class GrpcOnlyPort implements AutoCloseable {
 		this.listener = sockets.createServerSocket(port, 50, InetAddress.getLoopbackAddress());
 		this.uri = URI.create(((sockets instanceof SSLServerSocketFactory) ? "https" : "http") + "://127.0.0.1:"
 				+ this.listener.getLocalPort());
-		Daemons.thread(() -> accept(server), "grpc-only-port").start();
+		DaemonThreads.thread(() -> accept(server), "grpc-only-port").start();
 	}
 
 	private void accept(EtcdServer server) {

@@ -9,10 +9,10 @@ import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.UnconfirmedCommitException;
-import io.quorumlock.jdbc.store.UnkeptMarksException;
+import io.quorumlock.jdbc.store.UnstableMarkerException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.time.Ticker;
 import org.slf4j.event.Level;
 
@@ -54,30 +54,30 @@ final class BatchRunner {
 
 	/**
 	 * Creates the runner of a batch that begins now.
-	 * @param patience how long to repeat statements that time out although no row of a
-	 * name is locked
+	 * @param storeTimeout how long to repeat statements that time out although no row of
+	 * a name is locked
 	 */
 	BatchRunner(JdbcConnection connection, LeaseStore store, LockedRows lockedRows, FailureLog failures, Ticker ticker,
-			Duration patience) {
+			Duration storeTimeout) {
 		this.connection = connection;
 		this.store = store;
 		this.lockedRows = lockedRows;
 		this.failures = failures;
 		this.ticker = ticker;
-		this.giveUpAt = ticker.nanos() + patience.toNanos();
+		this.giveUpAt = ticker.nanos() + storeTimeout.toNanos();
 	}
 
 	/**
 	 * Answers all requests.
 	 * @throws SQLException if the connection is of no more use
 	 */
-	void answer(List<Request> requests) throws SQLException {
+	void answer(List<PendingOperation> requests) throws SQLException {
 		this.connection.saveBackoff().refuseSaves(requests);
 		int deadlocks = 0;
 		boolean timedOut = false;
 		while (true) {
 			try {
-				this.connection.refuseBlockedTexts(requests, timedOut);
+				this.connection.refuseBlockedValues(requests, timedOut);
 				if (timedOut) {
 					this.lockedRows.refuseLocked(requests);
 				}
@@ -111,9 +111,9 @@ final class BatchRunner {
 	 * Runs each half of the requests separately, to isolate those that the database
 	 * refuses.
 	 */
-	private void split(List<Request> requests, SQLException failure) throws SQLException {
+	private void split(List<PendingOperation> requests, SQLException failure) throws SQLException {
 		if (DatabaseFailure.isReadOnly(failure) || Schema.isMissing(failure) || DatabaseFailure.isForbidden(failure)
-				|| failure instanceof ReadWriteSplittingException || failure instanceof UnkeptMarksException
+				|| failure instanceof ReadWriteSplittingException || failure instanceof UnstableMarkerException
 				|| DatabaseFailure.lacksKeys(failure) || DatabaseFailure.isOutage(failure)
 				|| !this.connection.isValid()) {
 			// The next connection may reach another server or log in as another user,
@@ -121,7 +121,7 @@ final class BatchRunner {
 			// that has reconnected by itself would hide
 			throw failure;
 		}
-		List<Request> open = requests.stream().filter(Request::isOpen).toList();
+		List<PendingOperation> open = requests.stream().filter(PendingOperation::isOpen).toList();
 		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
 			this.failures.failed(Level.WARN, "running lock operations", failure);
 			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessage.of(failure)
@@ -132,8 +132,8 @@ final class BatchRunner {
 		answer(open.subList(open.size() / 2, open.size()));
 	}
 
-	private static void refuse(List<Request> requests, Answer answer) {
-		requests.stream().filter(Request::isOpen).forEach((request) -> request.answer(answer));
+	private static void refuse(List<PendingOperation> requests, Answer answer) {
+		requests.stream().filter(PendingOperation::isOpen).forEach((request) -> request.answer(answer));
 	}
 
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.quorumlock.time.Daemons;
-import io.quorumlock.time.Untraced;
+import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.TracingSuppression;
 
 /**
  * Opens a connection on a thread of its own, so that the caller can stop waiting. Most
@@ -38,7 +38,7 @@ public final class ConnectionAttempt {
 	 */
 	public static ConnectionAttempt start(String threadName, Callable<Connection> opener) {
 		ConnectionAttempt attempt = new ConnectionAttempt(new CompletableFuture<>());
-		Daemons.threadWithoutContext(Untraced.task(() -> attempt.run(opener)), threadName).start();
+		DaemonThreads.threadWithoutContext(TracingSuppression.task(() -> attempt.run(opener)), threadName).start();
 		return attempt;
 	}
 

@@ -15,8 +15,8 @@ import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.jdbc.store.UnkeptMarksException;
 import io.quorumlock.jdbc.store.UnknownFormatException;
+import io.quorumlock.jdbc.store.UnstableMarkerException;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
@@ -79,7 +79,7 @@ final class DatabaseFailure {
 			return new NodeProblem(Kind.UNSUPPORTED, String.valueOf(failure.getMessage()));
 		}
 		if (failure instanceof AmbiguousTablesException || failure instanceof ForeignTableException
-				|| failure instanceof UnkeptMarksException) {
+				|| failure instanceof UnstableMarkerException) {
 			return new NodeProblem(Kind.REFUSED, String.valueOf(failure.getMessage()));
 		}
 		if (lacksKeys(failure)) {

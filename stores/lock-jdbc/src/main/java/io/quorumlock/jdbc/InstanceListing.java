@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.time.Ticker;
@@ -22,7 +22,7 @@ final class InstanceListing {
 	/** How long the table is left alone after the database has refused the query. */
 	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	private final Instances instances;
+	private final InstanceRows instances;
 
 	private final Ticker ticker;
 
@@ -30,7 +30,7 @@ final class InstanceListing {
 
 	private long pausedUntil;
 
-	InstanceListing(Instances instances, Ticker ticker, FailureLog failures) {
+	InstanceListing(InstanceRows instances, Ticker ticker, FailureLog failures) {
 		this.instances = instances;
 		this.ticker = ticker;
 		this.failures = failures;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.TableLock;
 import io.quorumlock.node.set.BlockedRegistryException;
 import io.quorumlock.node.set.Member;
@@ -33,11 +33,11 @@ final class InstanceRegistry {
 	 */
 	private static final long TABLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-	private final Instances instances;
+	private final InstanceRows instances;
 
 	private final TableLock lock;
 
-	private final Repeater repeater;
+	private final DeadlockRetrier repeater;
 
 	private final Ticker ticker;
 
@@ -54,7 +54,7 @@ final class InstanceRegistry {
 
 	private long writesPausedUntil;
 
-	InstanceRegistry(Instances instances, Dialect dialect, String prefix, Repeater repeater, Ticker ticker) {
+	InstanceRegistry(InstanceRows instances, Dialect dialect, String prefix, DeadlockRetrier repeater, Ticker ticker) {
 		this.instances = instances;
 		this.lock = instances.lock();
 		this.repeater = repeater;
@@ -81,7 +81,7 @@ final class InstanceRegistry {
 	 * Runs the first statements of a connection on the table.
 	 * @param ifLocked the result if the table is locked, and this instance need not wait
 	 */
-	<T> T prepare(Repeater.Statements<T> statements, T ifLocked) throws SQLException {
+	<T> T prepare(DeadlockRetrier.Statements<T> statements, T ifLocked) throws SQLException {
 		if (!this.hasRegistered) {
 			return patiently(statements);
 		}
@@ -95,7 +95,7 @@ final class InstanceRegistry {
 		}
 	}
 
-	private <T> T patiently(Repeater.Statements<T> statements) throws SQLException {
+	private <T> T patiently(DeadlockRetrier.Statements<T> statements) throws SQLException {
 		try {
 			return this.repeater.patiently(statements);
 		}

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LockedRows;
-import io.quorumlock.jdbc.store.LoggedTexts;
-import io.quorumlock.jdbc.store.Participant;
+import io.quorumlock.jdbc.store.LoggedValues;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
-import io.quorumlock.jdbc.store.SessionSettings;
+import io.quorumlock.jdbc.store.RollCallParticipant;
+import io.quorumlock.jdbc.store.SessionOverrides;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
@@ -29,7 +29,7 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final Dialect dialect;
 
-	private final SessionSettings session;
+	private final SessionOverrides session;
 
 	private final SqlLeaseTables tables;
 
@@ -70,7 +70,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final LockedRows lockedRows;
 
-	private final Repeater repeater;
+	private final DeadlockRetrier repeater;
 
 	private final InstanceRegistry registry;
 
@@ -82,13 +82,13 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final FailureLog failures;
 
-	private final NodeHistory history;
+	private final ReconnectState reconnectState;
 
 	private final RowCleanup cleanup;
 
 	private final SaveBackoff saveBackoff;
 
-	private final @Nullable LoggedTexts loggedTexts;
+	private final @Nullable LoggedValues loggedValues;
 
 	private long usedAt;
 
@@ -96,34 +96,36 @@ final class JdbcConnection implements WorkerConnection {
 
 	private @Nullable TableLocation location;
 
-	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures, NodeHistory history) throws SQLException {
+	private JdbcConnection(Connection connection, long number, JdbcNodeSettings settings,
+			RollCallParticipant participant, Ticker ticker, FailureLog failures, ReconnectState reconnectState)
+			throws SQLException {
 		this.connection = connection;
 		this.number = number;
 		this.dialect = SupportedDatabases.require(connection);
-		this.session = SessionSettings.override(connection, this.dialect);
+		this.session = SessionOverrides.override(connection, this.dialect);
 		this.url = String.valueOf(connection.getMetaData().getURL());
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
 		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
-		this.repeater = new Repeater(ticker, settings.silence());
+		this.repeater = new DeadlockRetrier(ticker, settings.silence());
 		this.registry = new InstanceRegistry(this.tables.instances(), this.dialect, settings.tablePrefix(),
 				this.repeater, ticker);
 		this.listing = new InstanceListing(this.tables.instances(), ticker, failures);
 		this.ticker = ticker;
 		this.silence = settings.silence();
 		this.failures = failures;
-		this.history = history;
+		this.reconnectState = reconnectState;
 		this.saveBackoff = new SaveBackoff(ticker, this.silence.dividedBy(2));
 		if (this.tables instanceof PostgresLeaseTables postgres) {
 			postgres.limitCommits(this.silence.dividedBy(5));
-			this.loggedTexts = postgres.loggedTexts();
+			this.loggedValues = postgres.loggedValues();
 		}
 		else {
-			this.loggedTexts = null;
+			this.loggedValues = null;
 		}
-		this.cleanup = new RowCleanup(this.tables.unusedRows(), this.loggedTexts, history.textTableLog(), failures);
+		this.cleanup = new RowCleanup(this.tables.unusedRows(), this.loggedValues, reconnectState.valueTableLog(),
+				failures);
 	}
 
 	/**
@@ -133,12 +135,13 @@ final class JdbcConnection implements WorkerConnection {
 	 * @throws UnknownFormatException if locks are kept in a format that this version does
 	 * not know
 	 */
-	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings, Participant participant,
-			Ticker ticker, FailureLog failures, NodeHistory history) throws SQLException {
+	static JdbcConnection open(DataSource dataSource, long number, JdbcNodeSettings settings,
+			RollCallParticipant participant, Ticker ticker, FailureLog failures, ReconnectState reconnectState)
+			throws SQLException {
 		Connection opened = ConnectionOpener.open(dataSource, settings.silence());
 		JdbcConnection result = null;
 		try {
-			result = new JdbcConnection(opened, number, settings, participant, ticker, failures, history);
+			result = new JdbcConnection(opened, number, settings, participant, ticker, failures, reconnectState);
 			result.setUp(settings);
 			return result;
 		}
@@ -156,7 +159,7 @@ final class JdbcConnection implements WorkerConnection {
 	private void setUp(JdbcNodeSettings settings) throws SQLException {
 		this.tables.limitWaits(true);
 		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings,
-				this.history.restoreWatch());
+				this.reconnectState.restoreDetector());
 		try {
 			this.repeater.patiently(() -> join(setup));
 		}
@@ -171,19 +174,19 @@ final class JdbcConnection implements WorkerConnection {
 		if (this.hasInstances) {
 			this.tables.useInstances();
 		}
-		if (this.loggedTexts != null) {
-			setup.findTexts(this.loggedTexts.table(), this.failures);
-			this.history.textTableLog().found(this.loggedTexts.table().state());
+		if (this.loggedValues != null) {
+			setup.findValues(this.loggedValues.table(), this.failures);
+			this.reconnectState.valueTableLog().found(this.loggedValues.table().state());
 		}
 		this.location = setup.finish();
-		this.history.restoreWatch().connected(this.connection, this.dialect, this.location.schema());
-		this.cleanup.reconcileFirstTexts();
+		this.reconnectState.restoreDetector().connected(this.connection, this.dialect, this.location.schema());
+		this.cleanup.reconcileFirstValues();
 		this.usedAt = this.ticker.nanos();
 	}
 
 	/** Makes sure that the tables without which no lock works can be used. */
 	private StoredState join(TableSetup setup) throws SQLException {
-		this.history.restoreWatch().requireNoRestore(this.connection, this.dialect, this.tables.keys());
+		this.reconnectState.restoreDetector().requireNoRestore(this.connection, this.dialect, this.tables.keys());
 		long sentAt = this.ticker.nanos();
 		StoredState state = setup.requireTables();
 		if (this.dialect == Dialect.POSTGRESQL && this.connection.isReadOnly()) {
@@ -193,11 +196,11 @@ final class JdbcConnection implements WorkerConnection {
 		// Refuses a connection that reads from a replica, before it changes anything.
 		// With new tables, the first operation makes the same test
 		boolean isIntact = !setup.hasCreatedTables() && this.store.remembersAll(state);
-		if (isIntact && this.history.hasRegisteredIn(this.tables.lastIncarnation())) {
+		if (isIntact && this.reconnectState.hasRegisteredIn(this.tables.lastIncarnation())) {
 			this.registry.resume();
 		}
 		this.tables.join(this.number > 1);
-		this.history.failoverLog().reached(this.tables, state, sentAt);
+		this.reconnectState.failoverLog().reached(this.tables, state, sentAt);
 		return state;
 	}
 
@@ -208,14 +211,14 @@ final class JdbcConnection implements WorkerConnection {
 
 	/** Logs that a batch has given up waiting, and returns the reason for its callers. */
 	String noteLockedTables() {
-		this.history.tablesAreLocked(this.dialect);
+		this.reconnectState.tablesAreLocked(this.dialect);
 		return lockedTables();
 	}
 
 	/** Refuses the requests for texts that would have to wait for the logged copy. */
-	void refuseBlockedTexts(List<Request> requests, boolean hasTimedOut) throws SQLException {
+	void refuseBlockedValues(List<PendingOperation> requests, boolean hasTimedOut) throws SQLException {
 		if (this.tables instanceof PostgresLeaseTables postgres) {
-			postgres.lockedTexts().refuseBlocked(requests, hasTimedOut);
+			postgres.lockedValues().refuseBlocked(requests, hasTimedOut);
 		}
 	}
 
@@ -235,8 +238,8 @@ final class JdbcConnection implements WorkerConnection {
 	/**
 	 * Returns whether saves also go to a logged table. Any thread may call this method.
 	 */
-	boolean hasLoggedTexts() {
-		return this.loggedTexts != null && this.loggedTexts.table().isUsable();
+	boolean hasLoggedValues() {
+		return this.loggedValues != null && this.loggedValues.table().isUsable();
 	}
 
 	@Nullable TableLocation location() {
@@ -287,9 +290,11 @@ final class JdbcConnection implements WorkerConnection {
 	 * beat may be repeated on the next connection.
 	 */
 	@Override
-	public boolean isAlive(List<Request> requests) throws SQLException {
+	public boolean isAlive(List<PendingOperation> requests) throws SQLException {
 		if (!hasRested() || requests.isEmpty() || this.connection.isClosed()
-				|| !requests.stream().map(Request::operation).allMatch(Operation.Beat.class::isInstance)) {
+				|| !requests.stream()
+					.map(PendingOperation::operation)
+					.allMatch(Operation.Heartbeat.class::isInstance)) {
 			return isAlive();
 		}
 		try {
@@ -320,19 +325,19 @@ final class JdbcConnection implements WorkerConnection {
 	 * may have had an effect
 	 */
 	@Override
-	public void run(List<Request> requests) throws SQLException {
+	public void run(List<PendingOperation> requests) throws SQLException {
 		long sentAt = this.ticker.nanos();
 		new BatchRunner(this, this.store, this.lockedRows, this.failures, this.ticker, this.silence.dividedBy(2))
 			.answer(requests);
-		this.history.failoverLog().served(sentAt);
+		this.reconnectState.failoverLog().served(sentAt);
 		this.usedAt = this.ticker.nanos();
 		noteIncarnation();
 	}
 
 	private void noteIncarnation() {
-		this.history.restoreWatch().noteUse(this.tables.lastIncarnation());
+		this.reconnectState.restoreDetector().noteUse(this.tables.lastIncarnation());
 		if (this.registry.hasRegistered()) {
-			this.history.registeredIn(this.tables.lastIncarnation());
+			this.reconnectState.registeredIn(this.tables.lastIncarnation());
 		}
 	}
 
@@ -342,7 +347,7 @@ final class JdbcConnection implements WorkerConnection {
 	@Override
 	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
 		if (!this.hasInstances) {
-			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
+			return new RegisteredPeers(InstanceRows.NO_IDENTITY, List.of());
 		}
 		RegisteredPeers peers = this.registry.meet(self, identity, own);
 		noteIncarnation();

@@ -8,11 +8,11 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Instances;
-import io.quorumlock.jdbc.store.Participant;
+import io.quorumlock.jdbc.store.InstanceRows;
+import io.quorumlock.jdbc.store.RollCallParticipant;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableLocation;
-import io.quorumlock.jdbc.store.UnkeptMarksException;
+import io.quorumlock.jdbc.store.UnstableMarkerException;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.node.NodeProblem;
@@ -37,11 +37,11 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	private final Ticker ticker;
 
-	private final Notifications notifications;
+	private final PostgresNotifications notifications;
 
-	private final Participant participant;
+	private final RollCallParticipant participant;
 
-	private final NodeHistory history;
+	private final ReconnectState reconnectState;
 
 	private volatile @Nullable TableLocation location;
 
@@ -59,14 +59,14 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	 */
 	public JdbcLeaseNode(String name, DataSource dataSource, JdbcNodeSettings settings, NodeSetGuard guard,
 			Ticker ticker, Timers timers) {
-		super(name, Instances.NODE, "lock-database", guard, ticker, timers);
+		super(name, InstanceRows.NODE, "lock-database", guard, ticker, timers);
 		this.dataSource = dataSource;
 		this.settings = settings;
 		this.ticker = ticker;
-		this.notifications = new Notifications(dataSource, settings.silence(), timers, failures(),
+		this.notifications = new PostgresNotifications(dataSource, settings.silence(), timers, failures(),
 				this::testConnection);
-		this.participant = new Participant(guard.member(), settings.rollCall());
-		this.history = new NodeHistory(name, settings.tablePrefix(), ticker);
+		this.participant = new RollCallParticipant(guard.member(), settings.rollCall());
+		this.reconnectState = new ReconnectState(name, settings.tablePrefix(), ticker);
 		failures().leaveToStatus((failure) -> failure instanceof SQLException sql && DatabaseFailure.isOutage(sql));
 	}
 
@@ -95,10 +95,10 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	}
 
 	@Override
-	public Optional<String> losesTextsIn() {
+	public Optional<String> losesValuesIn() {
 		return Optional.ofNullable(connection()).map((current) -> switch (current.dialect()) {
 			case POSTGRESQL ->
-				current.hasLoggedTexts() ? null : "a crash or a failover, until you run " + Schema.TEXTS_FILE;
+				current.hasLoggedValues() ? null : "a crash or a failover, until you run " + Schema.VALUES_FILE;
 			case H2 -> "a restart, if it is in memory";
 			default -> null;
 		});
@@ -109,13 +109,13 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	 * so before it runs an operation.
 	 */
 	@Override
-	public boolean callsRoll() {
-		return this.participant.callsRoll();
+	public boolean usesRollCall() {
+		return this.participant.usesRollCall();
 	}
 
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-		if (connected() && (operations.size() != 1 || !(operations.get(0) instanceof Operation.Beat))) {
+		if (connected() && (operations.size() != 1 || !(operations.get(0) instanceof Operation.Heartbeat))) {
 			this.notifications.nodeUsed();
 		}
 		super.submit(operations, result);
@@ -135,15 +135,15 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	/** Wakes the thread that receives messages, which then listens on all channels. */
 	private void wakeListener() {
-		submit(List.of(new Operation.Announce(Notifications.WAKE_UP, "")), (ignored) -> {
+		submit(List.of(new Operation.Announce(PostgresNotifications.WAKE_UP, "")), (ignored) -> {
 		});
 	}
 
 	@Override
 	protected JdbcConnection open() throws SQLException {
 		JdbcConnection opened = JdbcConnection.open(this.dataSource, this.connections + 1, this.settings,
-				this.participant, this.ticker, failures(), this.history);
-		if (problem().map(NodeProblem::reason).filter(UnkeptMarksException.REASON::equals).isPresent()) {
+				this.participant, this.ticker, failures(), this.reconnectState);
+		if (problem().map(NodeProblem::reason).filter(UnstableMarkerException.REASON::equals).isPresent()) {
 			requireIncarnation(opened);
 		}
 		this.connections++;
@@ -167,7 +167,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	@Override
 	protected void ready(JdbcConnection opened) {
 		if (opened.canListen()) {
-			this.notifications.databaseFound(callsRoll(), this::wakeListener);
+			this.notifications.databaseFound(usesRollCall(), this::wakeListener);
 		}
 	}
 
@@ -179,7 +179,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 		execute(() -> {
 			JdbcConnection current = connection();
 			try {
-				if (current != null && callsRoll()) {
+				if (current != null && usesRollCall()) {
 					current.doubt();
 					alive(current);
 				}

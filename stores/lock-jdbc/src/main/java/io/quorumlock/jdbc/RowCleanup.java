@@ -2,7 +2,7 @@ package io.quorumlock.jdbc;
 
 import java.sql.SQLException;
 
-import io.quorumlock.jdbc.store.LoggedTexts;
+import io.quorumlock.jdbc.store.LoggedValues;
 import io.quorumlock.jdbc.store.TableLock;
 import io.quorumlock.jdbc.store.UnusedRows;
 import io.quorumlock.node.connection.FailureLog;
@@ -24,17 +24,17 @@ final class RowCleanup {
 
 	private final UnusedRows unusedRows;
 
-	private final @Nullable LoggedTexts loggedTexts;
+	private final @Nullable LoggedValues loggedValues;
 
-	private final TextTableLog textTableLog;
+	private final ValueTableLog valueTableLog;
 
 	private final FailureLog failures;
 
-	RowCleanup(UnusedRows unusedRows, @Nullable LoggedTexts loggedTexts, TextTableLog textTableLog,
+	RowCleanup(UnusedRows unusedRows, @Nullable LoggedValues loggedValues, ValueTableLog valueTableLog,
 			FailureLog failures) {
 		this.unusedRows = unusedRows;
-		this.loggedTexts = loggedTexts;
-		this.textTableLog = textTableLog;
+		this.loggedValues = loggedValues;
+		this.valueTableLog = valueTableLog;
 		this.failures = failures;
 	}
 
@@ -46,23 +46,23 @@ final class RowCleanup {
 	Purged purgePage(String after) throws SQLException {
 		if (after.isEmpty()) {
 			this.unusedRows.purgeSessions();
-			if (this.loggedTexts != null && !this.loggedTexts.table().isUsable()) {
-				this.textTableLog.found(this.loggedTexts.table().look());
+			if (this.loggedValues != null && !this.loggedValues.table().isUsable()) {
+				this.valueTableLog.found(this.loggedValues.table().check());
 			}
 		}
-		Purged texts = reconcileTexts(after);
+		Purged savedValues = reconcileValues(after);
 		Purged names = this.unusedRows.purgeNames(after);
-		return (texts != null) ? new Purged(texts.next(), texts.hadMany() || names.hadMany()) : names;
+		return (savedValues != null) ? new Purged(savedValues.next(), savedValues.hadMany() || names.hadMany()) : names;
 	}
 
 	/**
 	 * After an upgrade, this makes the saved texts durable. After a crash, it restores
 	 * them for version 0.4.
 	 */
-	void reconcileFirstTexts() throws SQLException {
-		Purged page = reconcileTexts("");
+	void reconcileFirstValues() throws SQLException {
+		Purged page = reconcileValues("");
 		for (int i = 1; i < FIRST_PAGES && page != null && !page.next().isEmpty(); i++) {
-			page = reconcileTexts(page.next());
+			page = reconcileValues(page.next());
 		}
 	}
 
@@ -70,20 +70,20 @@ final class RowCleanup {
 	 * Returns {@code null} if there is no logged copy, or if it has to wait for the next
 	 * cleanup.
 	 */
-	private @Nullable Purged reconcileTexts(String after) throws SQLException {
-		if (this.loggedTexts == null || !this.loggedTexts.table().isUsable()) {
+	private @Nullable Purged reconcileValues(String after) throws SQLException {
+		if (this.loggedValues == null || !this.loggedValues.table().isUsable()) {
 			return null;
 		}
-		TableLock lock = this.loggedTexts.table().lock();
+		TableLock lock = this.loggedValues.table().lock();
 		try {
-			return lock.blocksWrites() ? null : this.loggedTexts.reconcile(after);
+			return lock.blocksWrites() ? null : this.loggedValues.reconcile(after);
 		}
 		catch (SQLException ex) {
 			if (DatabaseFailure.isLocked(ex)) {
 				lock.suspect();
 			}
 			// The table may be gone, and this fails too if the connection is lost
-			this.textTableLog.found(this.loggedTexts.table().look());
+			this.valueTableLog.found(this.loggedValues.table().check());
 			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
 			return null;
 		}

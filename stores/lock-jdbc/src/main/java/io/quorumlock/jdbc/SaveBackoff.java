@@ -6,7 +6,7 @@ import java.util.List;
 import io.quorumlock.jdbc.store.UnconfirmedCommitException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -31,22 +31,22 @@ final class SaveBackoff {
 	}
 
 	/** Begins the backoff, and refuses the open saves of the batch that has failed. */
-	void begin(UnconfirmedCommitException cause, List<Request> requests) {
+	void begin(UnconfirmedCommitException cause, List<PendingOperation> requests) {
 		this.refusal = new Answer.Failed(String.valueOf(cause.getMessage()));
 		this.endsAt = this.ticker.nanos() + this.length.toNanos();
 		answerSaves(requests, this.refusal);
 	}
 
 	/** Refuses the open saves if the backoff still lasts. */
-	void refuseSaves(List<Request> requests) {
+	void refuseSaves(List<PendingOperation> requests) {
 		if (this.refusal != null && this.ticker.nanos() - this.endsAt < 0) {
 			answerSaves(requests, this.refusal);
 		}
 	}
 
-	private static void answerSaves(List<Request> requests, Answer answer) {
-		for (Request request : requests) {
-			if (request.isOpen() && request.operation() instanceof Operation.SaveText) {
+	private static void answerSaves(List<PendingOperation> requests, Answer answer) {
+		for (PendingOperation request : requests) {
+			if (request.isOpen() && request.operation() instanceof Operation.SaveValue) {
 				request.answer(answer);
 			}
 		}

@@ -3,7 +3,7 @@ package io.quorumlock.jdbc;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-import io.quorumlock.node.connection.ServerWords;
+import io.quorumlock.node.connection.ServerErrorSanitizer;
 
 /**
  * Finds the words of the server in a failure. A driver's own messages are never shown,
@@ -26,8 +26,8 @@ final class ServerMessage {
 	/** Returns the words in parentheses, or an empty string if the server has none. */
 	static String of(SQLException failure) {
 		SQLException origin = origin(failure);
-		return isOfServer(origin)
-				? " (" + ServerWords.of(ADDITIONS.matcher(String.valueOf(origin.getMessage())).replaceAll("")) + ")"
+		return isOfServer(origin) ? " ("
+				+ ServerErrorSanitizer.of(ADDITIONS.matcher(String.valueOf(origin.getMessage())).replaceAll("")) + ")"
 				: "";
 	}
 

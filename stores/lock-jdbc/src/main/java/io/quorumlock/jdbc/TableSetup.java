@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.ForeignTables;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.TableLocation;
-import io.quorumlock.jdbc.store.TextTable;
 import io.quorumlock.jdbc.store.UnknownFormatException;
+import io.quorumlock.jdbc.store.ValueTableCheck;
 import io.quorumlock.node.connection.FailureLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,11 +38,11 @@ final class TableSetup {
 
 	private final SqlLeaseTables tables;
 
-	private final Instances instances;
+	private final InstanceRows instances;
 
 	private final JdbcNodeSettings settings;
 
-	private final RestoreWatch restoreWatch;
+	private final RestoreDetector restoreDetector;
 
 	private final List<String> created = new ArrayList<>();
 
@@ -50,13 +50,13 @@ final class TableSetup {
 	private List<String> foreign = List.of();
 
 	TableSetup(Connection connection, Dialect dialect, SqlLeaseTables tables, JdbcNodeSettings settings,
-			RestoreWatch restoreWatch) {
+			RestoreDetector restoreDetector) {
 		this.connection = connection;
 		this.dialect = dialect;
 		this.tables = tables;
 		this.instances = tables.instances();
 		this.settings = settings;
-		this.restoreWatch = restoreWatch;
+		this.restoreDetector = restoreDetector;
 	}
 
 	/**
@@ -68,7 +68,7 @@ final class TableSetup {
 	StoredState requireTables() throws SQLException {
 		try {
 			requireOwnTables();
-			return lookAtTables();
+			return checkTables();
 		}
 		catch (SQLException ex) {
 			if (DatabaseFailure.isForbidden(ex)) {
@@ -82,7 +82,7 @@ final class TableSetup {
 			if (!Schema.isMissing(ex)) {
 				throw ex;
 			}
-			this.restoreWatch.requireMayCreate(this.connection, this.dialect, "name");
+			this.restoreDetector.requireMayCreate(this.connection, this.dialect, "name");
 			createTables(ex);
 			return this.tables.read(null, null);
 		}
@@ -135,7 +135,7 @@ final class TableSetup {
 		}
 	}
 
-	private StoredState lookAtTables() throws SQLException {
+	private StoredState checkTables() throws SQLException {
 		StoredState state = this.tables.read(null, null);
 		try {
 			Long longestLease = this.tables.longestLeaseMillis();
@@ -174,7 +174,7 @@ final class TableSetup {
 			}
 			try {
 				// An instance that may create tables may just have done so
-				lookAtTables();
+				checkTables();
 			}
 			catch (SQLException again) {
 				throw UnusableTablesException.missing(script, "the database does not create them: "
@@ -204,7 +204,7 @@ final class TableSetup {
 				if (!Schema.isMissing(ex)) {
 					throw ex;
 				}
-				this.restoreWatch.requireMayCreate(this.connection, this.dialect, "instance");
+				this.restoreDetector.requireMayCreate(this.connection, this.dialect, "instance");
 				if (!this.settings.createTables()) {
 					throw ex;
 				}
@@ -238,9 +238,9 @@ final class TableSetup {
 	 * Looks for the table of logged texts, which version 0.5 has added, and creates it if
 	 * that does no harm.
 	 */
-	void findTexts(TextTable table, FailureLog failures) throws SQLException {
+	void findValues(ValueTableCheck table, FailureLog failures) throws SQLException {
 		String name = this.settings.tablePrefix() + "text";
-		if (table.look() == TextTable.State.MISSING && this.settings.createTables()) {
+		if (table.check() == ValueTableCheck.State.MISSING && this.settings.createTables()) {
 			try {
 				table.create();
 				this.created.add(name);
@@ -248,7 +248,7 @@ final class TableSetup {
 			catch (SQLException ex) {
 				failures.failed(Level.DEBUG, "creating the table for saved texts", ex);
 			}
-			table.look();
+			table.check();
 		}
 	}
 

@@ -16,9 +16,9 @@ import io.quorumlock.node.SessionId;
 import io.quorumlock.node.worker.WorkerNode.Question;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,7 @@ class CleanupTests {
 		try (DatabaseClient client = new DatabaseClient(this.statements.of(Databases.dataSource(database)))
 			.connected()) {
 			client.answers(new Operation.QueryStatus(0),
-					new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "holder", "replies"));
+					new Operation.Open(SESSION, TestTimeouts.LEASE_TIME.toMillis(), "holder", "replies"));
 			lockedRowsAreSkipped(client);
 			expiredSessionsGoAPageAtATime(client);
 			oneInstanceAtATimeHasTheBookmark(client);

@@ -22,9 +22,9 @@ import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Timers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,7 +196,7 @@ class ConnectTests {
 			.connected()) {
 			assertThat(status(client).remainingMillis()).isZero();
 			database.execute("drop schema dropped cascade; create schema dropped");
-			assertThat(client.run(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())))
+			assertThat(client.run(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis())))
 				.isInstanceOf(Answer.Unanswered.class);
 			Await.until("the node is connected", client.node::connected);
 			assertThat(status(client).remainingMillis()).isPositive();
@@ -204,7 +204,8 @@ class ConnectTests {
 	}
 
 	private static Answer.VotingStatus status(DatabaseClient client) {
-		return (Answer.VotingStatus) client.answers(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())).get(0);
+		return (Answer.VotingStatus) client.answers(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis()))
+			.get(0);
 	}
 
 	@Test
@@ -223,7 +224,7 @@ class ConnectTests {
 	@Test
 	void databaseThatTakesNoWritesIsNotConnected() {
 		try (DatabaseClient client = new DatabaseClient(database.dataSource()).connected()) {
-			client.answers(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis()));
+			client.answers(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis()));
 		}
 		PGSimpleDataSource readOnly = new PGSimpleDataSource();
 		readOnly.setUrl(database.url());

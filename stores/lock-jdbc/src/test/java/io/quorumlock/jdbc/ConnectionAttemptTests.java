@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +25,7 @@ class ConnectionAttemptTests {
 			}
 
 		};
-		assertThatThrownBy(() -> new ConnectionAttempt(late).await(Patience.LIMIT)).isSameAs(refused);
+		assertThatThrownBy(() -> new ConnectionAttempt(late).await(TestTimeouts.LIMIT)).isSameAs(refused);
 	}
 
 }

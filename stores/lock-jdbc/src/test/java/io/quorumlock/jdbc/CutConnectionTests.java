@@ -13,8 +13,8 @@ import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,9 +67,9 @@ class CutConnectionTests {
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void breakerClosesWithTheNextConnection() throws Exception {
-		QuorumSettings settings = new QuorumSettings("breaker", "ann", 1, Patience.LEASE_TIME, Patience.LIMIT, null,
-				Patience.NODE_TIMEOUT, Duration.ofMillis(50), PatientSettings.DRIFT, RetrySettings.DEFAULTS,
-				Patience.LEASE_TIME);
+		QuorumSettings settings = new QuorumSettings("breaker", "ann", 1, TestTimeouts.LEASE_TIME, TestTimeouts.LIMIT,
+				null, TestTimeouts.NODE_TIMEOUT, Duration.ofMillis(50), PatientSettings.DRIFT, RetrySettings.DEFAULTS,
+				TestTimeouts.LEASE_TIME);
 		try (FaultProxy proxy = FaultProxy.start(database.port())) {
 			PGSimpleDataSource dataSource = new PGSimpleDataSource();
 			dataSource.setUrl(database.url());

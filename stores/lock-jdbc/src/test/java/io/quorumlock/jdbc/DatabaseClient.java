@@ -16,7 +16,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -48,7 +48,7 @@ final class DatabaseClient implements AutoCloseable {
 			Ticker ticker) {
 		this.node = new JdbcLeaseNode("database", dataSource, settings,
 				new NodeSetGuard(
-						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", Patience.LEASE_TIME), true),
+						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", TestTimeouts.LEASE_TIME), true),
 						this.thread),
 				ticker, new WithoutCleanup(timersOfNode.apply(this.thread), this.cleanup));
 	}
@@ -107,8 +107,8 @@ final class DatabaseClient implements AutoCloseable {
 		}
 
 		@Override
-		public void standIn(Runnable task, LongSupplier spareNanos) {
-			this.timers.standIn(task, spareNanos);
+		public void runInline(Runnable task, LongSupplier spareNanos) {
+			this.timers.runInline(task, spareNanos);
 		}
 
 	}

@@ -10,16 +10,16 @@ import java.util.Map;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StatusChange;
-import io.quorumlock.jdbc.store.StoredNotes;
+import io.quorumlock.jdbc.store.StoredNodeMetadata;
 import io.quorumlock.jdbc.store.StoredStatus;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -78,15 +78,15 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 	@Test
 	void registrationReadsOneInstanceForEachNodeSet() throws SQLException {
 		Connection connection = this.database.connection();
-		Instances instances = new Instances(connection, Dialect.of(connection), "lock_");
+		InstanceRows instances = new InstanceRows(connection, Dialect.of(connection), "lock_");
 		Member self = new Member("fleet", "ann/0a", Duration.ofMinutes(1));
-		PeerNodeSet alone = PeerNodeSet.of("any", "1", 1, Map.of("ab", Instances.NODE));
+		PeerNodeSet alone = PeerNodeSet.of("any", "1", 1, Map.of("ab", InstanceRows.NODE));
 		try {
 			for (String id : List.of(self.id(), "bob/0b", "cy/0c")) {
 				instances.register(new Member("fleet", id, self.lifetime()), alone);
 			}
 			instances.register(new Member("fleet", "di/0d", self.lifetime()),
-					PeerNodeSet.of("di", "1", 2, Map.of("ab", Instances.NODE, "cd", "redis")));
+					PeerNodeSet.of("di", "1", 2, Map.of("ab", InstanceRows.NODE, "cd", "redis")));
 			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
 				.containsExactly("bob", "di");
 			instances.registerElsewhere(new Member("fleet", "ed/0e", self.lifetime()),
@@ -256,14 +256,14 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 			database.execute(database.raiseGuardAsOlderVersion(6000));
 			assertThat(tables.status().change(fall)).as("after an older version has raised it").isFalse();
 			assertThat(tables.longestLeaseMillis()).isEqualTo(5000);
-			assertThat(tables.status().read().row()).isEqualTo(fall.formerNotes());
+			assertThat(tables.status().read().row()).isEqualTo(fall.formerMetadata());
 		}
 
 		private StatusChange fall(SqlLeaseTables tables) throws SQLException {
 			StoredStatus read = tables.status().read();
 			Incarnation former = read.state().incarnation();
 			Incarnation next = new Incarnation(former.startedAt(), former.votesFrom(), 100, former.cause());
-			return new StatusChange(former, next, read.row(), StoredNotes.of(next, new NodeNotes(1, 0, 0)),
+			return new StatusChange(former, next, read.row(), StoredNodeMetadata.of(next, new NodeMetadata(1, 0, 0)),
 					read.state().nowMicros() / 1000);
 		}
 

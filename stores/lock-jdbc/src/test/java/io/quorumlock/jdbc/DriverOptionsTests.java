@@ -16,7 +16,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceTables;
-import io.quorumlock.jdbc.store.SessionSettings;
+import io.quorumlock.jdbc.store.SessionOverrides;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
@@ -24,9 +24,9 @@ import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class DriverOptionsTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
-	private static final long LONG = Patience.LEASE_TIME.toMillis();
+	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
 	private static final int NAMES = 5;
 
@@ -126,7 +126,7 @@ class DriverOptionsTests {
 	void borrowedConnectionGetsItsOptionBack() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create();
 				Connection connection = Databases.dataSource(database.url() + "&autosave=always").getConnection()) {
-			SessionSettings.override(connection, Dialect.POSTGRESQL).close();
+			SessionOverrides.override(connection, Dialect.POSTGRESQL).close();
 			assertThat(connection.unwrap(PGConnection.class).getAutosave()).isEqualTo(AutoSave.ALWAYS);
 		}
 	}
@@ -150,7 +150,7 @@ class DriverOptionsTests {
 			assertThat(bob.tryAcquire(LeaseRequest.of("city", "東京"))).isEmpty();
 			CompletionStage<Lease> waiting = bob.acquireAsync(LeaseRequest.of("city", "東京"));
 			bob.acquire(LeaseRequest.of("city", "大阪")).close();
-			held.checkpoint("page").save("it's\\\n€ 😀", Patience.LEASE_TIME);
+			held.checkpoint("page").save("it's\\\n€ 😀", TestTimeouts.LEASE_TIME);
 			held.close();
 			try (Lease next = waiting.toCompletableFuture().join()) {
 				assertThat(next.checkpoint("page").read()).map(Checkpoint.Saved::text).hasValue("it's\\\n€ 😀");

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +20,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * while somebody may still hold them.
  */
 @RealTime
-class FailoverTests extends MarkContract {
+class FailoverTests extends MarkerContract {
 
 	private PostgresServer primary;
 

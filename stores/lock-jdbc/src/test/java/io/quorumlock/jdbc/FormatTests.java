@@ -16,8 +16,8 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,7 @@ class FormatTests {
 		try (DatabaseClient first = client("upgraded", true).connected()) {
 			requireGrant(first, "a");
 			// Leases take that long, so a new incarnation would have to wait
-			database.execute("update upgraded.lock_usage set longest_lease = " + Patience.LEASE_TIME.toMillis());
+			database.execute("update upgraded.lock_usage set longest_lease = " + TestTimeouts.LEASE_TIME.toMillis());
 			// As the last version has left them
 			database.execute("drop table upgraded.lock_instance; delete from upgraded.lock_name where name = ''; "
 					+ "delete from upgraded.lock_session where id = ''; delete from upgraded.lock_node where id = 2");
@@ -110,7 +110,7 @@ class FormatTests {
 
 	private static void requireGrant(DatabaseClient client, String name) {
 		SessionId session = new SessionId("session-for-" + name);
-		assertThat(client.answers(new Operation.Open(session, Patience.LEASE_TIME.toMillis(), "holder", "replies"),
+		assertThat(client.answers(new Operation.Open(session, TestTimeouts.LEASE_TIME.toMillis(), "holder", "replies"),
 				new Operation.Acquire(session, 1, name, Tokens.now(), 1, false)))
 			.containsExactly(new Answer.Ok(), new Answer.Granted());
 	}

@@ -13,8 +13,8 @@ import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HandOverTests {
 
 	/** A waiter that does not ask again, so that only a message can tell it. */
-	static final QuorumSettings QUIET = new QuorumSettings("shop", "bob", 1, Patience.LEASE_TIME, Patience.LEASE_TIME,
-			null, Patience.NODE_TIMEOUT, PatientSettings.DRIFT,
+	static final QuorumSettings QUIET = new QuorumSettings("shop", "bob", 1, TestTimeouts.LEASE_TIME,
+			TestTimeouts.LEASE_TIME, null, TestTimeouts.NODE_TIMEOUT, PatientSettings.DRIFT,
 			new RetrySettings(Duration.ofMinutes(30), 2, 0.5, Duration.ofMinutes(30)));
 
 	private final RecordedStatements statements = new RecordedStatements();

@@ -14,8 +14,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class IdleStatementsTests {
 
 	private static final SessionId SESSION = new SessionId("session-of-a-holder");
 
-	private static final long LEASE_MILLIS = Patience.LEASE_TIME.toMillis();
+	private static final long LEASE_MILLIS = TestTimeouts.LEASE_TIME.toMillis();
 
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 

@@ -10,9 +10,9 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 import io.quorumlock.node.set.Member;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class InstanceListingTests {
 
-	private static final Member SELF = new Member("shop", "console/0a", Patience.LEASE_TIME);
+	private static final Member SELF = new Member("shop", "console/0a", TestTimeouts.LEASE_TIME);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lock table lock_instance", "alter table lock_instance rename to other; commit" })

@@ -10,8 +10,8 @@ import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class JdbcLocksTests {
 				}));
 				Await.until("the waiter listens", JdbcLocksTests::waiterListens);
 				assertThat(bob.answers(
-						new Operation.Open(session, Patience.LEASE_TIME.toMillis(), "bob", "replies-to-bob"),
+						new Operation.Open(session, TestTimeouts.LEASE_TIME.toMillis(), "bob", "replies-to-bob"),
 						new Operation.Acquire(session, 1, "shop/left", Tokens.now(), 1, true)))
 					.last()
 					.isInstanceOf(Answer.Taken.class);
@@ -76,7 +76,7 @@ class JdbcLocksTests {
 	void managerWithTheDefaultSettingsLocksInItsNamespace() throws InterruptedException {
 		try (PostgresDatabase own = PostgresDatabase.create();
 				QuorumLockManager manager = JdbcLocks.connect("billing", own.dataSource())) {
-			manager.acquire(LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT)).close();
+			manager.acquire(LeaseRequest.of("invoices").withWaitTime(TestTimeouts.LIMIT)).close();
 			assertThat(own.query("select name from lock_name where name <> ''")).containsExactly("billing/invoices");
 		}
 	}

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceSweep;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
@@ -90,8 +90,8 @@ class LockedFenceTests {
 			database.execute("insert into lock_fence values ('shop/old', 1, now() - interval '8 days')");
 			assertThat(new FenceSweep(this.fence, null).step(connection).state()).isEqualTo(FenceSweep.State.COMPLETE);
 			assertThat(database.query("select name from lock_fence")).doesNotContain("shop/old");
-			Instances instances = new Instances(connection, Dialect.POSTGRESQL, "lock_");
-			try (Instances.Restorer ignored = instances.limitWaits(300)) {
+			InstanceRows instances = new InstanceRows(connection, Dialect.POSTGRESQL, "lock_");
+			try (InstanceRows.Restorer ignored = instances.limitWaits(300)) {
 				assertThat(instances.residents("")).containsOnlyKeys("tables");
 			}
 		}

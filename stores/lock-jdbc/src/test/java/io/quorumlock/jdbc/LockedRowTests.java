@@ -18,9 +18,9 @@ import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class LockedRowTests {
 				Connection colleague = database.dataSource().getConnection();
 				Statement statement = colleague.createStatement()) {
 			client.answers(new Operation.QueryStatus(0),
-					new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "holder", "replies"));
+					new Operation.Open(SESSION, TestTimeouts.LEASE_TIME.toMillis(), "holder", "replies"));
 			colleague.setAutoCommit(false);
 			statement.execute("lock table lock_name");
 			statements.clear();
@@ -100,7 +100,7 @@ class LockedRowTests {
 				Connection colleague = dataSource.getConnection();
 				Statement statement = colleague.createStatement()) {
 			assertThat(client.answers(new Operation.QueryStatus(0),
-					new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "holder", "replies"),
+					new Operation.Open(SESSION, TestTimeouts.LEASE_TIME.toMillis(), "holder", "replies"),
 					acquire(1, "locked"), new Operation.Release(SESSION, 1, "locked")))
 				.endsWith(new Answer.Granted(), new Answer.Ok());
 			statement.execute("insert into lock_name (name, fence, fence_kept_until, queue_kept_until, "
@@ -111,7 +111,7 @@ class LockedRowTests {
 			statements.clear();
 			for (int i = 10; i < 40; i++) {
 				assertThat(client.answers(acquire(i, "a" + i), acquire(i, "locked"), acquire(i, "z" + i),
-						new Operation.Renew(SESSION, Patience.LEASE_TIME.toMillis())))
+						new Operation.Renew(SESSION, TestTimeouts.LEASE_TIME.toMillis())))
 					.containsExactly(new Answer.Granted(), LockedRows.REFUSAL, new Answer.Granted(), new Answer.Ok());
 			}
 			assertThat(statements.failures()).filteredOn(LockedRows::isTimeout)

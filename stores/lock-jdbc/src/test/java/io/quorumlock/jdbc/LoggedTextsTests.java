@@ -10,7 +10,7 @@ import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class LoggedTextsTests extends TimedPostgres {
 	}
 
 	@Test
-	void newerTextOfTheFormerVersionWinsAndBecomesDurable() throws SQLException {
+	void newerValueOfTheLegacyVersionWinsAndBecomesDurable() throws SQLException {
 		save(this.present, "page", "1", WEEK);
 		save(this.former, "page", "2", WEEK);
 		assertThat(text(this.present, "page")).isEqualTo("2");
@@ -82,7 +82,7 @@ class LoggedTextsTests extends TimedPostgres {
 
 	@Test
 	void formerHolderChangesNeitherCopy() throws SQLException {
-		Operation late = new Operation.SaveText(ANN, this.token, "job", "page", new SavedText(this.token, 9, "late"),
+		Operation late = new Operation.SaveValue(ANN, this.token, "job", "page", new SavedValue(this.token, 9, "late"),
 				WEEK.toMillis());
 		crash();
 		assertThat(run(this.present, late)).isEqualTo(new Answer.NotOwner());
@@ -94,7 +94,7 @@ class LoggedTextsTests extends TimedPostgres {
 	}
 
 	@Test
-	void nextHolderCanReplaceATextWhoseTokenWasAheadOfTheClock() throws SQLException {
+	void nextHolderCanReplaceAValueWhoseTokenWasAheadOfTheClock() throws SQLException {
 		crash();
 		acquire(Duration.ofMinutes(30));
 		save(this.present, "page", "1", WEEK);
@@ -105,7 +105,7 @@ class LoggedTextsTests extends TimedPostgres {
 	}
 
 	@Test
-	void replacedTextDoesNotComeBackAndExpiredRowsAreRemoved() throws SQLException {
+	void replacedValueDoesNotComeBackAndExpiredRowsAreRemoved() throws SQLException {
 		save(this.present, "page", "1", WEEK);
 		save(this.former, "page", "2", Duration.ofHours(1));
 		database.advance(Duration.ofDays(2));
@@ -151,7 +151,7 @@ class LoggedTextsTests extends TimedPostgres {
 	private void cleanUp() throws SQLException {
 		String after = "";
 		do {
-			String next = this.tables.loggedTexts().reconcile(after).next();
+			String next = this.tables.loggedValues().reconcile(after).next();
 			this.tables.unusedRows().purgeNames(after);
 			after = next;
 		}
@@ -171,17 +171,17 @@ class LoggedTextsTests extends TimedPostgres {
 	private void save(LeaseStore store, String key, String text, Duration retention) throws SQLException {
 		assertThat(
 				run(store,
-						new Operation.SaveText(ANN, this.token, "job", key,
-								new SavedText(this.token, this.revision++, text), retention.toMillis())))
+						new Operation.SaveValue(ANN, this.token, "job", key,
+								new SavedValue(this.token, this.revision++, text), retention.toMillis())))
 			.isEqualTo(new Answer.Ok());
 	}
 
 	private String text(LeaseStore store, String key) throws SQLException {
-		return query(store, key).text().text();
+		return query(store, key).value().value();
 	}
 
 	private Answer.Saved query(LeaseStore store, String key) throws SQLException {
-		return (Answer.Saved) run(store, new Operation.QueryText("job", key));
+		return (Answer.Saved) run(store, new Operation.QueryValue("job", key));
 	}
 
 	private Answer run(LeaseStore store, Operation operation) throws SQLException {

@@ -8,8 +8,8 @@ import javax.sql.DataSource;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.PatientSettings;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 
 /**
  * Connects lock managers that do not give up on a slow database.
@@ -17,7 +17,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 public final class Managers {
 
 	/** The default settings of a node, without their limit for an answer. */
-	static final JdbcNodeSettings PATIENT = withSilence(Patience.LIMIT);
+	static final JdbcNodeSettings PATIENT = withSilence(TestTimeouts.LIMIT);
 
 	/** For tests of a quarantine, which a roll call would end after two seconds. */
 	static final JdbcNodeSettings WITHOUT_ROLL_CALL = PATIENT.withRollCall(false);

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
@@ -73,7 +73,7 @@ final class MariaDbPair implements AutoCloseable {
 	void awaitReplica() {
 		Map<String, String> written = read(this.primary, "show master status");
 		String reached = read(this.replica, "select master_pos_wait('" + written.get("File") + "', "
-				+ written.get("Position") + ", " + Patience.LIMIT.toSeconds() + ") as events")
+				+ written.get("Position") + ", " + TestTimeouts.LIMIT.toSeconds() + ") as events")
 			.get("events");
 		if (reached == null || reached.equals("-1")) {
 			throw new AssertionError("The replica does not follow: " + read(this.replica, "show slave status"));

@@ -10,7 +10,7 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Installed("mariadbd")
 @RealTime
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class MariaDbReplicaTests extends MarkContract {
+class MariaDbReplicaTests extends MarkerContract {
 
 	private static final List<String> FORMATS = List.of("ROW", "STATEMENT");
 

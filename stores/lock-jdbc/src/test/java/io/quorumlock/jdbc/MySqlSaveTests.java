@@ -4,11 +4,11 @@ import java.sql.SQLException;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class MySqlSaveTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
-	private static final long LONG = Patience.LEASE_TIME.toMillis();
+	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
 	private static final String EDIT = "regexp_replace";
 
@@ -53,12 +53,12 @@ class MySqlSaveTests {
 			client.answers(new Operation.Open(ANN, LONG, "ann", "replies"),
 					new Operation.Acquire(ANN, 1, "job", token, 1, false));
 			for (int i = 0; i < 3; i++) {
-				SavedText text = new SavedText(token, i, "a\\b\n" + i);
-				assertThat(client.answers(new Operation.SaveText(ANN, 1, "job", "page" + i % 2, text, LONG)))
+				SavedValue value = new SavedValue(token, i, "a\\b\n" + i);
+				assertThat(client.answers(new Operation.SaveValue(ANN, 1, "job", "page" + i % 2, value, LONG)))
 					.containsExactly(new Answer.Ok());
-				assertThat(client.answers(new Operation.QueryText("job", "page" + i % 2)))
-					.map((answer) -> ((Answer.Saved) answer).text())
-					.containsExactly(text);
+				assertThat(client.answers(new Operation.QueryValue("job", "page" + i % 2)))
+					.map((answer) -> ((Answer.Saved) answer).value())
+					.containsExactly(value);
 			}
 		}
 	}

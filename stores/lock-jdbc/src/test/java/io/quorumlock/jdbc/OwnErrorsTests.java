@@ -11,7 +11,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +85,7 @@ class OwnErrorsTests {
 		try (DatabaseClient client = new DatabaseClient(dataSource("locked-listing")).connected();
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
 			client.answers(new Operation.QueryStatus(0));
-			Member member = Member.madeByHand("shop", "client", Patience.LEASE_TIME);
+			Member member = Member.madeByHand("shop", "client", TestTimeouts.LEASE_TIME);
 			client.node.ask((connection) -> {
 				this.statements.failNext("lock_instance", new SQLException(SECRET, "55P03"));
 				return connection.members(member);

@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class PermitStatementsTests {
 			bob.acquire(LeaseRequest.of("other")).close();
 			for (int more : List.of(50, 49)) {
 				hold(ann, more);
-				for (Duration wait : List.of(Duration.ZERO, Patience.LIMIT)) {
+				for (Duration wait : List.of(Duration.ZERO, TestTimeouts.LIMIT)) {
 					this.statements.clear();
 					Lease permit = bob.acquire(HUNDRED.withWaitTime(wait));
 					assertThat(statementsOnNames()).isNotEmpty().hasSizeLessThanOrEqualTo(limit);

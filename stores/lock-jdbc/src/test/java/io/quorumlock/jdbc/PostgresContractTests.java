@@ -16,8 +16,8 @@ import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testing.RollCallContract;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -29,7 +29,7 @@ import org.postgresql.PGNotification;
  */
 class PostgresContractTests extends DatabaseNodeContract {
 
-	private static final String MARK = "that is all";
+	private static final String MARKER = "that is all";
 
 	private PostgresDatabase database;
 
@@ -47,7 +47,7 @@ class PostgresContractTests extends DatabaseNodeContract {
 	void listen() throws SQLException {
 		this.listening = this.database.dataSource().getConnection();
 		List<String> all = new ArrayList<>(REPLY_CHANNELS);
-		all.add(MARK);
+		all.add(MARKER);
 		try (Statement statement = this.listening.createStatement()) {
 			for (String each : all) {
 				this.channels.put(NameColumn.channel(each), each);
@@ -68,12 +68,12 @@ class PostgresContractTests extends DatabaseNodeContract {
 	protected List<String> heard() {
 		List<String> heard = new ArrayList<>();
 		try (Statement statement = this.listening.createStatement()) {
-			statement.execute("select pg_notify('" + NameColumn.channel(MARK) + "', '')");
+			statement.execute("select pg_notify('" + NameColumn.channel(MARKER) + "', '')");
 			while (true) {
 				for (PGNotification each : this.listening.unwrap(PGConnection.class)
-					.getNotifications(Patience.MILLIS)) {
+					.getNotifications(TestTimeouts.MILLIS)) {
 					String channel = this.channels.get(each.getName());
-					if (channel.equals(MARK)) {
+					if (channel.equals(MARKER)) {
 						return heard;
 					}
 					heard.add(channel + " " + each.getParameter());

@@ -13,7 +13,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What PostgreSQL notices when its server ends and starts again.
  */
 @RealTime
-class PostgresRestartTests extends MarkContract {
+class PostgresRestartTests extends MarkerContract {
 
 	/** The tables of a server that was down for longer may be a copy. */
 	private static final Duration LONGEST_RESTART = Duration.ofSeconds(10);

@@ -18,9 +18,9 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
@@ -39,10 +39,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PostgresRollCallTests {
 
 	/** Leaves enough time for a lift, which is due after two seconds. */
-	private static final Duration LIFT = Duration.ofSeconds(4);
+	private static final Duration EARLY_END = Duration.ofSeconds(4);
 
 	/** After this time, a roll may have run out. */
-	private static final Duration ROLL = Duration.ofSeconds(20);
+	private static final Duration VIEW = Duration.ofSeconds(20);
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
 
@@ -76,7 +76,7 @@ class PostgresRollCallTests {
 					Lease held = holder.acquire(JOB)) {
 				server.crash();
 				server.restart();
-				return isLiftedAndExclusive(other, held);
+				return hasEndedEarlyAndIsExclusive(other, held);
 			}
 		});
 	}
@@ -96,14 +96,14 @@ class PostgresRollCallTests {
 						Lease held = holder.acquire(JOB)) {
 					former.crash();
 					address.moveTo(server.url());
-					return isLiftedAndExclusive(other, held);
+					return hasEndedEarlyAndIsExclusive(other, held);
 				}
 			}
 		});
 	}
 
 	@Test
-	void instanceThatIsCutOffPreventsTheLiftUntilItIsBack() {
+	void instanceThatIsCutOffPreventsTheEarlyEndUntilItIsBack() {
 		Scenario.repeatUntil("the loss is noticed before the rolls run out", () -> {
 			newStore();
 			try (QuorumLockManager other = connect("other");
@@ -117,14 +117,14 @@ class PostgresRollCallTests {
 				finally {
 					address.setExcluded("absent", false);
 				}
-				return isLiftedAndExclusive(other, held);
+				return hasEndedEarlyAndIsExclusive(other, held);
 			}
 		});
 	}
 
 	@Test
 	@Installed("pgbouncer")
-	void idleInstanceBehindAPoolerPreventsTheLift() {
+	void idleInstanceBehindAPoolerPreventsTheEarlyEnd() {
 		newStore();
 		try (InstalledServer pooler = InstalledServer.pgBouncer(server)) {
 			PGSimpleDataSource pooled = new PGSimpleDataSource();
@@ -132,7 +132,7 @@ class PostgresRollCallTests {
 			try (DatabaseClient idle = new DatabaseClient(pooled, settings()).connected();
 					QuorumLockManager direct = connect("direct");
 					QuorumLockManager second = connect("second")) {
-				assertThat(idle.node.callsRoll()).isFalse();
+				assertThat(idle.node.usesRollCall()).isFalse();
 				assertThat(health(second).voting()).isTrue();
 				requireQuarantineAfterLoss(direct);
 			}
@@ -141,27 +141,27 @@ class PostgresRollCallTests {
 
 	/** It is tried again if the machine was too slow for a quick restart. */
 	@Test
-	void orderlyRestartKeepsTheSeal() {
-		long guard = Patience.LEASE_TIME.toMillis();
+	void orderlyRestartKeepsTheFlag() {
+		long guard = TestTimeouts.LEASE_TIME.toMillis();
 		Scenario.repeatUntil("the server restarts quickly", () -> {
 			newStore();
 			long before;
 			try (DatabaseClient client = new DatabaseClient(server.dataSource(), settings()).connected()) {
-				before = beat(client, guard).status().incarnation();
+				before = heartbeat(client, guard).status().incarnation();
 			}
 			server.stop();
 			server.restart();
 			try (DatabaseClient client = new DatabaseClient(server.dataSource(), settings()).connected()) {
-				Answer.Called roll = beat(client, guard);
-				assertThat(roll.isComplete()).isEqualTo(roll.status().incarnation() == before);
-				return roll.isComplete();
+				Answer.RollCallStatus view = heartbeat(client, guard);
+				assertThat(view.isComplete()).isEqualTo(view.status().incarnation() == before);
+				return view.isComplete();
 			}
 		});
 	}
 
-	private static Answer.Called beat(DatabaseClient client, long guard) {
-		return (Answer.Called) client
-			.answers(new Operation.Beat(new Operation.QueryStatus(guard), "ann", Operation.Intent.STAYS, 0,
+	private static Answer.RollCallStatus heartbeat(DatabaseClient client, long guard) {
+		return (Answer.RollCallStatus) client
+			.answers(new Operation.Heartbeat(new Operation.QueryStatus(guard), "ann", Operation.Intent.STAYS, 0,
 					Operation.Report.NONE, 0))
 			.get(0);
 	}
@@ -172,12 +172,13 @@ class PostgresRollCallTests {
 			NodeHealth health = health(manager);
 			return health.up() && !health.voting();
 		});
-		assertThat(within(LIFT, () -> health(manager).voting())).as("a lift").isFalse();
+		assertThat(within(EARLY_END, () -> health(manager).voting())).as("a lift").isFalse();
 	}
 
 	/** Returns {@code false} if no lift has come in time. The holder stays idle. */
-	private static boolean isLiftedAndExclusive(QuorumLockManager other, Lease held) throws InterruptedException {
-		if (!within(ROLL, () -> health(other).voting()) || !held.isHeld()) {
+	private static boolean hasEndedEarlyAndIsExclusive(QuorumLockManager other, Lease held)
+			throws InterruptedException {
+		if (!within(VIEW, () -> health(other).voting()) || !held.isHeld()) {
 			return false;
 		}
 		other.acquire(LeaseRequest.of("free")).close();

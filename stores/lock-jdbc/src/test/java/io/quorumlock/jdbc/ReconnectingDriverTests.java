@@ -7,7 +7,7 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class ReconnectingDriverTests {
 
 	private static final String NOT_DURABLE = "--innodb-flush-log-at-trx-commit=2";
 
-	private static final Operation STATUS = new Operation.QueryStatus(Patience.LEASE_TIME.toMillis());
+	private static final Operation STATUS = new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis());
 
 	@Test
 	@Installed("mariadbd")

@@ -75,11 +75,11 @@ enum ReleasedStatements {
 	}
 
 	/** Seals an unsealed node as version 0.4 does. */
-	static void sealAsVersion04(Connection connection, boolean isLifted) throws SQLException {
+	static void flagAsVersion04(Connection connection, boolean hasEndedEarly) throws SQLException {
 		update(connection,
 				"update lock_node set votes_from = votes_from + 1, "
 						+ "written_by = (pg_current_xact_id()::xid::text::int8 # ?)::text::xid where id = 1",
-				isLifted ? 1L << 31 : 1L << 30);
+				hasEndedEarly ? 1L << 31 : 1L << 30);
 	}
 
 	/** Evaluates the condition under which version 0.4 gets no good list. */

@@ -10,22 +10,22 @@ import java.util.function.UnaryOperator;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +46,7 @@ class RestoreTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
-	private static final long LONG = Patience.LEASE_TIME.toMillis();
+	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
 	private static final List<String> TABLES = Schema.TABLES.stream().map((table) -> "lock_" + table).toList();
 
@@ -54,7 +54,7 @@ class RestoreTests {
 
 	private final PostgresDatabase database = PostgresDatabase.create();
 
-	private final RecordedLog log = new RecordedLog(RestoreWatch.class.getName());
+	private final RecordedLog log = new RecordedLog(RestoreDetector.class.getName());
 
 	private final ManualTicker ticker = new ManualTicker();
 
@@ -69,7 +69,7 @@ class RestoreTests {
 		assertThat(this.client.connected()
 			.answers(new Operation.QueryStatus(LONG), new Operation.Open(ANN, LONG, "ann", "replies"),
 					new Operation.Acquire(ANN, 1, "job", token, 1, false),
-					new Operation.SaveText(ANN, 1, "job", "page", new SavedText(token, 0, "17"), LONG)))
+					new Operation.SaveValue(ANN, 1, "job", "page", new SavedValue(token, 0, "17"), LONG)))
 			.endsWith(new Answer.Granted(), new Answer.Ok());
 	}
 
@@ -108,7 +108,7 @@ class RestoreTests {
 	void instanceWithAnotherStoreLeavesNoEntry() throws SQLException {
 		dropKeys(List.of("lock_instance"));
 		try (Connection connection = this.database.dataSource().getConnection()) {
-			Instances instances = new Instances(connection, Dialect.POSTGRESQL, "lock_");
+			InstanceRows instances = new InstanceRows(connection, Dialect.POSTGRESQL, "lock_");
 			assertThatExceptionOfType(MissingKeysException.class)
 				.isThrownBy(() -> instances.registerElsewhere(member(), nodeSet()));
 		}
@@ -130,7 +130,7 @@ class RestoreTests {
 		this.database.execute(this.log.lines().get(0).split("\n", 2)[1]);
 		assertQuarantine();
 		assertThat(this.database.query("select token from lock_fence")).containsExactly("9");
-		assertThat(this.client.answers(new Operation.QueryText("job", "page"))).asString().contains("17");
+		assertThat(this.client.answers(new Operation.QueryValue("job", "page"))).asString().contains("17");
 	}
 
 	@Test
@@ -229,10 +229,10 @@ class RestoreTests {
 
 	@Test
 	@SuppressWarnings("try")
-	void textsThatAreDroppedInAConsoleCostNoLock() throws SQLException {
+	void valuesThatAreDroppedInAConsoleCostNoLock() throws SQLException {
 		try (Connection ignored = Databases.dataSource(this.database.url() + "&ApplicationName=psql").getConnection()) {
 			this.database.execute("drop table lock_text");
-			Await.until("texts can be read", () -> this.client.run(new Operation.QueryText("job", "page")),
+			Await.until("texts can be read", () -> this.client.run(new Operation.QueryValue("job", "page")),
 					BatchResult.Answered.class::isInstance);
 			assertThat(this.client.answers(new Operation.Renew(ANN, LONG))).containsExactly(new Answer.Ok());
 		}
@@ -286,7 +286,7 @@ class RestoreTests {
 	}
 
 	private static Member member() {
-		return new Member("shop", "other/0a", Patience.LEASE_TIME);
+		return new Member("shop", "other/0a", TestTimeouts.LEASE_TIME);
 	}
 
 	private static PeerNodeSet nodeSet() {

@@ -17,16 +17,16 @@ import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.jdbc.store.TextTable;
+import io.quorumlock.jdbc.store.ValueTableCheck;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.Tokens;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.assertj.core.api.SoftAssertions;
 import org.h2.jdbcx.JdbcDataSource;
@@ -104,12 +104,12 @@ class RoundTripTests {
 			NodeRules rules = new NodeRules();
 			SqlLeaseTables tables = SqlLeaseTables.on(connection, this.dialect, "lock_", rules);
 			if (tables instanceof PostgresLeaseTables postgres) {
-				assertThat(postgres.loggedTexts().table().look()).isEqualTo(TextTable.State.USABLE);
+				assertThat(postgres.loggedValues().table().check()).isEqualTo(ValueTableCheck.State.USABLE);
 			}
 			this.store = new LeaseStore(tables, rules);
-			this.store.run(List.of(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())), 1);
+			this.store.run(List.of(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis())), 1);
 			for (SessionId session : List.of(ANN, BOB, EVE, JOE)) {
-				this.store.run(List.of(new Operation.Open(session, Patience.LEASE_TIME.toMillis(), session.reveal(),
+				this.store.run(List.of(new Operation.Open(session, TestTimeouts.LEASE_TIME.toMillis(), session.reveal(),
 						session.reveal())), 1);
 				if (this.dialect == Dialect.POSTGRESQL) {
 					statement.execute(PostgresLeaseTables.listen(session.reveal()));
@@ -120,11 +120,11 @@ class RoundTripTests {
 			takenNames();
 			mixedLoad();
 			jobRun();
-			textsOfManyNames();
+			valuesOfManyNames();
 			statement.execute("update lock_session set expires_at = 1 where id = 'bob'");
 			endedSession();
 			statement.execute("delete from lock_node");
-			this.store.run(List.of(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis())), 1);
+			this.store.run(List.of(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis())), 1);
 			expect("a quarantine", acquire(ANN, "a", false), Answer.Quarantined.class, 1, 2, 1);
 			this.counts.assertAll();
 		}
@@ -179,7 +179,7 @@ class RoundTripTests {
 		List<Operation> batch = new ArrayList<>();
 		for (int second = 0; second < seconds; second++) {
 			batch.addAll(acquire(ANN, prefix + second + "-", false).subList(0, 10));
-			batch.add(new Operation.QueryStatus(Patience.LEASE_TIME.toMillis()));
+			batch.add(new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis()));
 			batch.add(new Operation.QueryOwner("a0"));
 			batch.add(new Operation.QueryOwner("a1"));
 			batch.add(new Operation.Announce("jobs", "second " + second));
@@ -194,23 +194,23 @@ class RoundTripTests {
 
 	private void jobRun() throws SQLException {
 		this.store.run(acquire(ANN, "job", false).subList(0, 50), 1);
-		List<Operation> reads = List.of(new Operation.QueryText("job0", "a"),
-				new Operation.ReadText(ANN, 1, "job0", "A"), new Operation.QueryText("pauses", "a"),
-				new Operation.ReadText(ANN, 1, "job0", "a.b"), new Operation.QueryText("job0", ODD),
-				new Operation.ReadText(ANN, 1, "job0", "a-b"));
+		List<Operation> reads = List.of(new Operation.QueryValue("job0", "a"),
+				new Operation.ReadValue(ANN, 1, "job0", "A"), new Operation.QueryValue("pauses", "a"),
+				new Operation.ReadValue(ANN, 1, "job0", "a.b"), new Operation.QueryValue("job0", ODD),
+				new Operation.ReadValue(ANN, 1, "job0", "a-b"));
 		expect("the reads of a run", reads, Answer.Saved.class, 1, 1, 1);
 		expect("the start of a run", saves("job0", 9, "a", "A", "a-b", ODD), Answer.Ok.class, 1, 1, 2);
-		SavedText history = new SavedText(this.token, 0, "a run\n".repeat(SavedText.MAX_RUNS_BYTES / 6));
+		SavedValue history = new SavedValue(this.token, 0, "a run\n".repeat(SavedValue.MAX_RUNS_BYTES / 6));
 		expect("long texts", Stream.of("b", "c", "d")
 			.<Operation>map(
-					(key) -> new Operation.SaveText(ANN, 1, "job0", key, history, Patience.LEASE_TIME.toMillis()))
+					(key) -> new Operation.SaveValue(ANN, 1, "job0", key, history, TestTimeouts.LEASE_TIME.toMillis()))
 			.toList(), Answer.Ok.class, 1, 1, 2);
 		expect("the end of a run", saves("job0", 10, "a", "a.b", ODD, "b"), Answer.Ok.class, 1, 1, 2);
 		expect("an outdated save", saves("job0", 9, "a"), Answer.Ok.class, 2, 2, 1);
-		assertThat(this.store.run(reads, 1)).map((answer) -> ((Answer.Saved) answer).text().text())
+		assertThat(this.store.run(reads, 1)).map((answer) -> ((Answer.Saved) answer).value().value())
 			.containsExactly("a10", "A9", "", "a.b10", ODD + 10, "a-b9");
-		assertThat(this.store.run(List.of(new Operation.QueryText("job0", "d")), 1))
-			.map((answer) -> ((Answer.Saved) answer).text())
+		assertThat(this.store.run(List.of(new Operation.QueryValue("job0", "d")), 1))
+			.map((answer) -> ((Answer.Saved) answer).value())
 			.containsExactly(history);
 		expect("a first refusal", acquire(EVE, "job", false).subList(0, 3), Answer.Taken.class, 2, 3, 1);
 		for (int names = 1; names <= 3; names++) {
@@ -223,23 +223,23 @@ class RoundTripTests {
 		expect("a save of a former holder", saves("job0", 11, "a"), Answer.NotOwner.class, 2, 2, 1);
 	}
 
-	private void textsOfManyNames() throws SQLException {
+	private void valuesOfManyNames() throws SQLException {
 		expect("the saves of ten jobs",
 				IntStream.range(10, 20).boxed().flatMap((i) -> saves("job" + i, 0, "0", "1").stream()).toList(),
 				Answer.Ok.class, 1, 10, 11);
 		assertThat(expect("the queries of an idle instance",
 				IntStream.range(0, 350)
-					.<Operation>mapToObj((i) -> new Operation.QueryText("job" + i / 7, "" + i % 7))
+					.<Operation>mapToObj((i) -> new Operation.QueryValue("job" + i / 7, "" + i % 7))
 					.toList(),
 				Answer.Saved.class, 1, 1, 1))
-			.filteredOn((answer) -> ((Answer.Saved) answer).text().exists())
+			.filteredOn((answer) -> ((Answer.Saved) answer).value().exists())
 			.hasSize(20);
 	}
 
 	private List<Operation> saves(String name, int revision, String... keys) {
 		return Stream.of(keys)
-			.<Operation>map((key) -> new Operation.SaveText(ANN, 1, name, key,
-					new SavedText(this.token, revision, key + revision), Patience.LEASE_TIME.toMillis()))
+			.<Operation>map((key) -> new Operation.SaveValue(ANN, 1, name, key,
+					new SavedValue(this.token, revision, key + revision), TestTimeouts.LEASE_TIME.toMillis()))
 			.toList();
 	}
 

@@ -14,7 +14,7 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.testing.MarkContract;
+import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RealTime
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ServerSwitchContract extends MarkContract {
+abstract class ServerSwitchContract extends MarkerContract {
 
 	private static final LeaseRequest NUMBER = LeaseRequest.of("number");
 

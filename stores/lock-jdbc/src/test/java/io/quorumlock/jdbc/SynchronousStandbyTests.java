@@ -11,15 +11,15 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +53,7 @@ class SynchronousStandbyTests {
 		RecordedStatements statements = new RecordedStatements();
 		AtomicLong nanos = new AtomicLong();
 		SessionId ann = new SessionId("ann");
-		long millis = Patience.LEASE_TIME.toMillis();
+		long millis = TestTimeouts.LEASE_TIME.toMillis();
 		try (PostgresServer server = PostgresServer.start();
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName());
 				DatabaseClient client = new DatabaseClient(statements.of(server.dataSource()),
@@ -62,8 +62,8 @@ class SynchronousStandbyTests {
 			long token = Tokens.now();
 			AtomicInteger revision = new AtomicInteger();
 			Supplier<Answer> save = () -> client
-				.answers(new Operation.SaveText(ann, 1, "job", "page",
-						new SavedText(token, revision.incrementAndGet(), "17"), millis))
+				.answers(new Operation.SaveValue(ann, 1, "job", "page",
+						new SavedValue(token, revision.incrementAndGet(), "17"), millis))
 				.get(0);
 			client.answers(new Operation.Open(ann, millis, "ann", "replies"),
 					new Operation.Acquire(ann, 1, "job", token, 1, false));

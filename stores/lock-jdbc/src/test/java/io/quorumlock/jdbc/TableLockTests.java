@@ -13,14 +13,14 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.BlockedRegistryException;
 import io.quorumlock.node.set.Member;
@@ -30,9 +30,9 @@ import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,9 +47,9 @@ class TableLockTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
-	private static final long LONG = Patience.LEASE_TIME.toMillis();
+	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
-	private static final Member SELF = new Member("shop", "ann/0a", Patience.LEASE_TIME);
+	private static final Member SELF = new Member("shop", "ann/0a", TestTimeouts.LEASE_TIME);
 
 	private static final PeerNodeSet OWN = PeerNodeSet.read("ann/0a", "1 1 ab@datasource");
 
@@ -190,14 +190,14 @@ class TableLockTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lock table lock_text", "lock table lock_text in share mode",
 			"select * from lock_text for update" })
-	void lockedTextsHoldUpNoLock(String obstacle) throws SQLException {
+	void lockedValuesHoldUpNoLock(String obstacle) throws SQLException {
 		start(postgres().dataSource());
 		assertThat(this.client.answers(save(0))).containsExactly(new Answer.Ok());
 		operate(obstacle);
 		this.statements.clear();
 		boolean blocksReads = obstacle.equals("lock table lock_text");
 		for (int i = 1; i < 4; i++) {
-			List<Answer> answers = this.client.answers(save(i), new Operation.QueryText("held", "page"),
+			List<Answer> answers = this.client.answers(save(i), new Operation.QueryValue("held", "page"),
 					acquire("free" + i), new Operation.Renew(ANN, LONG));
 			assertThat(answers.get(0)).asString().contains("the table lock_text or a row in it is locked");
 			assertThat(answers.get(1) instanceof Answer.Failed).isEqualTo(blocksReads);
@@ -210,7 +210,7 @@ class TableLockTests {
 	}
 
 	@Test
-	void newInstanceGetsLocksWhileTheTextsAreLocked() throws SQLException {
+	void newInstanceGetsLocksWhileTheValuesAreLocked() throws SQLException {
 		start(postgres().dataSource());
 		operate("lock table lock_text");
 		SessionId bob = new SessionId("bob");
@@ -222,7 +222,7 @@ class TableLockTests {
 
 	/** A grant with a lower token than a text would have its saves ignored. */
 	@Test
-	void firstSessionAfterALossWaitsForTheTexts() throws SQLException {
+	void firstSessionAfterALossWaitsForTheValues() throws SQLException {
 		start(postgres().dataSource());
 		operate("truncate lock_name, lock_session, lock_node");
 		this.operator.commit();
@@ -244,7 +244,7 @@ class TableLockTests {
 
 	private void dumpIsNamed(String url, Dialect dialect) throws SQLException {
 		start(Databases.dataSource(url));
-		RecordedLog log = open(new RecordedLog(NodeHistory.class.getName()));
+		RecordedLog log = open(new RecordedLog(ReconnectState.class.getName()));
 		long connection = connectionNumber();
 		this.operator.setAutoCommit(true);
 		operate("lock tables " + String.join(", ",
@@ -263,7 +263,7 @@ class TableLockTests {
 		try (Connection borrowed = Databases.dataSource(SharedDatabases.mariaDb()).getConnection();
 				Statement statement = borrowed.createStatement()) {
 			statement.execute("set lock_wait_timeout = 7, innodb_lock_wait_timeout = 9");
-			new Instances(borrowed, Dialect.MARIADB, "lock_").limitWaits(1).close();
+			new InstanceRows(borrowed, Dialect.MARIADB, "lock_").limitWaits(1).close();
 			assertThat(
 					statement.executeQuery("select 1 where @@lock_wait_timeout = 7 and @@innodb_lock_wait_timeout = 9")
 						.next())
@@ -348,7 +348,7 @@ class TableLockTests {
 
 	private NodeProblem problemOf(DatabaseClient waiting) {
 		Await.until("the attempt has failed", () -> {
-			this.ticker.advance(Patience.LIMIT);
+			this.ticker.advance(TestTimeouts.LIMIT);
 			return waiting.node.problem().isPresent();
 		});
 		return waiting.node.problem().orElseThrow();
@@ -360,7 +360,7 @@ class TableLockTests {
 		this.statements.clear();
 		this.client.on((node) -> node.submit(List.of(operation), result::complete));
 		Await.until("a statement has timed out", () -> !this.statements.failures().isEmpty() || result.isDone());
-		this.ticker.advance(Patience.LIMIT.dividedBy(2));
+		this.ticker.advance(TestTimeouts.LIMIT.dividedBy(2));
 		return result.join().answer(0);
 	}
 
@@ -369,7 +369,7 @@ class TableLockTests {
 	}
 
 	private Operation save(int revision) {
-		return new Operation.SaveText(ANN, 1, "held", "page", new SavedText(this.token, revision, "17"), LONG);
+		return new Operation.SaveValue(ANN, 1, "held", "page", new SavedValue(this.token, revision, "17"), LONG);
 	}
 
 }

@@ -9,8 +9,8 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class TakingTurnsTests {
 		DataSource dataSource = h2("retained");
 		try (QuorumLockManager ann = Managers.connect(dataSource);
 				QuorumLockManager bob = Managers.connect(dataSource)) {
-			Lease retained = ann.acquire(REPORT.withRetain(Patience.LEASE_TIME));
+			Lease retained = ann.acquire(REPORT.withRetain(TestTimeouts.LEASE_TIME));
 			retained.close();
 			try (Lease next = bob.acquire(REPORT)) {
 				assertThat(next.fencingToken()).isGreaterThan(retained.fencingToken());

@@ -5,13 +5,13 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,17 +26,17 @@ class TextTableTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
-	private static final long LONG = Patience.LEASE_TIME.toMillis();
+	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
 	private final PostgresDatabase database = PostgresDatabase.create();
 
-	private final RecordedLog log = new RecordedLog(TextTableLog.class.getName());
+	private final RecordedLog log = new RecordedLog(ValueTableLog.class.getName());
 
 	private final PGSimpleDataSource dataSource = (PGSimpleDataSource) this.database.dataSource();
 
 	@BeforeEach
-	void createFormerTables() {
-		this.database.execute(Schema.script(Dialect.POSTGRESQL, "lock_").replace(Schema.textsScript("lock_"), ""));
+	void createLegacyTables() {
+		this.database.execute(Schema.script(Dialect.POSTGRESQL, "lock_").replace(Schema.valuesScript("lock_"), ""));
 	}
 
 	@AfterEach
@@ -46,12 +46,12 @@ class TextTableTests {
 	}
 
 	@Test
-	void upgradeCopiesEarlierTextsIntoTheSchemaOfTheOtherTables() {
+	void upgradeCopiesEarlierValuesIntoTheSchemaOfTheOtherTables() {
 		connectAndSave(false).close();
 		this.database.execute("create schema first");
 		this.dataSource.setCurrentSchema("first,public");
 		try (DatabaseClient client = new DatabaseClient(this.dataSource).connected()) {
-			assertThat(client.node.losesTextsIn()).isEmpty();
+			assertThat(client.node.losesValuesIn()).isEmpty();
 			assertThat(this.database.query("select name from public.lock_text")).contains("job");
 		}
 	}
@@ -60,25 +60,25 @@ class TextTableTests {
 	void ownerOfTheSchemaIsToldOnceAndNeedsNoRestart() {
 		try (DatabaseClient client = connectAndSave(false)) {
 			cleanUp(client);
-			assertThat(client.node.losesTextsIn()).get().asString().contains(Schema.TEXTS_FILE);
-			this.database.execute(Schema.textsScript("lock_"));
+			assertThat(client.node.losesValuesIn()).get().asString().contains(Schema.VALUES_FILE);
+			this.database.execute(Schema.valuesScript("lock_"));
 			cleanUp(client);
-			assertThat(client.node.losesTextsIn()).isEmpty();
+			assertThat(client.node.losesValuesIn()).isEmpty();
 			assertThat(this.database.query("select name from lock_text")).contains("job");
-			assertToldOnce("run " + Schema.TEXTS_FILE);
+			assertToldOnce("run " + Schema.VALUES_FILE);
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void userWithThePrivilegesOfTheFormerVersionKeepsWorking(boolean tableExists) {
+	void userWithThePrivilegesOfTheLegacyVersionKeepsWorking(boolean tableExists) {
 		String user = this.database.name() + "_narrow";
 		this.database.execute("create user " + user + "; revoke create on schema public from public; "
 				+ "grant all on all tables in schema public to " + user + ";\n"
-				+ (tableExists ? Schema.textsScript("lock_") : ""));
+				+ (tableExists ? Schema.valuesScript("lock_") : ""));
 		this.dataSource.setUser(user);
 		connectAndSave(true).close();
-		assertToldOnce(tableExists ? "grant this user" : "run " + Schema.TEXTS_FILE);
+		assertToldOnce(tableExists ? "grant this user" : "run " + Schema.VALUES_FILE);
 	}
 
 	@Test
@@ -92,14 +92,14 @@ class TextTableTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void revokedPrivilegesAreReportedOnce(boolean cleanupNoticesFirst) {
-		this.database.execute(Schema.textsScript("lock_"));
+		this.database.execute(Schema.valuesScript("lock_"));
 		String user = useOtherUser();
 		try (DatabaseClient client = connectAndSave(true)) {
 			this.database.execute("revoke all on lock_text from " + user);
 			if (cleanupNoticesFirst) {
 				cleanUp(client);
 			}
-			Await.until("texts can be read", () -> client.run(new Operation.QueryText("job", "page")),
+			Await.until("texts can be read", () -> client.run(new Operation.QueryValue("job", "page")),
 					BatchResult.Answered.class::isInstance);
 			assertToldOnce("grant this user");
 			cleanUp(client);
@@ -149,7 +149,7 @@ class TextTableTests {
 		long token = Tokens.now();
 		assertThat(client.answers(new Operation.Open(ANN, LONG, "ann", "replies"),
 				new Operation.Acquire(ANN, 1, "job", token, 1, false),
-				new Operation.SaveText(ANN, 1, "job", "page", new SavedText(token, 0, "17"), LONG)))
+				new Operation.SaveValue(ANN, 1, "job", "page", new SavedValue(token, 0, "17"), LONG)))
 			.containsExactly(new Answer.Ok(), new Answer.Granted(), new Answer.Ok());
 		return client;
 	}

@@ -16,11 +16,11 @@ import javax.sql.DataSource;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
-import io.quorumlock.jdbc.store.Participant;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
+import io.quorumlock.jdbc.store.RollCallParticipant;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
-import io.quorumlock.node.Decision;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.testing.Tokens;
@@ -81,15 +81,15 @@ public final class TimedDatabase implements AutoCloseable {
 	}
 
 	/** A node that also tells what it publishes, as not every database can send that. */
-	LeaseStore store(NodeRules rules, Consumer<Decision.Message> published) throws SQLException {
+	LeaseStore store(NodeRules rules, Consumer<NodeDecision.Message> published) throws SQLException {
 		LeaseTables tables = tables(rules, participant("timed", true));
 		InvocationHandler recorder = (proxy, method, arguments) -> {
 			Object result = method.invoke(tables, arguments);
 			if (arguments != null && arguments[arguments.length - 1] instanceof List<?> messages
 					&& !Boolean.FALSE.equals(result)) {
 				messages.stream()
-					.filter(Decision.Message.class::isInstance)
-					.map(Decision.Message.class::cast)
+					.filter(NodeDecision.Message.class::isInstance)
+					.map(NodeDecision.Message.class::cast)
 					.forEach(published);
 			}
 			return result;
@@ -99,16 +99,16 @@ public final class TimedDatabase implements AutoCloseable {
 				rules);
 	}
 
-	SqlLeaseTables tables(NodeRules rules, Participant participant) throws SQLException {
+	SqlLeaseTables tables(NodeRules rules, RollCallParticipant participant) throws SQLException {
 		SqlLeaseTables tables = SqlLeaseTables.on(this.connection, this.dialect, "lock_", rules, participant);
 		if (tables instanceof PostgresLeaseTables postgres) {
-			postgres.loggedTexts().table().look();
+			postgres.loggedValues().table().check();
 		}
 		return tables;
 	}
 
-	static Participant participant(String member, boolean callsRoll) {
-		return new Participant(new Member("shop", member, Duration.ofMinutes(3)), callsRoll);
+	static RollCallParticipant participant(String member, boolean usesRollCall) {
+		return new RollCallParticipant(new Member("shop", member, Duration.ofMinutes(3)), usesRollCall);
 	}
 
 	/** PostgreSQL passes over a waiter on whose channel nobody listens. */

@@ -15,8 +15,8 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class UnusualDatabaseTests {
 		Random random = new Random(Cases.seed());
 		for (int i = 0; i < Cases.count(20, 100); i++) {
 			String text = random.ints(20, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
-			checkpoint.save(text, Patience.LEASE_TIME);
+			checkpoint.save(text, TestTimeouts.LEASE_TIME);
 			assertThat(checkpoint.read()).map(Checkpoint.Saved::text).hasValue(text);
 		}
 	}

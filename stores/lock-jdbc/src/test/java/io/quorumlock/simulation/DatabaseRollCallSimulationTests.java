@@ -4,8 +4,8 @@ import java.util.EnumSet;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.StatusTables;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.quorum.rollcall.QuickNodeRules;
 import io.quorumlock.simulation.MutantSteps.Mutant;
@@ -45,18 +45,18 @@ class DatabaseRollCallSimulationTests {
 			.isEmpty();
 		// Fewer histories are run only to repeat a failure
 		if (HISTORIES >= SAMPLE) {
-			assertThat(simulation.lifts()).as("lifts").isPositive();
+			assertThat(simulation.earlyEnds()).as("lifts").isPositive();
 		}
 	}
 
 	@Test
-	void quarantineOutlastsTheListsAfterASealWasBrokenSlowly() {
+	void quarantineOutlastsTheListsAfterAFlagWasBrokenSlowly() {
 		assertThat(Simulation.run(new OnDatabases(null), 1_798_444_990_789L, 1).failures()).isEmpty();
 	}
 
 	/**
 	 * Each mutant has the seed of a history that has caught it. The others need races
-	 * that are too rare here, and are left to {@link DatabaseRollRaceTests}.
+	 * that are too rare here, and are left to {@link DatabaseMembershipRaceTests}.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "TURNOVER_IGNORED, 239", "STATE_IGNORED, 428", "TAKERS_OVERWRITTEN, 20",
@@ -99,16 +99,16 @@ class DatabaseRollCallSimulationTests {
 		 */
 		@Override
 		protected StatusRules statusRules() {
-			RollRules rollRules = new QuickNodeRules();
+			MembershipRules membershipRules = new QuickNodeRules();
 			return new StatusRules() {
 
 				@Override
-				public RollRules rollRules() {
-					return rollRules;
+				public MembershipRules membershipRules() {
+					return membershipRules;
 				}
 
 				@Override
-				protected long unsealedMillis() {
+				protected long unflaggedMillis() {
 					return 0;
 				}
 

@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
+import io.quorumlock.jdbc.store.NameRow;
 import io.quorumlock.jdbc.store.StoreMutants;
-import io.quorumlock.jdbc.store.StoredName;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeMutants;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.SessionId;
@@ -73,7 +73,7 @@ class DatabaseSimulationTests {
 
 	@Test
 	@Tag("slow")
-	void historiesWithLoggedTextsBreakNothing() {
+	void historiesWithLoggedValuesBreakNothing() {
 		Simulation simulation = Simulation.run(new OnDatabases(null) {
 			@Override
 			public SimulatedNode node(int index, SimulatedClock clock) {
@@ -84,18 +84,18 @@ class DatabaseSimulationTests {
 	}
 
 	@Test
-	void confirmedTextsSurviveCrashes() {
+	void confirmedValuesSurviveCrashes() {
 		for (long seed = FIRST_SEED; seed < FIRST_SEED + Cases.count(100, 5000); seed++) {
-			assertThatNoException().as("seed " + seed).isThrownBy(new TextHistory(seed, null)::run);
+			assertThatNoException().as("seed " + seed).isThrownBy(new ValueHistory(seed, null)::run);
 		}
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	@Tag("mutant")
-	void mutantOfTheTextsIsCaught(LoggedDatabase.Mutant mutant) {
+	void mutantOfTheValuesIsCaught(LoggedDatabase.Mutant mutant) {
 		assertThatExceptionOfType(Violation.class)
-			.isThrownBy(() -> IntStream.range(0, 2000).forEach((seed) -> new TextHistory(seed, mutant).run()));
+			.isThrownBy(() -> IntStream.range(0, 2000).forEach((seed) -> new ValueHistory(seed, mutant).run()));
 	}
 
 	/**
@@ -123,7 +123,7 @@ class DatabaseSimulationTests {
 		BATCH_TAKEN_FOR_STORED(0),
 
 		/** The mark lies in one table, and others are emptied without it. */
-		MARK_IN_ONE_TABLE(2),
+		MARKER_IN_ONE_TABLE(2),
 
 		/** The quarantine counts from the start of a server that has taken over. */
 		OTHER_SERVER_TAKEN_FOR_A_RESTART(5);
@@ -153,7 +153,7 @@ class DatabaseSimulationTests {
 
 		@Override
 		public SimulatedNode node(int index, SimulatedClock clock) {
-			NodeRules rules = (this.mutant == Mutant.MARK_IN_ONE_TABLE) ? NodeMutants.MISSING_EMPTIED_TABLES
+			NodeRules rules = (this.mutant == Mutant.MARKER_IN_ONE_TABLE) ? NodeMutants.MISSING_EMPTIED_TABLES
 					: new NodeRules();
 			Function<LeaseTables, LeaseStore> store = (this.mutant == Mutant.NAME_TAKEN_FROM_THE_LIVING)
 					? StoreMutants::leavingTheDead : (tables) -> new LeaseStore(tables, rules);
@@ -193,7 +193,7 @@ class DatabaseSimulationTests {
 		}
 
 		@Override
-		public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+		public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 				throws SQLException {
 			return super.change((this.mutant == Mutant.VERSION_NOT_COMPARED) ? withPresentVersion(change) : change,
 					asker, messages);
@@ -207,7 +207,7 @@ class DatabaseSimulationTests {
 		}
 
 		private NameChange withPresentVersion(NameChange change) {
-			StoredName seen = new StoredName(change.former().record(), read(change.name(), null).name().version());
+			NameRow seen = new NameRow(change.former().record(), read(change.name(), null).name().version());
 			return new NameChange(change.name(), seen, change.next(), change.holder(), change.needsAsker());
 		}
 

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.NameChange;
-import io.quorumlock.jdbc.store.Saves;
 import io.quorumlock.jdbc.store.StoredState;
-import io.quorumlock.node.Decision;
+import io.quorumlock.jdbc.store.ValueSaves;
 import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoggedDatabase extends SimulatedDatabase {
 
-	private final Map<String, Map<String, NameRecord.Text>> logged = new TreeMap<>();
+	private final Map<String, Map<String, NameRecord.Value>> logged = new TreeMap<>();
 
 	private final @Nullable Mutant mutant;
 
@@ -40,30 +40,30 @@ final class LoggedDatabase extends SimulatedDatabase {
 	}
 
 	@Override
-	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) {
+	public List<StoredState> readWithValues(List<String> names, @Nullable SessionId session) {
 		return (knowsCopy() && this.mutant != Mutant.COPY_NOT_READ)
 				? names.stream().map((name) -> read(name, session).withCopy(copy(name))).toList()
 				: readAll(names, session);
 	}
 
-	private Map<String, NameRecord.Text> copy(String name) {
+	private Map<String, NameRecord.Value> copy(String name) {
 		return this.logged.getOrDefault(name, Map.of());
 	}
 
-	private Map<String, NameRecord.Text> newest(String name) {
-		Map<String, NameRecord.Text> texts = new HashMap<>(
-				read(name, null).withCopy(copy(name)).name().record().texts());
+	private Map<String, NameRecord.Value> newest(String name) {
+		Map<String, NameRecord.Value> savedValues = new HashMap<>(
+				read(name, null).withCopy(copy(name)).name().record().savedValues());
 		if (this.mutant == Mutant.COPY_ALWAYS_WINS) {
-			texts.putAll(copy(name));
+			savedValues.putAll(copy(name));
 		}
-		return texts;
+		return savedValues;
 	}
 
 	@Override
-	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
 		requireWritable();
 		Set<String> saved = new HashSet<>();
-		for (Saves each : saves) {
+		for (ValueSaves each : saves) {
 			if (knowsCopy() && (owns(each, asker) || this.mutant == Mutant.OWNER_NOT_COMPARED) && save(each)) {
 				saved.add(each.name());
 			}
@@ -71,36 +71,36 @@ final class LoggedDatabase extends SimulatedDatabase {
 		return saved;
 	}
 
-	private boolean owns(Saves saves, Asker asker) {
+	private boolean owns(ValueSaves saves, Asker asker) {
 		SessionRecord session = this.rules.living(asker.session(), this);
 		NameRecord.Grant grant = name(saves.name()).grant();
 		return isPresent() && session != null && session.connection() == asker.connection() && grant != null
 				&& grant.isOf(asker.session(), saves.lease());
 	}
 
-	private boolean save(Saves saves) {
+	private boolean save(ValueSaves saves) {
 		NameRecord row = name(saves.name());
-		Map<String, NameRecord.Text> texts = (this.mutant == Mutant.OTHER_KEYS_DROPPED) ? new HashMap<>(row.texts())
-				: newest(saves.name());
-		for (Operation.SaveText save : saves.texts()) {
-			NameRecord.Text former = texts.put(save.key(),
-					new NameRecord.Text(save.text(), nowMillis() + save.retentionMillis()));
-			if (former != null && former.saved().compareTo(save.text()) >= 0
+		Map<String, NameRecord.Value> savedValues = (this.mutant == Mutant.OTHER_KEYS_DROPPED)
+				? new HashMap<>(row.savedValues()) : newest(saves.name());
+		for (Operation.SaveValue save : saves.savedValues()) {
+			NameRecord.Value former = savedValues.put(save.key(),
+					new NameRecord.Value(save.value(), nowMillis() + save.retentionMillis()));
+			if (former != null && former.saved().compareTo(save.value()) >= 0
 					&& this.mutant != Mutant.REVISION_NOT_COMPARED) {
 				return false;
 			}
 		}
-		writeBoth(saves.name(), texts, row.highestToken(), row.keptUntil());
+		writeBoth(saves.name(), savedValues, row.highestToken(), row.keptUntil());
 		return true;
 	}
 
 	@Override
-	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
 		boolean changed = super.change(change, asker, messages);
-		if (changed && knowsCopy() && !change.next().texts().equals(change.former().record().texts())
+		if (changed && knowsCopy() && !change.next().savedValues().equals(change.former().record().savedValues())
 				&& this.mutant != Mutant.RULES_WRITE_NO_COPY) {
-			this.logged.put(change.name(), change.next().texts());
+			this.logged.put(change.name(), change.next().savedValues());
 		}
 		return changed;
 	}
@@ -120,24 +120,25 @@ final class LoggedDatabase extends SimulatedDatabase {
 	/** Does for one name what the cleanup does. */
 	void reconcile(String name) {
 		NameRecord row = name(name);
-		if (!row.texts().equals(copy(name))) {
-			Map<String, NameRecord.Text> texts = newest(name);
-			writeBoth(name, texts, Math.max(row.highestToken(), highestToken(texts)),
+		if (!row.savedValues().equals(copy(name))) {
+			Map<String, NameRecord.Value> savedValues = newest(name);
+			writeBoth(name, savedValues, Math.max(row.highestToken(), highestToken(savedValues)),
 					Math.max(row.keptUntil(), nowMillis() + this.rules.fenceRetentionMillis()));
 		}
 	}
 
-	private static long highestToken(Map<String, NameRecord.Text> texts) {
-		return texts.values().stream().mapToLong((text) -> text.saved().token()).max().orElse(0);
+	private static long highestToken(Map<String, NameRecord.Value> savedValues) {
+		return savedValues.values().stream().mapToLong((value) -> value.saved().token()).max().orElse(0);
 	}
 
-	private void writeBoth(String name, Map<String, NameRecord.Text> texts, long highestToken, long keptUntil) {
+	private void writeBoth(String name, Map<String, NameRecord.Value> savedValues, long highestToken, long keptUntil) {
 		NameRecord row = name(name);
 		if (this.mutant != Mutant.VERSION_NOT_RAISED) {
 			raiseVersion(name);
 		}
-		store(name, new NameRecord(highestToken, row.grant(), keptUntil, row.queue(), row.queueKeptUntil(), texts));
-		this.logged.put(name, texts);
+		store(name,
+				new NameRecord(highestToken, row.grant(), keptUntil, row.queue(), row.queueKeptUntil(), savedValues));
+		this.logged.put(name, savedValues);
 	}
 
 	/** The rules that can be broken. */

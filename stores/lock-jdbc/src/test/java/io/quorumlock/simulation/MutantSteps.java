@@ -2,16 +2,16 @@ package io.quorumlock.simulation;
 
 import java.sql.SQLException;
 
-import io.quorumlock.jdbc.store.RollWrite;
+import io.quorumlock.jdbc.store.MembershipWrite;
 import io.quorumlock.jdbc.store.StatusChange;
-import io.quorumlock.jdbc.store.StoredRoll;
+import io.quorumlock.jdbc.store.StoredMembershipView;
 import io.quorumlock.jdbc.store.StoredStatus;
-import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.MemberCount;
+import io.quorumlock.node.MembershipEntry;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.MembershipViewRecord;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollEntry;
-import io.quorumlock.node.RollRecord;
-import io.quorumlock.node.RollRules;
 import org.jspecify.annotations.Nullable;
 
 /** The statements about a database as a whole, with one of their rules broken. */
@@ -21,7 +21,7 @@ final class MutantSteps extends StatusSteps {
 
 	private @Nullable StoredStatus read;
 
-	private @Nullable RollWrite deferred;
+	private @Nullable MembershipWrite deferred;
 
 	MutantSteps(SimulatedDatabase database, StatementSteps steps, @Nullable Mutant mutant) {
 		super(database, steps);
@@ -29,61 +29,61 @@ final class MutantSteps extends StatusSteps {
 	}
 
 	@Override
-	public StoredStatus beat(Operation.Beat beat) throws SQLException {
-		this.read = super.beat(beat);
+	public StoredStatus heartbeat(Operation.Heartbeat heartbeat) throws SQLException {
+		this.read = super.heartbeat(heartbeat);
 		return this.read;
 	}
 
 	@Override
-	public Attendance attendance(Incarnation incarnation) throws SQLException {
+	public MemberCount attendance(Incarnation incarnation) throws SQLException {
 		return (this.mutant == Mutant.COUNTED_WITHOUT_REMOVAL)
 				? count(incarnation, (entry) -> entry.expiresAt() > this.database.nowMillis())
 				: super.attendance(incarnation);
 	}
 
 	@Override
-	boolean allowsRoll(RollWrite write, @Nullable StoredRoll row) {
+	boolean allowsView(MembershipWrite write, @Nullable StoredMembershipView row) {
 		if (row == null || write.former() == null) {
-			return super.allowsRoll(write, row);
+			return super.allowsView(write, row);
 		}
 		if (this.mutant == Mutant.STATE_IGNORED && write.isRelative()) {
-			return row.record().roll().equals(write.next().roll());
+			return row.record().view().equals(write.next().view());
 		}
-		return super.allowsRoll(write, (this.mutant == Mutant.TURNOVER_IGNORED)
-				? new StoredRoll(row.record(), write.former().turnover()) : row);
+		return super.allowsView(write, (this.mutant == Mutant.TURNOVER_IGNORED)
+				? new StoredMembershipView(row.record(), write.former().turnover()) : row);
 	}
 
 	@Override
-	boolean allowsEntry(RollWrite write) {
+	boolean allowsEntry(MembershipWrite write) {
 		return this.mutant == Mutant.ENTRY_IGNORED || super.allowsEntry(write);
 	}
 
 	@Override
-	RollRecord added(RollWrite write, RollRecord stored) {
+	MembershipViewRecord added(MembershipWrite write, MembershipViewRecord stored) {
 		return (this.mutant == Mutant.TAKERS_OVERWRITTEN) ? write.next() : super.added(write, stored);
 	}
 
 	@Override
-	@Nullable RollEntry entry(RollWrite write) {
+	@Nullable MembershipEntry entry(MembershipWrite write) {
 		return (this.mutant == Mutant.ENTRY_DATED_BY_THE_READ) ? write.nextEntry() : super.entry(write);
 	}
 
 	@Override
-	public boolean change(RollWrite write) throws SQLException {
-		if (this.mutant == Mutant.LIFTED_BEFORE_THE_ROLL_IS_STORED && precedesLift(write)) {
+	public boolean change(MembershipWrite write) throws SQLException {
+		if (this.mutant == Mutant.ENDED_EARLY_BEFORE_THE_VIEW_IS_STORED && precedesEarlyEnd(write)) {
 			this.deferred = write;
 			return true;
 		}
 		return super.change(write);
 	}
 
-	private boolean precedesLift(RollWrite write) {
+	private boolean precedesEarlyEnd(MembershipWrite write) {
 		Incarnation incarnation = this.read.state().incarnation();
 		long now = this.read.state().nowMicros();
-		RollRecord next = write.next();
-		return !write.enters() && !incarnation.votes(now) && incarnation.seal().isPresent() && !this.read.hasStrangers()
-				&& next.takers() >= Math.max(1, next.roll().members())
-				&& now / 1000 - next.calledAt() >= RollRules.SHORT_TIME.toMillis();
+		MembershipViewRecord next = write.next();
+		return !write.enters() && !incarnation.votes(now) && incarnation.protocolFlag().isPresent()
+				&& !this.read.hasStrangers() && next.takers() >= Math.max(1, next.view().members())
+				&& now / 1000 - next.calledAt() >= MembershipRules.SHORT_TIME.toMillis();
 	}
 
 	@Override
@@ -94,7 +94,7 @@ final class MutantSteps extends StatusSteps {
 				return null;
 			});
 		}
-		RollWrite write = this.deferred;
+		MembershipWrite write = this.deferred;
 		this.deferred = null;
 		return super.change(change) && (write == null || super.change(write));
 	}
@@ -121,7 +121,7 @@ final class MutantSteps extends StatusSteps {
 		ENTRY_DATED_BY_THE_READ,
 
 		/** The quarantine is lifted before the last report is stored. */
-		LIFTED_BEFORE_THE_ROLL_IS_STORED,
+		ENDED_EARLY_BEFORE_THE_VIEW_IS_STORED,
 
 		/** The time that survives crashes falls in a statement of its own. */
 		GUARD_FALLS_IN_TWO_STEPS

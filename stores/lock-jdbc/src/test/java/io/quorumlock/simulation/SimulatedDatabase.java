@@ -15,20 +15,20 @@ import java.util.function.Function;
 import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
+import io.quorumlock.jdbc.store.NameRow;
 import io.quorumlock.jdbc.store.StatusTables;
-import io.quorumlock.jdbc.store.StoredName;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +75,10 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 		step(operations, connection, steps, next, answered);
 	}
 
-	/** Runs the status query of a {@link FormerLifter}, which takes a single step. */
+	/**
+	 * Runs the status query of a {@link LegacyRollCallInstance}, which takes a single
+	 * step.
+	 */
 	@Override
 	public List<Answer> run(List<Operation> operations, long connection) {
 		List<Answer> answers = super.run(operations, connection);
@@ -98,7 +101,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	private void step(List<Operation> operations, long connection, StatementSteps steps, Consumer<Runnable> next,
 			Consumer<List<Answer>> answered) {
-		List<Request> requests = Request.of(operations);
+		List<PendingOperation> requests = PendingOperation.of(operations);
 		calledBy(steps.caller());
 		try {
 			steps.begin();
@@ -110,16 +113,16 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 			return;
 		}
 		settle();
-		answered.accept(Request.answers(requests));
+		answered.accept(PendingOperation.answers(requests));
 	}
 
 	/** As in production, a statement that is refused fails only its own operation. */
-	private static void answer(LeaseStore client, List<Request> requests, long connection) {
+	private static void answer(LeaseStore client, List<PendingOperation> requests, long connection) {
 		try {
 			client.answer(requests, connection);
 		}
 		catch (SQLException ex) {
-			List<Request> open = requests.stream().filter(Request::isOpen).toList();
+			List<PendingOperation> open = requests.stream().filter(PendingOperation::isOpen).toList();
 			if (open.size() == 1) {
 				open.get(0).answer(new Answer.Failed("refused"));
 			}
@@ -144,7 +147,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	@Override
 	public void restart() {
-		this.runsInThisPlace.add(genuineMark(0).run());
+		this.runsInThisPlace.add(genuineMarker(0).run());
 		super.restart();
 		this.serverStartedAt = nowMicros();
 		if (this.replicaTakesOver) {
@@ -162,8 +165,8 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	@Override
 	public OptionalLong restartedInPlaceOf(Incarnation incarnation) {
-		boolean isInPlace = this.mark != null && this.mark.startedAt() == incarnation.startedAt()
-				&& this.runsInThisPlace.contains(this.mark.run());
+		boolean isInPlace = this.marker != null && this.marker.startedAt() == incarnation.startedAt()
+				&& this.runsInThisPlace.contains(this.marker.run());
 		return isInPlace ? OptionalLong.of(this.serverStartedAt) : OptionalLong.empty();
 	}
 
@@ -187,8 +190,8 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	 * is emptied between two of them lacks the rows that they change.
 	 */
 	final boolean isPresent() {
-		return this.incarnation != null && this.rules.forgotten(this.mark, genuineMark(nowMicros())) == null
-				&& (this.incarnation.seal() == Seal.NONE || this.caller == Participation.TAKES_PART);
+		return this.incarnation != null && this.rules.forgotten(this.marker, genuineMarker(nowMicros())) == null
+				&& (this.incarnation.protocolFlag() == ProtocolFlag.NONE || this.caller == Participation.TAKES_PART);
 	}
 
 	@Override
@@ -203,8 +206,8 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 			}
 		}
 		SessionRecord waiter = (next != null) ? found.get(next) : null;
-		return new StoredState(nowMicros(), "server", this.incarnation, mark(), genuineMark(nowMicros()),
-				new StoredName(record, this.versions.getOrDefault(name, 0L)), found,
+		return new StoredState(nowMicros(), "server", this.incarnation, marker(), genuineMarker(nowMicros()),
+				new NameRow(record, this.versions.getOrDefault(name, 0L)), found,
 				waiter == null || listens(waiter.replyChannel()));
 	}
 
@@ -238,14 +241,14 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public boolean begin(@Nullable Incarnation former, Incarnation next, long longest, @Nullable NodeNotes notes)
+	public boolean begin(@Nullable Incarnation former, Incarnation next, long longest, @Nullable NodeMetadata metadata)
 			throws SQLException {
 		requireWritable();
 		if (!Objects.equals(former, this.incarnation) || this.longestLease == null || longest != this.longestLease) {
 			return false;
 		}
 		begin(next);
-		this.roll.notes = (this.caller != Participation.OLDER_VERSION) ? notes : null;
+		this.view.metadata = (this.caller != Participation.OLDER_VERSION) ? metadata : null;
 		return true;
 	}
 
@@ -338,11 +341,11 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
 		requireWritable();
 		String name = change.name();
-		StoredName former = change.former();
+		NameRow former = change.former();
 		NameRecord next = change.next();
 		if (this.versions.getOrDefault(name, 0L) != former.version()) {
 			return false;
@@ -377,9 +380,9 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 			NameRecord record = name(request.name());
 			SessionRecord session = this.rules.living(request.session(), this);
 			boolean isFree = record.grant() == null;
-			if (isPresent() && mark() != null && session != null && session.connection() == connection
+			if (isPresent() && marker() != null && session != null && session.connection() == connection
 					&& record.queue().isEmpty() && isFree == request instanceof Operation.Acquire) {
-				Decision decision = this.rules.decide(request, connection, this);
+				NodeDecision decision = this.rules.decide(request, connection, this);
 				if (decision.name() != null) {
 					raiseVersion(request.name());
 					store(request.name(), decision.name());
@@ -392,7 +395,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public void publish(List<Decision.Message> messages) {
+	public void publish(List<NodeDecision.Message> messages) {
 		messages.forEach((message) -> publish(message.channel(), message.text()));
 	}
 

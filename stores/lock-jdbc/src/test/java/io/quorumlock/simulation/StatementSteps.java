@@ -9,12 +9,12 @@ import java.util.Set;
 
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
-import io.quorumlock.jdbc.store.Saves;
 import io.quorumlock.jdbc.store.StatusTables;
 import io.quorumlock.jdbc.store.StoredState;
-import io.quorumlock.node.Decision;
+import io.quorumlock.jdbc.store.ValueSaves;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -91,8 +91,8 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
-		return step(() -> this.database.readWithTexts(names, session));
+	public List<StoredState> readWithValues(List<String> names, @Nullable SessionId session) throws SQLException {
+		return step(() -> this.database.readWithValues(names, session));
 	}
 
 	@Override
@@ -125,8 +125,8 @@ final class StatementSteps implements LeaseTables {
 
 	@Override
 	public boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis,
-			@Nullable NodeNotes notes) throws SQLException {
-		return step(() -> this.database.begin(former, next, longestLeaseMillis, notes));
+			@Nullable NodeMetadata metadata) throws SQLException {
+		return step(() -> this.database.begin(former, next, longestLeaseMillis, metadata));
 	}
 
 	@Override
@@ -180,7 +180,7 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
 		return step(() -> this.database.change(change, asker, messages));
 	}
@@ -196,12 +196,12 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
 		return step(() -> this.database.save(saves, asker));
 	}
 
 	@Override
-	public void publish(List<Decision.Message> messages) throws SQLException {
+	public void publish(List<NodeDecision.Message> messages) throws SQLException {
 		step(() -> {
 			this.database.publish(messages);
 			return null;

@@ -4,20 +4,20 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import io.quorumlock.jdbc.store.RollWrite;
+import io.quorumlock.jdbc.store.MembershipWrite;
 import io.quorumlock.jdbc.store.StatusChange;
 import io.quorumlock.jdbc.store.StatusTables;
-import io.quorumlock.jdbc.store.StoredNotes;
-import io.quorumlock.jdbc.store.StoredRoll;
+import io.quorumlock.jdbc.store.StoredMembershipView;
+import io.quorumlock.jdbc.store.StoredNodeMetadata;
 import io.quorumlock.jdbc.store.StoredStatus;
-import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.MemberCount;
+import io.quorumlock.node.MembershipChange;
+import io.quorumlock.node.MembershipEntry;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.MembershipViewRecord;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollChange;
-import io.quorumlock.node.RollEntry;
-import io.quorumlock.node.RollRecord;
-import io.quorumlock.node.RollRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,84 +36,85 @@ class StatusSteps implements StatusTables {
 	}
 
 	@Override
-	public boolean callsRoll() {
+	public boolean usesRollCall() {
 		return this.steps.caller() == Participation.TAKES_PART;
 	}
 
 	@Override
 	public StoredStatus read() throws SQLException {
-		return this.steps.step(() -> new StoredStatus(this.database.read(null, null), notes()));
+		return this.steps.step(() -> new StoredStatus(this.database.read(null, null), metadata()));
 	}
 
-	private @Nullable StoredNotes notes() {
+	private @Nullable StoredNodeMetadata metadata() {
 		Incarnation incarnation = this.database.incarnation;
-		NodeNotes notes = this.database.notes();
-		return (incarnation != null && notes != null) ? StoredNotes.of(incarnation, notes) : null;
+		NodeMetadata metadata = this.database.metadata();
+		return (incarnation != null && metadata != null) ? StoredNodeMetadata.of(incarnation, metadata) : null;
 	}
 
 	@Override
-	public StoredStatus beat(Operation.Beat beat) throws SQLException {
-		if (beat.intent() == Operation.Intent.STAYS) {
-			this.steps.step(() -> prolong(beat));
+	public StoredStatus heartbeat(Operation.Heartbeat heartbeat) throws SQLException {
+		if (heartbeat.intent() == Operation.Intent.STAYS) {
+			this.steps.step(() -> prolong(heartbeat));
 		}
-		return this.steps.step(() -> readRoll(beat.id()));
+		return this.steps.step(() -> readView(heartbeat.id()));
 	}
 
 	/** Prolongs the roll and the entry. Prolonging the notes is left to the rules. */
-	private boolean prolong(Operation.Beat beat) throws SQLException {
+	private boolean prolong(Operation.Heartbeat heartbeat) throws SQLException {
 		this.database.requireWritable();
-		SimulatedRoll stored = this.database.roll;
-		RollEntry entry = stored.entries.get(beat.id());
+		SimulatedMembership stored = this.database.view;
+		MembershipEntry entry = stored.entries.get(heartbeat.id());
 		long now = this.database.nowMillis();
-		if (!this.database.isPresent() || !SimulatedRoll.counts(entry, this.database.incarnation.startedAt(), now)) {
+		if (!this.database.isPresent()
+				|| !SimulatedMembership.counts(entry, this.database.incarnation.startedAt(), now)) {
 			return false;
 		}
-		long guard = beat.status().guardMillis();
-		long rollMillis = RollRules.rollMillis(guard);
-		RollRecord record = stored.record;
-		if (record != null && record.state() == RollRecord.State.CURRENT && record.recountAt() > now
-				&& record.goodUntil() >= now && record.goodUntil() < now + rollMillis
-				&& record.roll().name() != beat.givenUp() && record.roll().name() == entry.roll()) {
-			stored.record = new RollRecord(record.incarnation(), record.calledAt(), record.roll(), record.state(),
-					record.takers(), now + RollRules.heldMillis(rollMillis), record.recountAt());
+		long guard = heartbeat.status().guardMillis();
+		long viewMillis = MembershipRules.viewMillis(guard);
+		MembershipViewRecord record = stored.record;
+		if (record != null && record.state() == MembershipViewRecord.State.CURRENT && record.recountAt() > now
+				&& record.goodUntil() >= now && record.goodUntil() < now + viewMillis
+				&& record.view().name() != heartbeat.givenUp() && record.view().name() == entry.view()) {
+			stored.record = new MembershipViewRecord(record.incarnation(), record.calledAt(), record.view(),
+					record.state(), record.takers(), now + MembershipRules.heldMillis(viewMillis), record.recountAt());
 		}
 		if (entry.expiresAt() < now + guard) {
-			stored.entries.put(beat.id(), new RollEntry(entry.incarnation(), entry.enteredAt(), entry.roll(),
-					now + RollRules.heldMillis(guard)));
+			stored.entries.put(heartbeat.id(), new MembershipEntry(entry.incarnation(), entry.enteredAt(), entry.view(),
+					now + MembershipRules.heldMillis(guard)));
 		}
 		return true;
 	}
 
-	private StoredStatus readRoll(String id) {
+	private StoredStatus readView(String id) {
 		boolean hasIncarnation = this.database.incarnation != null;
-		return new StoredStatus(this.database.read(null, null), notes(), row(), this.database.entry(id),
-				!hasIncarnation || (!skipsSessions() && this.database.hasSessionsOffTheRoll()),
-				hasIncarnation && this.database.hasFormerEntries());
+		return new StoredStatus(this.database.read(null, null), metadata(), row(), this.database.entry(id),
+				!hasIncarnation || (!skipsSessions() && this.database.hasSessionsOutsideRollCall()),
+				hasIncarnation && this.database.hasLegacyEntries());
 	}
 
 	private boolean skipsSessions() {
-		RollRecord record = this.database.roll();
+		MembershipViewRecord record = this.database.view();
 		return record != null && record.incarnation() == this.database.incarnation.startedAt()
-				&& record.state() == RollRecord.State.CURRENT && record.goodUntil() > 0;
+				&& record.state() == MembershipViewRecord.State.CURRENT && record.goodUntil() > 0;
 	}
 
-	final @Nullable StoredRoll row() {
-		RollRecord record = this.database.roll();
-		return (record != null) ? new StoredRoll(record, this.database.turnover) : null;
+	final @Nullable StoredMembershipView row() {
+		MembershipViewRecord record = this.database.view();
+		return (record != null) ? new StoredMembershipView(record, this.database.turnover) : null;
 	}
 
 	@Override
-	public Attendance attendance(Incarnation incarnation) throws SQLException {
+	public MemberCount attendance(Incarnation incarnation) throws SQLException {
 		this.steps.step(() -> {
 			this.database.requireWritable();
-			return this.database.roll.entries.values()
+			return this.database.view.entries.values()
 				.removeIf((entry) -> entry.expiresAt() <= this.database.nowMillis());
 		});
 		return count(incarnation, (entry) -> true);
 	}
 
-	final Attendance count(Incarnation incarnation, Predicate<RollEntry> counts) throws SQLException {
-		return this.steps.step(() -> Attendance.of(this.database.roll.entries.values()
+	final MemberCount count(Incarnation incarnation, Predicate<MembershipEntry> counts) throws SQLException {
+		return this.steps.step(() -> MemberCount.of(this.database.view.entries.values()
 			.stream()
 			.filter((entry) -> entry.incarnation() == incarnation.startedAt() && counts.test(entry))
 			.toList()));
@@ -124,46 +125,46 @@ class StatusSteps implements StatusTables {
 	 * was read. That stands for a commit that comes late.
 	 */
 	@Override
-	public boolean change(RollWrite write) throws SQLException {
+	public boolean change(MembershipWrite write) throws SQLException {
 		return this.steps.step(() -> {
 			this.database.requireWritable();
 			if (!this.database.isPresent() || this.database.incarnation.startedAt() != write.next().incarnation()
-					|| !allowsRoll(write, row()) || !allowsEntry(write)) {
+					|| !allowsView(write, row()) || !allowsEntry(write)) {
 				return false;
 			}
-			RollRecord record = write.isRelative() ? added(write, this.database.roll()) : write.next();
-			this.database.roll.store(write.id(), new RollChange(record, entry(write)));
+			MembershipViewRecord record = write.isRelative() ? added(write, this.database.view()) : write.next();
+			this.database.view.store(write.id(), new MembershipChange(record, entry(write)));
 			this.database.turnover += write.turnover();
 			this.database.publish(write.messages());
 			return true;
 		});
 	}
 
-	boolean allowsRoll(RollWrite write, @Nullable StoredRoll row) {
+	boolean allowsView(MembershipWrite write, @Nullable StoredMembershipView row) {
 		if (!write.isRelative() || row == null) {
 			return Objects.equals(write.former(), row);
 		}
-		RollRecord read = write.former().record();
-		RollRecord stored = row.record();
-		return stored.incarnation() == read.incarnation() && stored.roll().equals(read.roll())
+		MembershipViewRecord read = write.former().record();
+		MembershipViewRecord stored = row.record();
+		return stored.incarnation() == read.incarnation() && stored.view().equals(read.view())
 				&& stored.state() == read.state();
 	}
 
-	boolean allowsEntry(RollWrite write) {
-		RollEntry stored = this.database.entry(write.id());
+	boolean allowsEntry(MembershipWrite write) {
+		MembershipEntry stored = this.database.entry(write.id());
 		return Objects.equals(write.formerEntry(), stored) || (write.enters() && stored == null);
 	}
 
-	RollRecord added(RollWrite write, RollRecord stored) {
-		RollRecord next = write.next();
-		return new RollRecord(next.incarnation(), next.calledAt(), next.roll(), next.state(),
+	MembershipViewRecord added(MembershipWrite write, MembershipViewRecord stored) {
+		MembershipViewRecord next = write.next();
+		return new MembershipViewRecord(next.incarnation(), next.calledAt(), next.view(), next.state(),
 				stored.takers() + write.addedTakers(), Math.max(stored.goodUntil(), next.goodUntil()),
 				Math.max(stored.recountAt(), next.recountAt()));
 	}
 
-	@Nullable RollEntry entry(RollWrite write) {
-		RollEntry next = write.nextEntry();
-		return write.enters() ? new RollEntry(next.incarnation(), this.database.nowMicros(), 0, next.expiresAt())
+	@Nullable MembershipEntry entry(MembershipWrite write) {
+		MembershipEntry next = write.nextEntry();
+		return write.enters() ? new MembershipEntry(next.incarnation(), this.database.nowMicros(), 0, next.expiresAt())
 				: next;
 	}
 
@@ -189,7 +190,7 @@ class StatusSteps implements StatusTables {
 		this.database.requireWritable();
 		requireGuardThatSurvives();
 		return this.database.isPresent() && change.former().equals(this.database.incarnation)
-				&& (change.nextNotes() == null || Objects.equals(change.formerNotes(), notes()))
+				&& (change.nextMetadata() == null || Objects.equals(change.formerMetadata(), metadata()))
 				&& !(change.isFall() && this.database.hasSessionBeyond(change.lastExpiry()));
 	}
 
@@ -213,13 +214,13 @@ class StatusSteps implements StatusTables {
 
 	final void store(StatusChange change) {
 		if (this.steps.caller() != Participation.OLDER_VERSION) {
-			if (change.nextNotes() != null) {
-				this.database.roll.notes = change.nextNotes().notes();
+			if (change.nextMetadata() != null) {
+				this.database.view.metadata = change.nextMetadata().metadata();
 			}
 		}
 		else if (change.next().longestLeaseMillis() != change.former().longestLeaseMillis()) {
 			// The notes name the longest lease time, and no longer count
-			this.database.roll.notes = null;
+			this.database.view.metadata = null;
 		}
 		this.database.change(change.next());
 	}

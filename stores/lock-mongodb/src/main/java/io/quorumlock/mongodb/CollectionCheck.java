@@ -74,7 +74,9 @@ final class CollectionCheck {
 
 	/** Requires that the collection has no documents or indexes of the application. */
 	void requireOwn() {
-		if (this.records.find(this.session, Documents.FOREIGN).projection(Projections.include("_id")).first() != null) {
+		if (this.records.find(this.session, RecordDocuments.FOREIGN)
+			.projection(Projections.include("_id"))
+			.first() != null) {
 			throw refusal("has documents that the lock library has not written, and is left as it is");
 		}
 		if (hasForeignIndex()) {
@@ -87,7 +89,7 @@ final class CollectionCheck {
 			return this.records.listIndexes(this.session, BsonDocument.class)
 				.into(new ArrayList<>())
 				.stream()
-				.anyMatch((index) -> !Documents.FIELDS.containsAll(index.getDocument("key").keySet()));
+				.anyMatch((index) -> !RecordDocuments.FIELDS.containsAll(index.getDocument("key").keySet()));
 		}
 		catch (MongoServerException ex) {
 			// Locks do not need the right to list indexes

@@ -8,7 +8,7 @@ import java.util.UUID;
 
 import com.mongodb.WriteConcern;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Write;
 import org.bson.BsonArray;
 import org.bson.BsonBinary;
@@ -41,20 +41,20 @@ final class ConfirmingUpdate {
 		this.version = version;
 	}
 
-	BsonDocument command(String collection, ExpectedMark mark, WriteConcern concern) {
+	BsonDocument command(String collection, ExpectedMarker marker, WriteConcern concern) {
 		BsonArray statements = new BsonArray(this.writes.size() + 1);
 		this.writes.forEach((write) -> statements.add(statement(write)));
-		statements.add(new BsonDocument("q", Documents.unchanged(RecordStore.MARK, mark.version())).append("u",
-				new BsonDocument("$setOnInsert", Documents.fields("", ""))));
+		statements.add(new BsonDocument("q", RecordDocuments.unchanged(RecordStore.MARKER, marker.version()))
+			.append("u", new BsonDocument("$setOnInsert", RecordDocuments.fields("", ""))));
 		return new BsonDocument("update", new BsonString(collection)).append("updates", statements)
 			.append("ordered", BsonBoolean.TRUE)
-			.append("collectionUUID", new BsonBinary(UUID.fromString(mark.origin())))
+			.append("collectionUUID", new BsonBinary(UUID.fromString(marker.origin())))
 			.append("writeConcern", concern.asDocument());
 	}
 
 	private BsonDocument statement(Write write) {
-		BsonDocument fields = Documents.fields(this.version, Objects.requireNonNull(write.text()));
-		BsonDocument statement = new BsonDocument("q", Documents.id(write.key()));
+		BsonDocument fields = RecordDocuments.fields(this.version, Objects.requireNonNull(write.text()));
+		BsonDocument statement = new BsonDocument("q", RecordDocuments.id(write.key()));
 		String former = write.version();
 		if (former == null) {
 			return statement.append("u", new BsonDocument("$setOnInsert", fields)).append("upsert", BsonBoolean.TRUE);
@@ -83,7 +83,7 @@ final class ConfirmingUpdate {
 		for (BsonValue inserted : answer.getArray("upserted", new BsonArray())) {
 			versions.put(this.writes.get(inserted.asDocument().getNumber("index").intValue()).key(), this.version);
 		}
-		List<Write> replacements = this.writes.stream().filter(Documents::isReplacedBy).toList();
+		List<Write> replacements = this.writes.stream().filter(RecordDocuments::isReplacedBy).toList();
 		if (answer.getNumber("nModified").intValue() == replacements.size()) {
 			replacements.forEach((write) -> versions.put(write.key(), this.version));
 		}
@@ -91,7 +91,7 @@ final class ConfirmingUpdate {
 	}
 
 	/** Returns whether each statement has found its record, including the mark. */
-	boolean confirmsMark(BsonDocument answer) {
+	boolean confirmsMarker(BsonDocument answer) {
 		// An insert is counted whether it was made or has found its record
 		return answer.getNumber("n").intValue() == this.writes.size() + 1;
 	}

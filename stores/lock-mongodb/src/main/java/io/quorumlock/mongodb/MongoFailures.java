@@ -59,9 +59,9 @@ final class MongoFailures {
 
 	private final String database;
 
-	private final OtherSets otherSets;
+	private final ForeignReplicaSets otherSets;
 
-	MongoFailures(MongoClientSettings settings, String database, OtherSets otherSets) {
+	MongoFailures(MongoClientSettings settings, String database, ForeignReplicaSets otherSets) {
 		this.otherSets = otherSets;
 		this.settings = settings;
 		this.database = database;

@@ -27,9 +27,9 @@ final class MongoMessages {
 	/** How long the server waits for a message, and so how late a close is noticed. */
 	private static final long LONGEST_AWAIT_MILLIS = 500;
 
-	private static final long MARK_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+	private static final long MARKER_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
-	private final OwnClient client;
+	private final DedicatedClient client;
 
 	private final MongoCollection<BsonDocument> messages;
 
@@ -44,7 +44,7 @@ final class MongoMessages {
 	/** Until when the collection counts as the application's, on the monotonic clock. */
 	private volatile long foreignUntil = Ticker.system().nanos();
 
-	MongoMessages(OwnClient client, String recordCollection, int timeoutMillis) {
+	MongoMessages(DedicatedClient client, String recordCollection, int timeoutMillis) {
 		this.client = client;
 		this.messages = collection(client, recordCollection + "_messages");
 		this.records = collection(client, recordCollection);
@@ -52,7 +52,7 @@ final class MongoMessages {
 		this.awaitMillis = Math.min(LONGEST_AWAIT_MILLIS, timeoutMillis / 2);
 	}
 
-	private static MongoCollection<BsonDocument> collection(OwnClient client, String name) {
+	private static MongoCollection<BsonDocument> collection(DedicatedClient client, String name) {
 		return client.database()
 			.getCollection(name, BsonDocument.class)
 			.withReadConcern(ReadConcern.LOCAL)
@@ -123,7 +123,7 @@ final class MongoMessages {
 				if (message != null && message.isString("t")) {
 					listener.accept(message.getString("t").getValue());
 				}
-				if (Ticker.system().nanos() - checkedAt > MARK_CHECK_NANOS) {
+				if (Ticker.system().nanos() - checkedAt > MARKER_CHECK_NANOS) {
 					boolean before = marked;
 					marked = isMarked();
 					// A cursor outlives a step-down, but would get its messages late
@@ -146,7 +146,7 @@ final class MongoMessages {
 	}
 
 	private boolean isMarked() {
-		return this.records.find(Filters.eq("_id", RecordStore.MARK)).first() != null;
+		return this.records.find(Filters.eq("_id", RecordStore.MARKER)).first() != null;
 	}
 
 }

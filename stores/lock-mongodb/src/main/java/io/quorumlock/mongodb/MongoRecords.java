@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps records in an unsharded collection of MongoDB. It manages the life of an
- * {@link OwnClient}, and hands the requests to {@link RecordCollection} and
+ * {@link DedicatedClient}, and hands the requests to {@link RecordCollection} and
  * {@link MongoMessages}.
  */
 public final class MongoRecords implements RecordStore {
@@ -76,7 +76,7 @@ public final class MongoRecords implements RecordStore {
 			throw new IllegalArgumentException("Locks cannot be kept in the database 'local', which is not replicated");
 		}
 		this.namespace = new MongoNamespace(database, collection);
-		this.settings = OwnClientSettings.from(applicationSettings, timeout);
+		this.settings = DedicatedClientSettings.from(applicationSettings, timeout);
 		this.timeout = timeout;
 	}
 
@@ -91,7 +91,7 @@ public final class MongoRecords implements RecordStore {
 		Link former = this.link;
 		if (former == null || now - this.failingSince > REPLACE_NANOS) {
 			this.failingSince = now;
-			OwnClient created = connect();
+			DedicatedClient created = connect();
 			if (former == null) {
 				created.awaitFirstContact(this.timeout);
 			}
@@ -99,26 +99,26 @@ public final class MongoRecords implements RecordStore {
 				former.client().close();
 			}
 		}
-		OwnClient client = link().client();
+		DedicatedClient client = link().client();
 		this.records = client.call(() -> begin(client));
 	}
 
-	private synchronized OwnClient connect() {
+	private synchronized DedicatedClient connect() {
 		if (this.closed) {
 			throw MongoFailures.exception(MongoFailures.CLOSED);
 		}
-		OwnClient client = new OwnClient(this.settings, this.namespace.getDatabaseName());
-		this.link = new Link(client,
-				new MongoMessages(client, this.namespace.getCollectionName(), OwnClientSettings.millis(this.timeout)));
+		DedicatedClient client = new DedicatedClient(this.settings, this.namespace.getDatabaseName());
+		this.link = new Link(client, new MongoMessages(client, this.namespace.getCollectionName(),
+				DedicatedClientSettings.millis(this.timeout)));
 		return client;
 	}
 
-	private RecordCollection begin(OwnClient client) {
-		Deployment deployment = client.checkServer();
+	private RecordCollection begin(DedicatedClient client) {
+		MongoTopology deployment = client.checkServer();
 		this.hasElections = deployment.hasElections();
 		warnOfImitation(client);
 		RecordCollection opened = new RecordCollection(client, this.namespace.getCollectionName(),
-				OwnClientSettings.millis(this.timeout), deployment);
+				DedicatedClientSettings.millis(this.timeout), deployment);
 		try {
 			opened.begin();
 			return opened;
@@ -129,7 +129,7 @@ public final class MongoRecords implements RecordStore {
 		}
 	}
 
-	private void warnOfImitation(OwnClient client) {
+	private void warnOfImitation(DedicatedClient client) {
 		if (!this.hasWarnedOfImitation && client.lacksTopologyVersion()) {
 			this.hasWarnedOfImitation = true;
 			logger.warn("The server for locks lacks 'topologyVersion' in its answer to 'hello', so it probably only "
@@ -175,8 +175,8 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	@Override
-	public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
-		return withRecords((collection) -> collection.writeAndConfirm(writes, thenRead, mark));
+	public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
+		return withRecords((collection) -> collection.writeAndConfirm(writes, thenRead, marker));
 	}
 
 	@Override
@@ -229,7 +229,7 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	/** A client with the messages that go through it. */
-	private record Link(OwnClient client, MongoMessages messages) {
+	private record Link(DedicatedClient client, MongoMessages messages) {
 	}
 
 }

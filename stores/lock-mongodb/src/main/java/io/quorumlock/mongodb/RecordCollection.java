@@ -34,7 +34,7 @@ import com.mongodb.client.model.WriteModel;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Clock;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Page;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
@@ -71,7 +71,7 @@ final class RecordCollection {
 	private static final Bson ASCENDING = BsonDocument.parse("{_id: 1}");
 
 	/** A query is no snapshot, so it must come to the mark last. */
-	private static final Bson MARK_LAST = BsonDocument.parse("{_id: -1}");
+	private static final Bson MARKER_LAST = BsonDocument.parse("{_id: -1}");
 
 	private static final Bson WITHOUT_TIME = BsonDocument.parse("{v: 1, t: 1}");
 
@@ -85,7 +85,7 @@ final class RecordCollection {
 
 	private final String writer = Entropy.system().id();
 
-	private final OwnClient client;
+	private final DedicatedClient client;
 
 	private final boolean isReplicaSet;
 
@@ -113,10 +113,10 @@ final class RecordCollection {
 
 	private long originAskedAt;
 
-	RecordCollection(OwnClient client, String name, int timeoutMillis, Deployment deployment) {
+	RecordCollection(DedicatedClient client, String name, int timeoutMillis, MongoTopology deployment) {
 		this.client = client;
 		this.isReplicaSet = deployment.hasElections();
-		this.isBehindRouters = deployment == Deployment.SHARDED_CLUSTER;
+		this.isBehindRouters = deployment == MongoTopology.SHARDED_CLUSTER;
 		this.confirmsInOneCommand = client.checksCollectionUuid();
 		this.serverMillis = timeoutMillis * 9L / 10;
 		// If it is asked for a majority, a single server of MongoDB 8.0 confirms a write
@@ -141,7 +141,7 @@ final class RecordCollection {
 		// MongoDB allows no linearizable read in a causally consistent session
 		try (ClientSession first = this.client.driver()
 			.startSession(ClientSessionOptions.builder().causallyConsistent(false).build());
-				MongoCursor<BsonDocument> cursor = strict.find(first, Filters.eq("_id", RecordStore.MARK))
+				MongoCursor<BsonDocument> cursor = strict.find(first, Filters.eq("_id", RecordStore.MARKER))
 					.maxTime(this.serverMillis, TimeUnit.MILLISECONDS)
 					.cursor()) {
 			this.session.advanceClusterTime(first.getClusterTime());
@@ -160,17 +160,17 @@ final class RecordCollection {
 		try (MongoCursor<BsonDocument> cursor = this.records
 			.find(this.session, new BsonDocument("_id", new BsonDocument("$in", ids)))
 			.projection(WITH_TIME)
-			.sort(MARK_LAST)
+			.sort(MARKER_LAST)
 			.batchSize(keys.size() + 1)
 			.cursor()) {
 			String process = this.client.processOfPrimary(cursor.getServerAddress());
 			while (cursor.hasNext()) {
 				BsonDocument document = cursor.next();
-				found.put(Documents.key(document), Documents.stored(document));
+				found.put(RecordDocuments.key(document), RecordDocuments.stored(document));
 				clock = clock(process, document.getDateTime("now").getValue() * 1000);
 			}
 		}
-		if (!found.containsKey(RecordStore.MARK)) {
+		if (!found.containsKey(RecordStore.MARKER)) {
 			this.origin = "";
 		}
 		else if (this.origin.isEmpty() || Ticker.system().nanos() - this.originAskedAt > ORIGIN_NANOS) {
@@ -195,8 +195,8 @@ final class RecordCollection {
 	}
 
 	/** Writes names, and confirms the mark in the same command if the server can. */
-	Written writeAndConfirm(List<Write> all, List<String> thenRead, ExpectedMark mark) {
-		if (!this.confirmsInOneCommand || mark.origin().isEmpty()) {
+	Written writeAndConfirm(List<Write> all, List<String> thenRead, ExpectedMarker marker) {
+		if (!this.confirmsInOneCommand || marker.origin().isEmpty()) {
 			return write(all, thenRead);
 		}
 		String version = nextVersion();
@@ -204,7 +204,7 @@ final class RecordCollection {
 		BsonDocument answer;
 		try {
 			answer = this.client.database()
-				.runCommand(this.session, update.command(this.records.getNamespace().getCollectionName(), mark,
+				.runCommand(this.session, update.command(this.records.getNamespace().getCollectionName(), marker,
 						this.records.getWriteConcern()), BsonDocument.class);
 			MongoFailures.requireWritten(answer);
 		}
@@ -221,21 +221,21 @@ final class RecordCollection {
 			return findOutWhich(all, version, new HashMap<>(), thenRead);
 		}
 		Map<String, String> versions = update.versions(answer);
-		return (update.confirmsMark(answer) && versions.size() == all.size()) ? new Written(versions, null, true)
+		return (update.confirmsMarker(answer) && versions.size() == all.size()) ? new Written(versions, null, true)
 				: findOutWhich(all, version, versions, thenRead);
 	}
 
 	Written write(List<Write> writes, List<String> thenRead) {
 		// With the deletions last, each other write has the index of its statement
 		List<Write> all = writes.stream().sorted(Comparator.comparing((each) -> each.text() == null)).toList();
-		if (all.stream().anyMatch((each) -> each.version() == null && each.key().equals(RecordStore.MARK))) {
+		if (all.stream().anyMatch((each) -> each.version() == null && each.key().equals(RecordStore.MARKER))) {
 			// The mark is the first record, and makes the collection that of the locks
 			this.check.requireOwn();
 		}
 		String version = nextVersion();
 		// Inserts and replacements are different commands, each with its own wait for
 		// the journal. An insert can join the replacements as an upsert
-		boolean asUpsert = all.stream().anyMatch(Documents::isReplacedBy);
+		boolean asUpsert = all.stream().anyMatch(RecordDocuments::isReplacedBy);
 		Set<Integer> duplicates = Set.of();
 		BulkWriteResult result;
 		try {
@@ -251,16 +251,16 @@ final class RecordCollection {
 			duplicates = ex.getWriteErrors().stream().map(BulkWriteError::getIndex).collect(Collectors.toSet());
 		}
 		// The answer names the failed inserts, but only counts the other writes
-		boolean allReplaced = result.getMatchedCount() == all.stream().filter(Documents::isReplacedBy).count();
+		boolean allReplaced = result.getMatchedCount() == all.stream().filter(RecordDocuments::isReplacedBy).count();
 		boolean allDeleted = result.getDeletedCount() == all.stream().filter((each) -> each.text() == null).count();
 		Map<String, String> versions = new HashMap<>();
 		for (int i = 0; i < all.size(); i++) {
 			Write write = all.get(i);
 			if ((write.text() == null) ? allDeleted
-					: (Documents.isReplacedBy(write) ? allReplaced : !duplicates.contains(i))) {
+					: (RecordDocuments.isReplacedBy(write) ? allReplaced : !duplicates.contains(i))) {
 				versions.put(write.key(), (write.text() != null) ? version : "");
 			}
-			if (write.key().equals(RecordStore.MARK)) {
+			if (write.key().equals(RecordStore.MARKER)) {
 				this.origin = "";
 			}
 		}
@@ -314,10 +314,11 @@ final class RecordCollection {
 			}
 		}
 		if (deleted.size() > 1) {
-			models.add(new DeleteManyModel<>(Documents.unchanged(deleted)));
+			models.add(new DeleteManyModel<>(RecordDocuments.unchanged(deleted)));
 		}
 		else {
-			deleted.forEach((key, version) -> models.add(new DeleteOneModel<>(Documents.unchanged(key, version))));
+			deleted
+				.forEach((key, version) -> models.add(new DeleteOneModel<>(RecordDocuments.unchanged(key, version))));
 		}
 		return models;
 	}
@@ -325,9 +326,9 @@ final class RecordCollection {
 	private static WriteModel<BsonDocument> model(Write write, String text, String newVersion, boolean asUpsert) {
 		String version = write.version();
 		// No document has the new version, so an insert cannot replace any document
-		BsonDocument unchanged = Documents.unchanged(write.key(), (version != null) ? version : newVersion);
-		BsonDocument document = Documents.id(write.key());
-		document.putAll(Documents.fields(newVersion, text));
+		BsonDocument unchanged = RecordDocuments.unchanged(write.key(), (version != null) ? version : newVersion);
+		BsonDocument document = RecordDocuments.id(write.key());
+		document.putAll(RecordDocuments.fields(newVersion, text));
 		if (version != null) {
 			// An upsert would bring a deleted session back to life
 			return new ReplaceOneModel<>(unchanged, document);
@@ -347,7 +348,7 @@ final class RecordCollection {
 			.sort(ASCENDING)
 			.limit(PAGE)
 			.batchSize(PAGE + 1)
-			.forEach((document) -> found.put(Documents.key(document), Documents.stored(document)));
+			.forEach((document) -> found.put(RecordDocuments.key(document), RecordDocuments.stored(document)));
 		return new Page(found, found.size() == PAGE);
 	}
 

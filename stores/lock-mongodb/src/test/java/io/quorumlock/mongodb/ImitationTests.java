@@ -12,7 +12,7 @@ import io.quorumlock.records.testing.Warnings;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.MongoShardedCluster;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,10 +53,10 @@ class ImitationTests {
 			try (QuorumLockManager holder = connect(imitation, "holder");
 					QuorumLockManager rival = connect(imitation, "rival")) {
 				LeaseRequest job = LeaseRequest.of("job");
-				Lease lease = holder.acquire(job.withWaitTime(Patience.LIMIT));
+				Lease lease = holder.acquire(job.withWaitTime(TestTimeouts.LIMIT));
 				assertThat(rival.tryAcquire(job)).isEmpty();
 				lease.close();
-				rival.acquire(job.withWaitTime(Patience.LIMIT)).close();
+				rival.acquire(job.withWaitTime(TestTimeouts.LIMIT)).close();
 			}
 		}
 	}

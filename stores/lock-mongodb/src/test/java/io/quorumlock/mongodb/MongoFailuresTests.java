@@ -69,7 +69,7 @@ class MongoFailuresTests {
 	@MethodSource("failures")
 	void failureIsExplainedWithoutItsMessage(RuntimeException failure, Kind kind, String reason) {
 		MongoClientSettings settings = Stores.settings("mongodb://db.invalid");
-		OtherSets none = new OtherSets(settings.getClusterSettings(), () -> {
+		ForeignReplicaSets none = new ForeignReplicaSets(settings.getClusterSettings(), () -> {
 		});
 		NodeProblem problem = new MongoFailures(settings, "shop", none).problem(failure, NO_SERVERS);
 		assertThat(problem.kind()).isEqualTo(kind);

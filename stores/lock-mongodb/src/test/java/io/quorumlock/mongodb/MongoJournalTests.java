@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 
 import com.mongodb.client.MongoCollection;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.bson.Document;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,31 +28,33 @@ class MongoJournalTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void writeToASingleServerWaitsForTheJournal(boolean confirmsMark) {
+	void writeToASingleServerWaitsForTheJournal(boolean confirmsMarker) {
 		try (MongoServer server = MongoServer.start(FAIL_POINTS)) {
-			requireWaitForJournal(server, confirmsMark);
+			requireWaitForJournal(server, confirmsMarker);
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void writeToAReplicaSetWaitsForTheJournal(boolean confirmsMark) {
+	void writeToAReplicaSetWaitsForTheJournal(boolean confirmsMarker) {
 		try (MongoReplicaSet set = MongoReplicaSet.start(1, FAIL_POINTS)) {
-			requireWaitForJournal(set.primary(), confirmsMark);
+			requireWaitForJournal(set.primary(), confirmsMarker);
 		}
 	}
 
-	private static void requireWaitForJournal(MongoServer server, boolean confirmsMark) {
+	private static void requireWaitForJournal(MongoServer server, boolean confirmsMarker) {
 		MongoCollection<Document> records = server.client()
 			.getDatabase("shop")
 			.getCollection(MongoRecords.DEFAULT_COLLECTION);
 		try (MongoRecords store = Stores.opened(server.uri(), "shop")) {
-			List<String> onlyMark = List.of(RecordStore.MARK);
-			ExpectedMark mark = new ExpectedMark(Stores.create(store, RecordStore.MARK), store.read(onlyMark).origin());
+			List<String> onlyMarker = List.of(RecordStore.MARKER);
+			ExpectedMarker marker = new ExpectedMarker(Stores.create(store, RecordStore.MARKER),
+					store.read(onlyMarker).origin());
 			server.admin("{configureFailPoint: '%s', mode: 'alwaysOn'}".formatted(PAUSE));
-			server.admin("{waitForFailPoint: '%s', timesEntered: 1, maxTimeMS: %d}".formatted(PAUSE, Patience.MILLIS));
-			CompletableFuture<String> version = CompletableFuture.supplyAsync(() -> confirmsMark
-					? store.writeAndConfirm(List.of(new Write("second", null, "text")), onlyMark, mark)
+			server.admin(
+					"{waitForFailPoint: '%s', timesEntered: 1, maxTimeMS: %d}".formatted(PAUSE, TestTimeouts.MILLIS));
+			CompletableFuture<String> version = CompletableFuture.supplyAsync(() -> confirmsMarker
+					? store.writeAndConfirm(List.of(new Write("second", null, "text")), onlyMarker, marker)
 						.versions()
 						.get("second")
 					: Stores.create(store, "second"));

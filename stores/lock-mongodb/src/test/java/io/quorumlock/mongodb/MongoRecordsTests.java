@@ -42,20 +42,20 @@ class MongoRecordsTests {
 
 	@Test
 	void mixedWritesTellWhichWereMadeAndReviveNothing() {
-		String mark = Stores.create(this.store, RecordStore.MARK);
+		String marker = Stores.create(this.store, RecordStore.MARKER);
 		Stores.create(this.store, "exists");
 		Stores.create(this.store, "changed");
 		Written written = this.store.write(List.of(new Write("exists", null, "new"), new Write("created", null, "new"),
 				new Write("changed", "other", "new"), new Write("deleted", "other", "new"),
-				new Write(RecordStore.MARK, mark, "new")), List.of(RecordStore.MARK));
-		assertThat(written.versions()).containsOnlyKeys("created", RecordStore.MARK);
+				new Write(RecordStore.MARKER, marker, "new")), List.of(RecordStore.MARKER));
+		assertThat(written.versions()).containsOnlyKeys("created", RecordStore.MARKER);
 		assertThat(written.after().records()).containsKeys("exists", "changed").doesNotContainKey("deleted");
 		assertThat(written.after().records().get("exists").text()).isEqualTo("text");
 	}
 
 	@Test
 	void deletionsShareAStatementAndSpareWhatHasChanged() {
-		Stores.create(this.store, RecordStore.MARK);
+		Stores.create(this.store, RecordStore.MARKER);
 		String first = Stores.create(this.store, "first");
 		String second = Stores.create(this.store, "second");
 		Stores.create(this.store, "exists");
@@ -69,8 +69,8 @@ class MongoRecordsTests {
 				new Write("second", second, null)), List.of());
 		this.database.runCommand(new Document("profile", 0));
 		assertThat(written.versions()).containsKey("created").doesNotContainKeys("exists", "swapped");
-		assertThat(this.store.read(List.of("first", "second", "swapped", RecordStore.MARK)).records())
-			.containsOnlyKeys("swapped", RecordStore.MARK);
+		assertThat(this.store.read(List.of("first", "second", "swapped", RecordStore.MARKER)).records())
+			.containsOnlyKeys("swapped", RecordStore.MARKER);
 		assertThat(this.database.getCollection("system.profile").countDocuments(new Document("op", "remove"))).isOne();
 	}
 
@@ -78,7 +78,7 @@ class MongoRecordsTests {
 	void requestsAskForAMajorityAndFollowWhatWasSeen() {
 		this.database.runCommand(new Document("profile", 2));
 		this.store.open();
-		this.store.read(List.of("b", RecordStore.MARK));
+		this.store.read(List.of("b", RecordStore.MARKER));
 		Stores.create(this.store, "b");
 		this.database.runCommand(new Document("profile", 0));
 		assertThat(commands("find")).satisfiesExactly(
@@ -114,7 +114,7 @@ class MongoRecordsTests {
 
 	@Test
 	void listeningEndsWhenTheRecordsOrTheDatabaseAreDroppedAndWhenTheStoreIsClosed() throws Exception {
-		Stores.create(this.store, RecordStore.MARK);
+		Stores.create(this.store, RecordStore.MARKER);
 		assertEndsListening(() -> this.database.getCollection("lock_records").drop());
 		assertEndsListening(this.database::drop);
 		// This message creates a collection that is not capped

@@ -10,7 +10,7 @@ import com.mongodb.client.model.Filters;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
 import io.quorumlock.records.RecordStoreException;
@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Installed("mongod")
 class OneCommandTests {
 
-	private static final List<String> ONLY_MARK = List.of(RecordStore.MARK);
+	private static final List<String> ONLY_MARKER = List.of(RecordStore.MARKER);
 
 	private static final AtomicInteger databases = new AtomicInteger();
 
@@ -45,8 +45,8 @@ class OneCommandTests {
 
 	private final String known = Stores.create(this.store, "nknown");
 
-	private final ExpectedMark mark = new ExpectedMark(Stores.create(this.store, RecordStore.MARK),
-			this.store.read(ONLY_MARK).origin());
+	private final ExpectedMarker marker = new ExpectedMarker(Stores.create(this.store, RecordStore.MARKER),
+			this.store.read(ONLY_MARKER).origin());
 
 	@BeforeAll
 	static void start() {
@@ -66,17 +66,17 @@ class OneCommandTests {
 	}
 
 	@Test
-	void namesAndMarkTakeOneCommand() {
-		Document before = this.records.find(Filters.eq(RecordStore.MARK)).first();
+	void namesAndMarkerTakeOneCommand() {
+		Document before = this.records.find(Filters.eq(RecordStore.MARKER)).first();
 		this.database.runCommand(new Document("profile", 2));
 		Written written = write();
-		assertThat(written.isMarkConfirmed()).isTrue();
+		assertThat(written.isMarkerConfirmed()).isTrue();
 		assertThat(written.versions()).containsOnlyKeys("nknown", "nnew");
 		// The profiler lists each statement of an update, and any other command
 		assertThat(this.database.getCollection("system.profile")
 			.find(Filters.eq("appName", "quorum-lock"))
 			.map((entry) -> entry.getString("op"))).containsExactly("update", "update", "update");
-		assertThat(this.records.find(Filters.eq(RecordStore.MARK)).first()).isEqualTo(before);
+		assertThat(this.records.find(Filters.eq(RecordStore.MARKER)).first()).isEqualTo(before);
 	}
 
 	@Test
@@ -85,21 +85,21 @@ class OneCommandTests {
 		String changed = Stores.create(this.store, "nchanged");
 		Written written = this.store.writeAndConfirm(List.of(new Write("ntaken", null, "new"),
 				new Write("ndeleted", "former", "new"), new Write("nchanged", "$v", "new"),
-				new Write("nknown", this.known, "new"), new Write("nnew", null, "new")), ONLY_MARK, this.mark);
+				new Write("nknown", this.known, "new"), new Write("nnew", null, "new")), ONLY_MARKER, this.marker);
 		assertThat(written.versions()).containsOnlyKeys("nknown", "nnew");
-		assertThat(written.after().records()).containsKey(RecordStore.MARK).doesNotContainKey("ndeleted");
+		assertThat(written.after().records()).containsKey(RecordStore.MARKER).doesNotContainKey("ndeleted");
 		assertThat(written.after().records().get("ntaken").text()).isEqualTo("text");
 		assertThat(written.after().records().get("nchanged").version()).isEqualTo(changed);
 	}
 
 	@Test
-	void changedOrDeletedMarkIsNotConfirmed() {
-		this.store.write(List.of(new Write(RecordStore.MARK, this.mark.version(), "other")), List.of());
-		assertThat(write().isMarkConfirmed()).isFalse();
+	void changedOrDeletedMarkerIsNotConfirmed() {
+		this.store.write(List.of(new Write(RecordStore.MARKER, this.marker.version(), "other")), List.of());
+		assertThat(write().isMarkerConfirmed()).isFalse();
 		this.records.deleteMany(new Document());
-		Written written = this.store.writeAndConfirm(List.of(new Write("nnew", null, "new")), ONLY_MARK, this.mark);
-		assertThat(written.isMarkConfirmed()).isFalse();
-		assertThat(written.after().records()).doesNotContainKey(RecordStore.MARK);
+		Written written = this.store.writeAndConfirm(List.of(new Write("nnew", null, "new")), ONLY_MARKER, this.marker);
+		assertThat(written.isMarkerConfirmed()).isFalse();
+		assertThat(written.after().records()).doesNotContainKey(RecordStore.MARKER);
 	}
 
 	/** MongoDB's manual does not describe the option {@code collectionUUID}. */
@@ -107,15 +107,15 @@ class OneCommandTests {
 	void copyOfTheCollectionIsNotWrittenAndShowsItsOriginAtOnce() {
 		this.records.aggregate(List.of(Aggregates.out("lock_records"))).toCollection();
 		Written written = write();
-		assertThat(written.isMarkConfirmed()).isFalse();
+		assertThat(written.isMarkerConfirmed()).isFalse();
 		assertThat(written.versions()).isEmpty();
-		assertThat(written.after().origin()).isNotEmpty().isNotEqualTo(this.mark.origin());
+		assertThat(written.after().origin()).isNotEmpty().isNotEqualTo(this.marker.origin());
 	}
 
 	@Test
 	void droppedCollectionIsNotCreatedAgain() {
 		this.records.drop();
-		assertThat(write().isMarkConfirmed()).isFalse();
+		assertThat(write().isMarkerConfirmed()).isFalse();
 		assertThat(this.database.listCollectionNames()).isEmpty();
 	}
 
@@ -124,7 +124,7 @@ class OneCommandTests {
 	void serverThatRefusesTheOptionGetsTheWriteWithoutIt(int code) {
 		failNextUpdate("errorCode: " + code);
 		Written written = write();
-		assertThat(written.isMarkConfirmed()).isFalse();
+		assertThat(written.isMarkerConfirmed()).isFalse();
 		assertThat(written.versions()).containsOnlyKeys("nknown", "nnew");
 	}
 
@@ -152,7 +152,8 @@ class OneCommandTests {
 
 	private Written write() {
 		return this.store.writeAndConfirm(
-				List.of(new Write("nknown", this.known, "new"), new Write("nnew", null, "new")), ONLY_MARK, this.mark);
+				List.of(new Write("nknown", this.known, "new"), new Write("nnew", null, "new")), ONLY_MARKER,
+				this.marker);
 	}
 
 }

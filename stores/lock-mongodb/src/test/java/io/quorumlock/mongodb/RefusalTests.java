@@ -17,7 +17,7 @@ import io.quorumlock.records.RecordStoreException;
 import io.quorumlock.testkit.EtcdCertificates;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.MongoServer;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -79,10 +79,10 @@ class RefusalTests {
 
 	@Test
 	void roleReadWriteIsEnough() throws Exception {
-		try (MongoRecords store = Stores.of(trusted("writer:" + PASSWORD + "@", "shop"), "shop", Patience.LIMIT)) {
+		try (MongoRecords store = Stores.of(trusted("writer:" + PASSWORD + "@", "shop"), "shop", TestTimeouts.LIMIT)) {
 			store.open();
-			Stores.create(store, RecordStore.MARK);
-			assertThat(store.read(List.of(RecordStore.MARK)).origin()).isNotEmpty();
+			Stores.create(store, RecordStore.MARKER);
+			assertThat(store.read(List.of(RecordStore.MARKER)).origin()).isNotEmpty();
 			assertThat(store.list("a", "").records()).hasSize(1);
 			assertThat(store.wasUsed()).isFalse();
 			CompletableFuture<Void> started = new CompletableFuture<>();
@@ -114,7 +114,7 @@ class RefusalTests {
 				"has no SSL bundle, so the JVM's trust store");
 		assertRefused(Stores.settings(server.uri()), Kind.UNREACHABLE, "whether the server requires TLS");
 		// The kind depends on whether the alert or the end of the connection comes first
-		assertThat(failure(withTls(server.uri(), certificates.context(null)), Patience.LIMIT))
+		assertThat(failure(withTls(server.uri(), certificates.context(null)), TestTimeouts.LIMIT))
 			.hasMessageContaining("whether it requires a client certificate");
 	}
 
@@ -137,7 +137,7 @@ class RefusalTests {
 	}
 
 	private static void assertRefused(MongoClientSettings settings, Kind kind, String reason) {
-		RecordStoreException failure = failure(settings, Patience.LIMIT);
+		RecordStoreException failure = failure(settings, TestTimeouts.LIMIT);
 		assertThat(failure.problem().reason()).contains(reason).doesNotContain(PASSWORD);
 		assertThat(failure.problem().kind()).isEqualTo(kind);
 	}

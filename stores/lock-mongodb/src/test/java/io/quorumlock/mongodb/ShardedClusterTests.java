@@ -112,9 +112,9 @@ class ShardedClusterTests {
 		try (MongoServer ahead = cluster.startRouter(ServerClock.ahead(Duration.ofMinutes(30)));
 				MongoRecords first = Stores.opened(ahead.uri(), "clock");
 				MongoRecords second = Stores.opened(cluster.routers().get(0).uri(), "clock")) {
-			Stores.create(second, RecordStore.MARK);
-			Clock usual = second.read(List.of(RecordStore.MARK)).clock();
-			Clock other = first.read(List.of(RecordStore.MARK)).clock();
+			Stores.create(second, RecordStore.MARKER);
+			Clock usual = second.read(List.of(RecordStore.MARKER)).clock();
+			Clock other = first.read(List.of(RecordStore.MARKER)).clock();
 			assertThat(other.name()).isNotEmpty().isNotEqualTo(usual.name());
 			assertThat(other.micros() - usual.micros()).isGreaterThan(TimeUnit.MINUTES.toMicros(29));
 		}

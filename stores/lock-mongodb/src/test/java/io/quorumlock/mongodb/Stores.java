@@ -7,7 +7,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Write;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 /** Creates the stores of the tests. */
 final class Stores {
@@ -20,7 +20,7 @@ final class Stores {
 	}
 
 	static MongoRecords of(String uri, String database) {
-		return of(settings(uri), database, Patience.LIMIT);
+		return of(settings(uri), database, TestTimeouts.LIMIT);
 	}
 
 	static MongoRecords of(MongoClientSettings settings, String database, Duration timeout) {

@@ -4,18 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
-import io.quorumlock.node.worker.Bookmark;
+import io.quorumlock.node.worker.CleanupBookmark;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The record that holds the {@link Bookmark} of the cleanup. A claim only saves work, so
- * any clock of the store is exact enough.
+ * The record that holds the {@link CleanupBookmark} of the cleanup. A claim only saves
+ * work, so any clock of the store is exact enough.
  */
 final class BookmarkRecord {
 
@@ -31,7 +30,7 @@ final class BookmarkRecord {
 	/** See {@link io.quorumlock.node.worker.WorkerConnection#claimBookmark}. */
 	Optional<String> claim(Duration claim) {
 		Reading reading = read();
-		Bookmark found = parse(reading.records().get(Keys.BOOKMARK));
+		CleanupBookmark found = parse(reading.records().get(RecordKeys.BOOKMARK));
 		boolean isTaken = !found.isClaimed(nowMillis(reading), claim) && write(found.next(), claim, reading);
 		return isTaken ? Optional.of(found.next()) : Optional.empty();
 	}
@@ -42,15 +41,15 @@ final class BookmarkRecord {
 	}
 
 	private Reading read() {
-		return this.store.read(List.of(Keys.BOOKMARK, RecordStore.MARK));
+		return this.store.read(List.of(RecordKeys.BOOKMARK, RecordStore.MARKER));
 	}
 
 	/** Writes nothing without the mark, which has to be the first record of a store. */
 	private boolean write(String next, Duration claim, Reading reading) {
-		Stored former = reading.records().get(Keys.BOOKMARK);
-		Write write = new Write(Keys.BOOKMARK, (former != null) ? former.version() : null,
-				Fields.join(List.of(next, nowMillis(reading) + claim.toMillis())));
-		return reading.records().containsKey(RecordStore.MARK)
+		Stored former = reading.records().get(RecordKeys.BOOKMARK);
+		Write write = new Write(RecordKeys.BOOKMARK, (former != null) ? former.version() : null,
+				RecordCodec.join(List.of(next, nowMillis(reading) + claim.toMillis())));
+		return reading.records().containsKey(RecordStore.MARKER)
 				&& !this.store.write(List.of(write), List.of()).versions().isEmpty();
 	}
 
@@ -59,14 +58,13 @@ final class BookmarkRecord {
 		return ((clock != null) ? clock.micros() : this.ticker.wallMicros()) / 1000;
 	}
 
-	private static Bookmark parse(@Nullable Stored stored) {
+	private static CleanupBookmark parse(@Nullable Stored stored) {
 		try {
-			return (stored != null)
-					? Fields.read(stored.text(), "the cleanup", (in) -> new Bookmark(in.string(), in.number()))
-					: Bookmark.NONE;
+			return (stored != null) ? RecordCodec.read(stored.text(), "the cleanup",
+					(in) -> new CleanupBookmark(in.string(), in.number())) : CleanupBookmark.NONE;
 		}
 		catch (UnreadableRecordException ex) {
-			return Bookmark.NONE;
+			return CleanupBookmark.NONE;
 		}
 	}
 

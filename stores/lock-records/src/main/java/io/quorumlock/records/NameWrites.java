@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.RecordStore.Written;
 
@@ -15,12 +15,12 @@ import io.quorumlock.records.RecordStore.Written;
  */
 final class NameWrites {
 
-	private final Records records;
+	private final RecordStoreAccess records;
 
 	/** Writes that give new versions to the names for which a write may be under way. */
 	private final List<Write> owed = new ArrayList<>();
 
-	NameWrites(Records records) {
+	NameWrites(RecordStoreAccess records) {
 		this.records = records;
 	}
 
@@ -33,22 +33,23 @@ final class NameWrites {
 	/**
 	 * Writes names in one request.
 	 * @param writes the writes by their names
-	 * @param view the view on which the writes were decided
+	 * @param snapshot the view on which the writes were decided
 	 */
-	Written write(Map<String, Write> writes, View view, List<String> thenRead) {
+	Written write(Map<String, Write> writes, RecordSnapshot snapshot, List<String> thenRead) {
 		List<Write> all = List.copyOf(writes.values());
 		try {
-			ExpectedMark mark = new ExpectedMark(view.epoch().version(), view.epoch().mark().origin());
-			Written written = this.records.store().writeAndConfirm(all, thenRead, mark);
+			ExpectedMarker marker = new ExpectedMarker(snapshot.observed().version(),
+					snapshot.observed().marker().origin());
+			Written written = this.records.store().writeAndConfirm(all, thenRead, marker);
 			this.records.note(all, written);
 			return written;
 		}
 		catch (RuntimeException ex) {
 			// A name that did not exist is created, and must not be cleaned up at once
 			NameRecord empty = NameRecord.UNKNOWN
-				.released(view.nowMillis() + this.records.rules().fenceRetentionMillis());
+				.released(snapshot.nowMillis() + this.records.rules().fenceRetentionMillis());
 			writes.forEach((name, write) -> this.owed
-				.add(view.writeName(name, (write.version() != null) ? view.storedName(name) : empty)));
+				.add(snapshot.writeName(name, (write.version() != null) ? snapshot.storedName(name) : empty)));
 			throw ex;
 		}
 	}

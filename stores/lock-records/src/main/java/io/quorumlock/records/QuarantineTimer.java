@@ -36,23 +36,24 @@ final class QuarantineTimer {
 		}
 		// A quarantine that is prolonged gets another timer
 		long end = incarnation.quarantineEnd();
-		String timer = Keys.TIMERS + incarnation.startedAt() + "-" + end;
-		String naming = Fields.join(List.of(timer));
-		Map<String, Stored> found = this.store.read(List.of(Keys.QUARANTINE, timer, RecordStore.MARK)).records();
-		Stored named = found.get(Keys.QUARANTINE);
+		String timer = RecordKeys.TIMERS + incarnation.startedAt() + "-" + end;
+		String naming = RecordCodec.join(List.of(timer));
+		Map<String, Stored> found = this.store.read(List.of(RecordKeys.QUARANTINE, timer, RecordStore.MARKER))
+			.records();
+		Stored named = found.get(RecordKeys.QUARANTINE);
 		if (named != null && named.text().equals(naming)) {
 			return !found.containsKey(timer);
 		}
 		boolean runs = found.containsKey(timer)
 				|| write(new Write(timer, null, naming).lasting((end - nowMicros) / 1000 + 1));
 		if (runs && (named == null || namesATimer(named))) {
-			write(new Write(Keys.QUARANTINE, (named != null) ? named.version() : null, naming));
+			write(new Write(RecordKeys.QUARANTINE, (named != null) ? named.version() : null, naming));
 		}
 		return false;
 	}
 
 	private static boolean namesATimer(Stored record) {
-		return record.text().startsWith(Fields.join(List.of(Keys.TIMERS)));
+		return record.text().startsWith(RecordCodec.join(List.of(RecordKeys.TIMERS)));
 	}
 
 	private boolean write(Write write) {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	@Override
-	public void run(List<Request> requests) {
+	public void run(List<PendingOperation> requests) {
 		use(() -> this.voter.run(requests, NUMBER));
 	}
 
@@ -120,12 +120,12 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	/** Checks whether the store has lost records, and returns its incarnation. */
-	long checkMark() {
-		return ask(this.voter::checkMark);
+	long checkMarker() {
+		return ask(this.voter::checkMarker);
 	}
 
 	void publish() {
-		use(() -> MessageTexts.pack(this.voter.takeMessages()).forEach(this::publish));
+		use(() -> MessageBatchCodec.pack(this.voter.takeMessages()).forEach(this::publish));
 	}
 
 	private void publish(String text) {

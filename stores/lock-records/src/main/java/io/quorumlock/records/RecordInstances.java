@@ -53,7 +53,7 @@ public final class RecordInstances {
 	 * @param own the node set to leave for the other instances, so that an instance that
 	 * knows only this store notices the conflict, or {@code null} to leave nothing
 	 */
-	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) {
+	public RegisteredPeers readPeers(Member self, @Nullable PeerNodeSet own) {
 		Reading reading = read(self);
 		String identity = identityIn(reading);
 		if (identity == null) {
@@ -85,7 +85,7 @@ public final class RecordInstances {
 			Reading reading = read(self);
 			String identity = identityIn(reading);
 			if (identity == null) {
-				write(new Write(Keys.IDENTITY, null, Fields.join(List.of(proposal))));
+				write(new Write(RecordKeys.IDENTITY, null, RecordCodec.join(List.of(proposal))));
 			}
 			else if (own == null || (isInAHurry && hasRecentEntry(self, own, reading))) {
 				return peers(self, identity, reading);
@@ -112,7 +112,7 @@ public final class RecordInstances {
 		String prefix = prefix(self);
 		long now = nowMillis(read(self));
 		Map<String, Duration> residents = new LinkedHashMap<>();
-		Records.forEach(this.store, prefix, (key, stored) -> {
+		RecordStoreAccess.forEach(this.store, prefix, (key, stored) -> {
 			Entry entry = Entry.of(stored);
 			if (entry != null && !entry.isElsewhere() && entry.expiresAt() > now) {
 				residents.put(key.substring(prefix.length()), Duration.ofMillis(entry.expiresAt() - now));
@@ -157,9 +157,9 @@ public final class RecordInstances {
 	 * request. Renewals may be waiting, so the rest is left to the next call.
 	 */
 	void purge() {
-		long now = nowMillis(this.store.read(List.of(RecordStore.MARK)));
+		long now = nowMillis(this.store.read(List.of(RecordStore.MARKER)));
 		List<Write> deletions = new ArrayList<>();
-		Records.forEach(this.store, Keys.INSTANCES, (key, stored) -> {
+		RecordStoreAccess.forEach(this.store, RecordKeys.INSTANCES, (key, stored) -> {
 			Entry entry = Entry.of(stored);
 			if (entry != null && entry.expiresAt() <= now && deletions.size() < this.store.maxKeys()) {
 				deletions.add(new Write(key, stored.version(), null));
@@ -171,16 +171,17 @@ public final class RecordInstances {
 	}
 
 	private Reading read(Member self) {
-		return this.store.read(List.of(Keys.IDENTITY, key(self), RecordStore.MARK));
+		return this.store.read(List.of(RecordKeys.IDENTITY, key(self), RecordStore.MARKER));
 	}
 
 	private @Nullable String identityIn(Reading reading) {
-		Stored stored = reading.records().get(Keys.IDENTITY);
+		Stored stored = reading.records().get(RecordKeys.IDENTITY);
 		try {
-			return (stored != null) ? Fields.read(stored.text(), "the store's identity", Fields::string) : null;
+			return (stored != null) ? RecordCodec.read(stored.text(), "the store's identity", RecordCodec::string)
+					: null;
 		}
 		catch (UnreadableRecordException ex) {
-			throw ex.asFailureOf(this.store, Keys.IDENTITY);
+			throw ex.asFailureOf(this.store, RecordKeys.IDENTITY);
 		}
 	}
 
@@ -207,7 +208,7 @@ public final class RecordInstances {
 		String prefix = prefix(self);
 		long now = nowMillis(reading);
 		Map<String, PeerNodeSet> registered = new LinkedHashMap<>();
-		Records.forEach(this.store, prefix, (key, stored) -> {
+		RecordStoreAccess.forEach(this.store, prefix, (key, stored) -> {
 			String id = key.substring(prefix.length());
 			Entry entry = Entry.of(stored);
 			if (entry != null && entry.expiresAt() > now) {
@@ -229,7 +230,7 @@ public final class RecordInstances {
 	}
 
 	private static String prefix(Member member) {
-		return Keys.INSTANCES + member.namespace() + "/";
+		return RecordKeys.INSTANCES + member.namespace() + "/";
 	}
 
 	private static String key(Member member) {
@@ -254,7 +255,7 @@ public final class RecordInstances {
 		/** Returns {@code null} if the record cannot be read. */
 		static @Nullable Entry of(Stored stored) {
 			try {
-				return Fields.read(stored.text(), "an instance",
+				return RecordCodec.read(stored.text(), "an instance",
 						(in) -> new Entry(in.number(), in.number() == 1, in.string()));
 			}
 			catch (UnreadableRecordException ex) {
@@ -263,7 +264,7 @@ public final class RecordInstances {
 		}
 
 		String text() {
-			return Fields.join(List.of(this.expiresAt, this.isElsewhere ? 1 : 0, this.nodes));
+			return RecordCodec.join(List.of(this.expiresAt, this.isElsewhere ? 1 : 0, this.nodes));
 		}
 
 	}

@@ -5,16 +5,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import io.quorumlock.node.Decision.Message;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeDecision.Message;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	private final MessageRefusals refusals;
 
-	private final Inbox inbox;
+	private final MessageReceiver receiver;
 
 	private Timers.@Nullable Timer sweep;
 
@@ -57,8 +57,8 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 		this.instances = new RecordInstances(store, ticker);
 		this.thread = timers;
 		this.refusals = new MessageRefusals(name);
-		this.inbox = new Inbox(store, timers, failures(), this.refusals, this::connected,
-				() -> onWorker("checking for lost data", this::checkMark));
+		this.receiver = new MessageReceiver(store, timers, failures(), this.refusals, this::connected,
+				() -> onWorker("checking for lost data", this::checkMarker));
 		failures().leaveToStatus(RecordLeaseNode::isOutage);
 	}
 
@@ -68,7 +68,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	}
 
 	private static void pause(Duration time) {
-		Waits.atMost(time, new CompletableFuture<>());
+		TimedWaits.atMost(time, new CompletableFuture<>());
 	}
 
 	@Override
@@ -93,15 +93,15 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	@Override
 	protected void ready(RecordConnection opened) {
-		this.inbox.start();
+		this.receiver.start();
 	}
 
 	/** Tells the engine of a new incarnation whose announcement it may have missed. */
-	private void checkMark(RecordConnection current) {
-		long present = current.checkMark();
+	private void checkMarker(RecordConnection current) {
+		long present = current.checkMarker();
 		if (present != this.incarnation) {
 			this.incarnation = present;
-			this.inbox.deliver(new Message(Incarnation.CHANNEL, "born"));
+			this.receiver.deliver(new Message(Incarnation.CHANNEL, "born"));
 		}
 	}
 
@@ -126,7 +126,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	@Override
 	public void subscribe(String channel, Consumer<String> messages) {
-		this.inbox.subscribe(channel, messages);
+		this.receiver.subscribe(channel, messages);
 	}
 
 	@Override
@@ -138,7 +138,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	@Override
 	public void close() {
 		this.thread.runOrQueue(() -> {
-			this.inbox.stop();
+			this.receiver.stop();
 			if (this.sweep != null) {
 				this.sweep.cancel();
 			}

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public interface RecordStore extends AutoCloseable {
 
 	/** The key of the mark, which proves that the store has lost no records. */
-	String MARK = "a";
+	String MARKER = "a";
 
 	/** The most bytes that the keys and texts of one write have together. */
 	int MAX_WRITE_BYTES = 900_000;
@@ -39,7 +39,7 @@ public interface RecordStore extends AutoCloseable {
 	 * or written before, and must show nothing that a failover can take back. If it is no
 	 * snapshot, the mark has to be read last.
 	 * @param keys at most {@link #maxKeys()} different keys, of which the last is
-	 * {@link #MARK}
+	 * {@link #MARKER}
 	 */
 	Reading read(List<String> keys);
 
@@ -50,7 +50,7 @@ public interface RecordStore extends AutoCloseable {
 	 * names a version.
 	 * @param writes at most {@link #maxKeys()} writes with different keys
 	 * @param thenRead the keys that the caller is likely to read next, of which the last
-	 * is {@link #MARK}, or an empty list. Together with the writes, they are at most
+	 * is {@link #MARKER}, or an empty list. Together with the writes, they are at most
 	 * {@link #maxKeys()}. See {@link Written#after()}
 	 * @throws RecordStoreException if the outcome is unknown. Any of the writes may have
 	 * been made, or may still be made later
@@ -61,9 +61,9 @@ public interface RecordStore extends AutoCloseable {
 	 * Writes like {@link #write}. A store that cannot read in the same request may check
 	 * there, after the writes, that the mark is still as expected.
 	 * @param writes writes that delete nothing, and that leave the mark alone
-	 * @see Written#isMarkConfirmed()
+	 * @see Written#isMarkerConfirmed()
 	 */
-	default Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+	default Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
 		return write(writes, thenRead);
 	}
 
@@ -208,9 +208,9 @@ public interface RecordStore extends AutoCloseable {
 	 * @param after the records of the refused writes and the records that the caller
 	 * wanted to read next, as they were during or after the writes. It is {@code null} if
 	 * the caller wanted none, or if reading them would have cost another request
-	 * @param isMarkConfirmed whether the mark was found as expected after the writes
+	 * @param isMarkerConfirmed whether the mark was found as expected after the writes
 	 */
-	record Written(Map<String, String> versions, @Nullable Reading after, boolean isMarkConfirmed) {
+	record Written(Map<String, String> versions, @Nullable Reading after, boolean isMarkerConfirmed) {
 
 		public Written(Map<String, String> versions, @Nullable Reading after) {
 			this(versions, after, false);
@@ -223,7 +223,7 @@ public interface RecordStore extends AutoCloseable {
 	 *
 	 * @param origin the {@linkplain Reading#origin() origin} that was read with it
 	 */
-	record ExpectedMark(String version, String origin) {
+	record ExpectedMarker(String version, String origin) {
 	}
 
 	/**

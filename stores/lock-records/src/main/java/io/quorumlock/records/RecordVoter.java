@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Decision.Message;
+import io.quorumlock.node.NodeDecision.Message;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -24,11 +24,11 @@ import io.quorumlock.time.Ticker;
  */
 public final class RecordVoter {
 
-	private final Records records;
+	private final RecordStoreAccess records;
 
 	private final NameWrites names;
 
-	private final Cleanup cleanup;
+	private final RecordCleanup cleanup;
 
 	private final BookmarkRecord bookmark;
 
@@ -39,9 +39,9 @@ public final class RecordVoter {
 	 * @param pause lets the calling thread wait
 	 */
 	public RecordVoter(RecordStore store, NodeRules rules, Ticker ticker, Entropy entropy, Consumer<Duration> pause) {
-		this.records = new Records(store, rules, new Stopwatch(ticker, entropy), pause);
+		this.records = new RecordStoreAccess(store, rules, new RecordStopwatch(ticker, entropy), pause);
 		this.names = new NameWrites(this.records);
-		this.cleanup = new Cleanup(this.records);
+		this.cleanup = new RecordCleanup(this.records);
 		this.bookmark = new BookmarkRecord(store, ticker);
 	}
 
@@ -51,10 +51,10 @@ public final class RecordVoter {
 	 * @return the incarnation of the store
 	 */
 	public long open() {
-		this.records.marks().distrust();
-		this.records.memory().clear();
+		this.records.markerCheck().distrust();
+		this.records.cache().clear();
 		this.records.store().open();
-		long incarnation = this.wasOpen ? checkMark() : this.cleanup.sweep();
+		long incarnation = this.wasOpen ? checkMarker() : this.cleanup.sweep();
 		this.wasOpen = true;
 		return incarnation;
 	}
@@ -65,55 +65,55 @@ public final class RecordVoter {
 	 * @param connection the number that the rules get as that of the connection. A node
 	 * can always pass the same number, because the voter itself rules out late writes
 	 */
-	public void run(List<Request> requests, long connection) {
+	public void run(List<PendingOperation> requests, long connection) {
 		if (requests.stream().anyMatch((request) -> request.operation().name() != null)) {
 			this.names.settle();
 		}
 		if (requests.isEmpty()) {
 			// The engine asks whether the store answers
-			checkMark();
+			checkMarker();
 		}
-		List<Request> round = new ArrayList<>();
+		List<PendingOperation> batch = new ArrayList<>();
 		Set<String> keys = new HashSet<>();
-		for (Request request : requests) {
+		for (PendingOperation request : requests) {
 			Operation operation = request.operation();
 			// An operation adds up to two keys, and the mark is always read
-			if (needsOwnRound(operation) || keys.size() + 3 > this.records.store().maxKeys()) {
-				finish(round, keys, connection);
+			if (needsOwnBatch(operation) || keys.size() + 3 > this.records.store().maxKeys()) {
+				finish(batch, keys, connection);
 			}
 			if (operation instanceof Operation.Announce announce) {
 				this.records.messages().add(new Message(announce.channel(), announce.text()));
 				request.answer(new Answer.Ok());
 				continue;
 			}
-			round.add(request);
-			Round.addKeys(operation, keys);
-			if (needsOwnRound(operation)) {
-				finish(round, keys, connection);
+			batch.add(request);
+			RecordWriteBatch.addKeys(operation, keys);
+			if (needsOwnBatch(operation)) {
+				finish(batch, keys, connection);
 			}
 		}
-		finish(round, keys, connection);
+		finish(batch, keys, connection);
 	}
 
 	/**
 	 * A round writes sessions before names, so a session must not be closed in the round
 	 * of its last operations. Listings and messages must follow what came before them.
 	 */
-	private static boolean needsOwnRound(Operation operation) {
+	private static boolean needsOwnBatch(Operation operation) {
 		return operation instanceof Operation.Close || operation instanceof Operation.ListHeld
 				|| operation instanceof Operation.Announce;
 	}
 
-	private void finish(List<Request> round, Set<String> keys, long connection) {
-		if (!round.isEmpty()) {
-			new Round(this.records, this.names, round, connection).run();
-			round.clear();
+	private void finish(List<PendingOperation> batch, Set<String> keys, long connection) {
+		if (!batch.isEmpty()) {
+			new RecordWriteBatch(this.records, this.names, batch, connection).run();
+			batch.clear();
 			keys.clear();
 		}
 	}
 
 	/** Checks whether the store has lost records, and returns its incarnation. */
-	public long checkMark() {
+	public long checkMarker() {
 		return this.records.read(List.of()).incarnation().startedAt();
 	}
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 
 /** The record of a lock name. */
@@ -20,7 +20,7 @@ record StoredName(String name, NameRecord record) {
 	private static final int YIELDED = 2;
 
 	static StoredName of(String key, String text) {
-		return Fields.read(text, "a lock", (in) -> {
+		return RecordCodec.read(text, "a lock", (in) -> {
 			String name = in.string();
 			long highestToken = in.number();
 			long keptUntil = in.number();
@@ -32,20 +32,20 @@ record StoredName(String name, NameRecord record) {
 			for (long left = in.number(); left > 0; left--) {
 				queue.add(new NameRecord.Waiter(new SessionId(in.string()), in.number(), in.number(), in.number()));
 			}
-			Map<String, NameRecord.Text> texts = new HashMap<>();
+			Map<String, NameRecord.Value> savedValues = new HashMap<>();
 			for (long left = in.number(); left > 0; left--) {
-				texts.put(in.string(),
-						new NameRecord.Text(new SavedText(in.number(), in.number(), in.string()), in.number()));
+				savedValues.put(in.string(),
+						new NameRecord.Value(new SavedValue(in.number(), in.number(), in.string()), in.number()));
 			}
-			return new StoredName(name.isEmpty() ? key.substring(Keys.NAMES.length()) : name,
-					new NameRecord(highestToken, grant, keptUntil, queue, queueKeptUntil, texts));
+			return new StoredName(name.isEmpty() ? key.substring(RecordKeys.NAMES.length()) : name,
+					new NameRecord(highestToken, grant, keptUntil, queue, queueKeptUntil, savedValues));
 		});
 	}
 
 	/** Returns the text to store, without the saved texts whose retention has passed. */
 	String text(long nowMillis) {
 		NameRecord.Grant grant = this.record.grant();
-		List<Object> fields = new ArrayList<>(List.of(Keys.isPlain(this.name) ? "" : this.name,
+		List<Object> fields = new ArrayList<>(List.of(RecordKeys.isPlain(this.name) ? "" : this.name,
 				this.record.highestToken(), this.record.keptUntil(), this.record.queueKeptUntil()));
 		if (grant == null) {
 			fields.add(FREE);
@@ -62,12 +62,12 @@ record StoredName(String name, NameRecord record) {
 		for (NameRecord.Waiter each : this.record.queue()) {
 			fields.addAll(List.of(each.session().reveal(), each.lease(), each.token(), each.highestToken()));
 		}
-		Map<String, NameRecord.Text> texts = new TreeMap<>(this.record.texts());
-		texts.values().removeIf((each) -> each.keptUntil() <= nowMillis);
-		fields.add(texts.size());
-		texts.forEach((key, each) -> fields.addAll(
-				List.of(key, each.saved().token(), each.saved().revision(), each.saved().text(), each.keptUntil())));
-		return Fields.join(fields);
+		Map<String, NameRecord.Value> savedValues = new TreeMap<>(this.record.savedValues());
+		savedValues.values().removeIf((each) -> each.keptUntil() <= nowMillis);
+		fields.add(savedValues.size());
+		savedValues.forEach((key, each) -> fields.addAll(
+				List.of(key, each.saved().token(), each.saved().revision(), each.saved().value(), each.keptUntil())));
+		return RecordCodec.join(fields);
 	}
 
 }

@@ -14,14 +14,14 @@ import io.quorumlock.node.SessionRecord;
 record StoredSession(SessionRecord record, String clock, long millis) {
 
 	static StoredSession of(String text) {
-		return Fields.read(text, "a session",
+		return RecordCodec.read(text, "a session",
 				(in) -> new StoredSession(
 						new SessionRecord(in.string(), in.string(), in.number(), in.number(), in.number()), in.string(),
 						in.number()));
 	}
 
 	String text() {
-		return Fields.join(List.of(this.record.holder(), this.record.replyChannel(), this.record.incarnation(),
+		return RecordCodec.join(List.of(this.record.holder(), this.record.replyChannel(), this.record.incarnation(),
 				this.record.connection(), this.record.expiresAt(), this.clock, this.millis));
 	}
 

@@ -15,20 +15,21 @@
  * exclusive. Five rules do that:
  * <ol>
  * <li><b>Delete an expired session before taking its name.</b> A renewal changes the same
- * record, so only one of the two succeeds ({@code Round}).</li>
+ * record, so only one of the two succeeds ({@code RecordWriteBatch}).</li>
  * <li><b>Read the owner's session after the name.</b> A session that is missing then has
  * ended, whereas a session that was missing earlier may not have begun yet
- * ({@code View}).</li>
+ * ({@code RecordSnapshot}).</li>
  * <li><b>After a write without an answer, rewrite those names before any other name.</b>
  * Otherwise a late acquire could land behind its own release, and nobody would ever
  * release it ({@code NameWrites}).</li>
  * <li><b>After writing a name, confirm the mark.</b> The name may have been missing or
- * unchanged only because the store was emptied or restored ({@code Round}).</li>
+ * unchanged only because the store was emptied or restored
+ * ({@code RecordWriteBatch}).</li>
  * <li><b>Compare a time only with the clock that wrote it.</b> Sessions and the mark name
  * their clock. An instance with another clock waits until it has seen the record
  * unchanged for its whole duration, unless that duration is surely over. No clock ends a
- * grant; only the end of its session does ({@code View}, {@code MarkKeeper},
- * {@code Stopwatch}).</li>
+ * grant; only the end of its session does ({@code RecordSnapshot}, {@code MarkerCheck},
+ * {@code RecordStopwatch}).</li>
  * </ol>
  * <p>
  * A store without an exact clock counts these durations itself, so that they also pass
@@ -36,9 +37,9 @@
  * satisfies the first rule, and it runs a {@code QuarantineTimer}.
  * <p>
  * Because of the fourth rule, a write needs no read before it. The instance decides on
- * the records that it remembers ({@code Memory}), and guesses that an unknown name does
- * not exist. A successful write proves the guess. All other decisions are made on records
- * that were just read.
+ * the records that it remembers ({@code RecordCache}), and guesses that an unknown name
+ * does not exist. A successful write proves the guess. All other decisions are made on
+ * records that were just read.
  */
 @NullMarked
 package io.quorumlock.records;

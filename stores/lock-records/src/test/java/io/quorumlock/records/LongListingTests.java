@@ -9,7 +9,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.testing.ForwardingStore;
 import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.testkit.junit.RealTime;
-import io.quorumlock.time.Waits;
+import io.quorumlock.time.TimedWaits;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,10 +26,10 @@ class LongListingTests {
 		RecordStore endless = new ForwardingStore(new MemoryRecords().client()) {
 			@Override
 			public Page list(String prefix, String after) {
-				if (!prefix.equals(Keys.NAMES)) {
+				if (!prefix.equals(RecordKeys.NAMES)) {
 					return super.list(prefix, after);
 				}
-				Waits.atMost(PAGE_TIME, new CompletableFuture<>());
+				TimedWaits.atMost(PAGE_TIME, new CompletableFuture<>());
 				return new Page(Map.of(prefix + pages.incrementAndGet(), new Stored("1", "")), true);
 			}
 		};

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.SessionRecord;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Reading;
@@ -42,19 +42,19 @@ public final class RecordAccess {
 
 	/** Returns the incarnation of a mark under which instances grant locks, if any. */
 	public static Optional<Incarnation> voting(Reading reading) {
-		return Optional.ofNullable(reading.records().get(RecordStore.MARK))
-			.map((stored) -> StoredMark.of(stored.text()))
-			.filter((mark) -> mark.isOpen() && mark.origin().equals(reading.origin()))
-			.map(StoredMark::incarnation);
+		return Optional.ofNullable(reading.records().get(RecordStore.MARKER))
+			.map((stored) -> StoredMarker.of(stored.text()))
+			.filter((marker) -> marker.isOpen() && marker.origin().equals(reading.origin()))
+			.map(StoredMarker::incarnation);
 	}
 
-	public static long startOf(Stored mark) {
-		return StoredMark.of(mark.text()).incarnation().startedAt();
+	public static long startOf(Stored marker) {
+		return StoredMarker.of(marker.text()).incarnation().startedAt();
 	}
 
-	public static String markOfNewStore(long nowMicros, String origin) {
-		return new StoredMark(new Incarnation(nowMicros, 0, 0, QuarantineCause.NEW), new NodeNotes(0, 0, 0), origin,
-				"first", true)
+	public static String markerOfNewStore(long nowMicros, String origin) {
+		return new StoredMarker(new Incarnation(nowMicros, 0, 0, QuarantineCause.NEW), new NodeMetadata(0, 0, 0),
+				origin, "first", true)
 			.text();
 	}
 

@@ -40,7 +40,7 @@ class RecordInstancesTests {
 	@Test
 	void instanceInAnotherStoreSeesAndIsSeen() {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
-		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).containsExactly(nodes("ann", "abc"));
+		assertThat(this.instances.readPeers(BOB, nodes("bob", "def")).others()).containsExactly(nodes("ann", "abc"));
 		assertThat(this.instances.meet(ANN, "abc", null, false).others())
 			.containsExactly(nodes("bob", "def").foundElsewhere());
 		this.instances.leave(BOB);
@@ -50,7 +50,7 @@ class RecordInstancesTests {
 	@Test
 	void residentsAreListedUntilTheirEntriesExpire() {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
-		this.instances.look(BOB, nodes("bob", "def"));
+		this.instances.readPeers(BOB, nodes("bob", "def"));
 		this.time.advance(Duration.ofMinutes(1));
 		assertThat(this.instances.residents(ANN)).isEqualTo(Map.of(ANN.id(), Duration.ofMinutes(2)));
 		this.time.advance(Duration.ofMinutes(2));
@@ -65,7 +65,7 @@ class RecordInstancesTests {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), true);
 		assertThat(this.records.records()).isEqualTo(before);
 		this.instances.meet(ANN, "abc", nodes("ann", "def"), true);
-		assertThat(this.instances.look(BOB, null).others()).containsExactly(nodes("ann", "def"));
+		assertThat(this.instances.readPeers(BOB, null).others()).containsExactly(nodes("ann", "def"));
 		before = Map.copyOf(this.records.records());
 		this.time.advance(Duration.ofSeconds(60));
 		this.instances.meet(ANN, "abc", nodes("ann", "def"), true);
@@ -88,7 +88,7 @@ class RecordInstancesTests {
 
 	@Test
 	void storeWithoutLocksIsLeftAlone() {
-		assertThat(this.instances.look(BOB, nodes("bob", "def")).others()).isEmpty();
+		assertThat(this.instances.readPeers(BOB, nodes("bob", "def")).others()).isEmpty();
 		this.instances.leave(BOB);
 		assertThat(this.records.records()).isEmpty();
 	}
@@ -98,11 +98,11 @@ class RecordInstancesTests {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
 		this.time.advance(Duration.ofMinutes(3).minusMillis(1));
 		this.instances.purge();
-		assertThat(this.instances.look(BOB, null).others()).hasSize(1);
+		assertThat(this.instances.readPeers(BOB, null).others()).hasSize(1);
 		this.time.advance(Duration.ofMillis(1));
-		assertThat(this.instances.look(BOB, null).others()).isEmpty();
+		assertThat(this.instances.readPeers(BOB, null).others()).isEmpty();
 		this.instances.purge();
-		assertThat(this.records.records()).containsOnlyKeys(Keys.IDENTITY);
+		assertThat(this.records.records()).containsOnlyKeys(RecordKeys.IDENTITY);
 	}
 
 	@Test
@@ -116,7 +116,7 @@ class RecordInstancesTests {
 		this.instances.purge();
 		assertThat(this.records.records()).hasSize(1 + 3);
 		this.instances.purge();
-		assertThat(this.records.records()).containsOnlyKeys(Keys.IDENTITY);
+		assertThat(this.records.records()).containsOnlyKeys(RecordKeys.IDENTITY);
 	}
 
 	private static PeerNodeSet nodes(String instance, String identity) {

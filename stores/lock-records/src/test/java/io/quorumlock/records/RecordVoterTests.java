@@ -9,7 +9,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
@@ -163,7 +163,7 @@ class RecordVoterTests {
 	}
 
 	private static Operation save(String name, String key) {
-		return new Operation.SaveText(A, 1, name, key, new SavedText(5, 0, "x".repeat(8000)), 1000);
+		return new Operation.SaveValue(A, 1, name, key, new SavedValue(5, 0, "x".repeat(8000)), 1000);
 	}
 
 }

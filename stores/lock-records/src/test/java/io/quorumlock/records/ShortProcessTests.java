@@ -9,7 +9,7 @@ import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.records.RecordStore.Clock;
 import io.quorumlock.records.RecordStore.Write;
 import io.quorumlock.records.testing.ForwardingStore;
@@ -80,7 +80,7 @@ class ShortProcessTests {
 		dieInAQuarantine();
 		this.time.advance(Duration.ofSeconds(31));
 		Process next = new Process();
-		next.voter.checkMark();
+		next.voter.checkMarker();
 		assertThat(next.voter.takeMessages()).anyMatch((message) -> message.text().equals(Incarnation.BORN));
 	}
 
@@ -150,9 +150,9 @@ class ShortProcessTests {
 		}
 
 		Answer run(Operation operation) {
-			List<Request> requests = Request.of(List.of(operation));
+			List<PendingOperation> requests = PendingOperation.of(List.of(operation));
 			this.voter.run(requests, 1);
-			return Request.answers(requests).get(0);
+			return PendingOperation.answers(requests).get(0);
 		}
 
 		@Override

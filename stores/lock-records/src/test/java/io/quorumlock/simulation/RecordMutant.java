@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Clock;
-import io.quorumlock.records.RecordStore.ExpectedMark;
+import io.quorumlock.records.RecordStore.ExpectedMarker;
 import io.quorumlock.records.RecordStore.Reading;
 import io.quorumlock.records.RecordStore.Stored;
 import io.quorumlock.records.RecordStore.Write;
@@ -82,7 +82,7 @@ enum RecordMutant {
 	}),
 
 	/** The mark that was read before a write also vouches for that write. */
-	MARK_NOT_CONFIRMED(31, (store) -> new ForwardingStore(store) {
+	MARKER_NOT_CONFIRMED(31, (store) -> new ForwardingStore(store) {
 		private Reading last;
 
 		@Override
@@ -137,7 +137,7 @@ enum RecordMutant {
 	CONFIRMED_WITHOUT_THE_ORIGIN(301,
 			(store) -> confirming(store,
 					(expected, found) -> !found.records().isEmpty()
-							&& expected.version().equals(found.records().get(RecordStore.MARK).version()))),
+							&& expected.version().equals(found.records().get(RecordStore.MARKER).version()))),
 
 	/** The store deletes a session before its time. */
 	SESSION_LIFETIME_TOO_SHORT(1, (store) -> shortening(store, "s")),
@@ -169,7 +169,7 @@ enum RecordMutant {
 		}
 
 		private Write unconditional(Write write) {
-			Stored present = write.key().startsWith("n") ? read(List.of(write.key(), MARK)).records().get(write.key())
+			Stored present = write.key().startsWith("n") ? read(List.of(write.key(), MARKER)).records().get(write.key())
 					: null;
 			return (present != null) ? new Write(write.key(), present.version(), write.text()) : write;
 		}
@@ -184,12 +184,12 @@ enum RecordMutant {
 		this.mutation = mutation;
 	}
 
-	private static RecordStore confirming(RecordStore store, BiPredicate<ExpectedMark, Reading> isConfirmed) {
+	private static RecordStore confirming(RecordStore store, BiPredicate<ExpectedMarker, Reading> isConfirmed) {
 		return new ForwardingStore(store) {
 			@Override
-			public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+			public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
 				return new Written(write(writes, thenRead).versions(), null,
-						isConfirmed.test(mark, read(List.of(MARK))));
+						isConfirmed.test(marker, read(List.of(MARKER))));
 			}
 		};
 	}
@@ -210,7 +210,7 @@ enum RecordMutant {
 		return switch (this) {
 			case EXPIRED_SESSION_NOT_DELETED -> plan.focused(1, 30, Fault.PAUSE).fightOver(4);
 			case LATE_WRITE_NOT_RULED_OUT -> plan.focused(1, 100, Fault.RESET, Fault.DELAY);
-			case MARK_NOT_CONFIRMED, CONFIRMED_WITHOUT_THE_ORIGIN ->
+			case MARKER_NOT_CONFIRMED, CONFIRMED_WITHOUT_THE_ORIGIN ->
 				plan.focused(1, 4, Fault.OLDER_DATA, Fault.DEAFNESS);
 			case CONFIRMED_WITHOUT_THE_VERSION, TIMER_LIFETIME_TOO_SHORT, TIMER_NOT_NAMED ->
 				plan.focused(1, 8, Fault.FLUSH, Fault.DEAFNESS, Fault.CUT);

@@ -84,8 +84,8 @@ final class SimulatedRecords extends SimulatedNode {
 
 	@Override
 	public void letVote() {
-		String mark = RecordAccess.markOfNewStore(nowMicros(), this.records.read(List.of()).origin());
-		new Store().write(List.of(new Write(RecordStore.MARK, null, mark)), List.of());
+		String marker = RecordAccess.markerOfNewStore(nowMicros(), this.records.read(List.of()).origin());
+		new Store().write(List.of(new Write(RecordStore.MARKER, null, marker)), List.of());
 	}
 
 	/** Another member takes over with all data. Its clock has another name. */
@@ -120,8 +120,9 @@ final class SimulatedRecords extends SimulatedNode {
 
 	@Override
 	public Incarnation incarnation() {
-		Stored mark = this.records.records().get(RecordStore.MARK);
-		return (this.voting != null) ? this.voting : Incarnation.first((mark != null) ? RecordAccess.startOf(mark) : 0);
+		Stored marker = this.records.records().get(RecordStore.MARKER);
+		return (this.voting != null) ? this.voting
+				: Incarnation.first((marker != null) ? RecordAccess.startOf(marker) : 0);
 	}
 
 	/** Returns whether data was lost, and the quarantine has not ended since. */
@@ -150,7 +151,7 @@ final class SimulatedRecords extends SimulatedNode {
 
 	private void mirror(Write write, Store writer) {
 		String key = write.key();
-		if (key.equals(RecordStore.MARK)) {
+		if (key.equals(RecordStore.MARKER)) {
 			Incarnation former = this.voting;
 			this.voting = RecordAccess.voting(this.records.read(List.of(key))).orElse(null);
 			if (former == null && this.voting != null) {
@@ -215,11 +216,11 @@ final class SimulatedRecords extends SimulatedNode {
 		}
 
 		@Override
-		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
 			Written written = write(writes, thenRead);
-			Reading after = super.read(List.of(MARK));
-			Stored found = after.records().get(MARK);
-			boolean isAsExpected = found != null && mark.equals(new ExpectedMark(found.version(), after.origin()));
+			Reading after = super.read(List.of(MARKER));
+			Stored found = after.records().get(MARKER);
+			boolean isAsExpected = found != null && marker.equals(new ExpectedMarker(found.version(), after.origin()));
 			return new Written(written.versions(), written.after(),
 					SimulatedRecords.this.isLikeMongoDb && isAsExpected);
 		}

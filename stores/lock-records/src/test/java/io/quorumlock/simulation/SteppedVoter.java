@@ -10,7 +10,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.records.RecordAccess;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Page;
@@ -125,7 +125,7 @@ final class SteppedVoter {
 
 		void replay() {
 			RecordVoter voter = SteppedVoter.this.voter;
-			List<Request> requests = Request.of(this.operations);
+			List<PendingOperation> requests = PendingOperation.of(this.operations);
 			this.putBack.run();
 			this.used = 0;
 			SteppedVoter.this.nanos = this.beganAt;
@@ -149,11 +149,11 @@ final class SteppedVoter {
 			}
 			end(true);
 			if (this.hasWrittenAfterLoss && requests.size() == 1 && this.operations.get(0) instanceof Operation.Acquire
-					&& Request.answers(requests).get(0) instanceof Answer.Granted) {
+					&& PendingOperation.answers(requests).get(0) instanceof Answer.Granted) {
 				throw new Violation("N2", this.operations.get(0).name() + " was granted by a store that had lost data");
 			}
 			voter.takeMessages().forEach((each) -> SteppedVoter.this.node.publish(each.channel(), each.text()));
-			this.answered.accept(Request.answers(requests));
+			this.answered.accept(PendingOperation.answers(requests));
 		}
 
 		private void end(boolean isOpen) {
@@ -236,11 +236,11 @@ final class SteppedVoter {
 		}
 
 		@Override
-		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
 			Run sender = SteppedVoter.this.run;
 			return sender.send(() -> {
 				sender.hasWrittenAfterLoss = SteppedVoter.this.node.isAfterLoss();
-				return this.store.writeAndConfirm(writes, thenRead, mark);
+				return this.store.writeAndConfirm(writes, thenRead, marker);
 			});
 		}
 

@@ -16,8 +16,8 @@ import io.quorumlock.redis.connection.ShardedNode;
 import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
-import io.quorumlock.time.Waits;
 
 /**
  * The connections to all Redis servers of the store, and the one thread that serves them.
@@ -87,7 +87,7 @@ public final class RedisNodes implements AutoCloseable {
 			.toArray(CompletableFuture<?>[]::new);
 		// Waits a little longer than an attempt, whose own timeout reports the reason
 		Duration timeout = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
-		Waits.atMost(timeout, CompletableFuture.allOf(attempts));
+		TimedWaits.atMost(timeout, CompletableFuture.allOf(attempts));
 	}
 
 	/** Returns the nodes, in the order of their addresses. */

@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 
 /**
@@ -70,7 +70,7 @@ final class ClientWork {
 	void stop() throws InterruptedException {
 		this.stop.countDown();
 		for (Thread worker : this.workers) {
-			worker.join(Patience.MILLIS);
+			worker.join(TestTimeouts.MILLIS);
 			if (worker.isAlive()) {
 				throw new IllegalStateException(
 						worker.getName() + " hangs in " + Arrays.toString(worker.getStackTrace()));

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 
 /**
@@ -51,7 +51,7 @@ final class FaultPlanRunner implements AutoCloseable {
 			schedule(fault, fault.at(), () -> begin(fault, open), open);
 		}
 		long length = plan.stream().mapToLong((fault) -> fault.at() + fault.duration()).max().orElse(0);
-		boolean done = open.await(length + Patience.MILLIS, TimeUnit.MILLISECONDS);
+		boolean done = open.await(length + TestTimeouts.MILLIS, TimeUnit.MILLISECONDS);
 		if (!done || !this.problems.isEmpty()) {
 			AssertionError error = new AssertionError("Faults that did not happen as planned: " + open.getCount());
 			this.problems.forEach(error::addSuppressed);
@@ -100,7 +100,7 @@ final class FaultPlanRunner implements AutoCloseable {
 		for (ScheduledExecutorService executor : List.of(this.forNodes, this.forClients)) {
 			executor.shutdownNow();
 			try {
-				executor.awaitTermination(Patience.MILLIS, TimeUnit.MILLISECONDS);
+				executor.awaitTermination(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 /**
  * What the locks protect: a server that takes writes with a fencing token, one entry for
@@ -141,7 +141,7 @@ final class GuardedRegister implements AutoCloseable {
 				socket.close();
 			}
 			for (Thread thread : this.threads) {
-				thread.join(Patience.MILLIS);
+				thread.join(TestTimeouts.MILLIS);
 			}
 		}
 		catch (IOException ex) {

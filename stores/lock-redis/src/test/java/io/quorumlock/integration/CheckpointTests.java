@@ -11,8 +11,8 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.testkit.FaultyNetwork;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ class CheckpointTests {
 			try (Lease lease = two.tryAcquire(IMPORT).orElseThrow()) {
 				assertThat(page(lease).read()).hasValueSatisfying((saved) -> {
 					assertThat(saved.text()).isEqualTo("18");
-					assertThat(saved.age()).isLessThan(Patience.LIMIT);
+					assertThat(saved.age()).isLessThan(TestTimeouts.LIMIT);
 				});
 				assertThat(lease.checkpoint("other").read()).isEmpty();
 			}

@@ -18,9 +18,9 @@ import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.testing.Exclusion;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
@@ -179,7 +179,7 @@ class ClusterTests {
 			target.clusterSetSlotImporting(slot, source.clusterMyId());
 			source.clusterSetSlotMigrating(slot, target.clusterMyId());
 			source.clusterGetKeysInSlot(slot, 100)
-				.forEach((key) -> source.migrate("127.0.0.1", to.port(), key, 0, Patience.MILLIS));
+				.forEach((key) -> source.migrate("127.0.0.1", to.port(), key, 0, TestTimeouts.MILLIS));
 			target.clusterSetSlotNode(slot, target.clusterMyId());
 			source.clusterSetSlotNode(slot, target.clusterMyId());
 		}
@@ -190,7 +190,7 @@ class ClusterTests {
 		for (int i = 0; i < members.length; i++) {
 			uris[i] = RedisURI.create(members[i].uri());
 		}
-		QuorumSettings settings = new QuorumSettings("it", id, 1, LEASE_TIME, Patience.LIMIT, null,
+		QuorumSettings settings = new QuorumSettings("it", id, 1, LEASE_TIME, TestTimeouts.LIMIT, null,
 				InstanceSettings.SHORT_TIMEOUT, InstanceSettings.DRIFT, InstanceSettings.RETRY);
 		return RedisLocks.builder()
 			.node(RedisAddress.of("cluster", uris))

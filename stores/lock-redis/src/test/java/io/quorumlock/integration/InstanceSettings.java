@@ -8,7 +8,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.testing.PatientSettings;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 /**
  * What an instance is started with, in this JVM or as the arguments of another. Unless a
@@ -36,7 +36,7 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 	private static final Duration ELECTION_RETRY = Duration.ofMillis(200);
 
 	static InstanceSettings of(String id, List<String> uris) {
-		return new InstanceSettings(id, Patience.LEASE_TIME, Patience.NODE_TIMEOUT, uris);
+		return new InstanceSettings(id, TestTimeouts.LEASE_TIME, TestTimeouts.NODE_TIMEOUT, uris);
 	}
 
 	/** Also shortens the node timeout, which has to fit into a lease six times. */
@@ -52,11 +52,13 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 		// The timeout does not adapt, because a busy machine stalls for longer than its
 		// nodes have ever taken
 		return new QuorumSettings(NAMESPACE, this.id, QuorumSettings.majority(this.uris.size()), this.leaseTime,
-				Patience.LIMIT, null, this.nodeTimeout, this.nodeTimeout, DRIFT, RETRY, this.leaseTime);
+				TestTimeouts.LIMIT, null, this.nodeTimeout, this.nodeTimeout, DRIFT, RETRY, this.leaseTime);
 	}
 
 	RoleSettings election() {
-		return RoleSettings.defaults().withLease(null, ELECTION_RETRY).withDrain(Patience.LIMIT, false, ELECTION_RETRY);
+		return RoleSettings.defaults()
+			.withLease(null, ELECTION_RETRY)
+			.withDrain(TestTimeouts.LIMIT, false, ELECTION_RETRY);
 	}
 
 	List<String> toArguments() {

@@ -9,9 +9,9 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.redis.PatientNodes;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +62,7 @@ class ReplicaTests {
 			try (Instance other = Instance.start("other", quorum)) {
 				assertThat(other.tryAcquire(JOB)).isEmpty();
 			}
-			assertThat(lease.extend(Patience.LEASE_TIME, null)).isTrue();
+			assertThat(lease.extend(TestTimeouts.LEASE_TIME, null)).isTrue();
 		}
 	}
 

@@ -26,20 +26,20 @@ class RollCallTests {
 	private static final LeaseRequest FREE = LeaseRequest.of("free");
 
 	/** Longer than the two seconds before which no quarantine is lifted. */
-	private static final Duration TIME_FOR_A_LIFT = Duration.ofSeconds(3);
+	private static final Duration TIME_FOR_AN_EARLY_END = Duration.ofSeconds(3);
 
 	@Test
 	void leaseOutlivesAFlushAndARestartWithoutPersistence() {
 		try (RedisServer server = start();
 				Instance holder = join("holder", server.uri());
 				Instance other = join("other", server.uri())) {
-			awaitRollOfBoth(server, holder, other);
+			awaitViewOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			server.flushAll();
-			awaitLift(other, lease);
-			awaitRollOfBoth(server, holder, other);
+			awaitEarlyEnd(other, lease);
+			awaitViewOfBoth(server, holder, other);
 			server.restart();
-			awaitLift(other, lease);
+			awaitEarlyEnd(other, lease);
 			requireHandOver(other, lease);
 		}
 	}
@@ -49,10 +49,10 @@ class RollCallTests {
 		try (RedisServer server = start("--appendonly", "yes", "--appendfsync", "always");
 				Instance holder = join("holder", server.uri());
 				Instance other = join("other", server.uri())) {
-			awaitRollOfBoth(server, holder, other);
+			awaitViewOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			server.restart();
-			awaitLift(other, lease);
+			awaitEarlyEnd(other, lease);
 			requireHandOver(other, lease);
 		}
 	}
@@ -63,20 +63,20 @@ class RollCallTests {
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + primary.port());
 				FaultProxy address = FaultProxy.start(primary.port());
 				Instance other = join("other", address.redisUri())) {
-			Await.until("the replica has the roll", () -> hasRoll(replica));
+			Await.until("the replica has the roll", () -> hasView(replica));
 			replica.execute("REPLICAOF NO ONE");
 			try (Instance holder = join("holder", address.redisUri())) {
-				awaitRollOfBoth(primary, holder, other);
+				awaitViewOfBoth(primary, holder, other);
 				Lease lease = holder.acquire(JOB);
 				address.redirect(replica.port());
 				primary.kill();
-				awaitLift(other, lease);
+				awaitEarlyEnd(other, lease);
 				requireHandOver(other, lease);
 			}
 		}
 	}
 
-	private static boolean hasRoll(RedisServer replica) {
+	private static boolean hasView(RedisServer replica) {
 		try {
 			return replica.execute("HEXISTS lock:{0}:v1 call").equals(":1");
 		}
@@ -88,24 +88,24 @@ class RollCallTests {
 
 	/** To the server and to the other instance, the holder looks as if it was killed. */
 	@Test
-	void silentInstancePreventsTheLiftUntilItReportsBack() throws InterruptedException {
+	void silentInstancePreventsTheEarlyEndUntilItReportsBack() throws InterruptedException {
 		try (RedisServer server = start();
 				FaultProxy network = FaultProxy.start(server.port());
 				FaultProxy distant = distant(server);
 				Instance other = join("other", distant.redisUri());
 				Instance holder = join("holder", network.redisUri())) {
-			awaitRollOfBoth(server, holder, other);
+			awaitViewOfBoth(server, holder, other);
 			Lease lease = holder.acquire(JOB);
 			network.refuse();
 			server.restart();
 			requireQuarantineLasts(other, "waiting for 1 of 2 instances");
 			network.heal();
-			awaitLift(other, lease);
+			awaitEarlyEnd(other, lease);
 		}
 	}
 
 	@Test
-	void idleInstanceWithoutTheRollCallPreventsTheLift() throws InterruptedException {
+	void idleInstanceWithoutTheRollCallPreventsTheEarlyEnd() throws InterruptedException {
 		try (RedisServer server = start();
 				Instance idle = Instance.start(InstanceSettings.of("idle", List.of(server.uri())),
 						PatientNodes.settings().withRollCall(false));
@@ -140,7 +140,7 @@ class RollCallTests {
 	 * Waits until both instances have taken the same roll. The second instance is known a
 	 * moment earlier, and no roll call could end a quarantine that began in that moment.
 	 */
-	private static void awaitRollOfBoth(RedisServer server, Instance one, Instance other) {
+	private static void awaitViewOfBoth(RedisServer server, Instance one, Instance other) {
 		String hasTwoTakers = "return string.find(redis.call('HGET', KEYS[1], 'call'), ' 2 c 2 ') and 1 or 0";
 		Await.until("both instances have taken the roll",
 				() -> server.execute("EVAL \"" + hasTwoTakers + "\" 1 lock:{0}:v1").equals(":1"));
@@ -148,7 +148,7 @@ class RollCallTests {
 		other.awaitAllAnswers();
 	}
 
-	private static void awaitLift(Instance other, Lease lease) {
+	private static void awaitEarlyEnd(Instance other, Lease lease) {
 		Await.sparinglyUntil("the quarantine is lifted", () -> {
 			assertThat(other.isGranted(JOB)).as("a second holder").isFalse();
 			return other.isGranted(FREE);
@@ -165,7 +165,7 @@ class RollCallTests {
 	private static void requireQuarantineLasts(Instance instance, String reason) throws InterruptedException {
 		Await.until("the health names the reason", () -> instance.nodes().get(0),
 				(health) -> !health.voting() && health.detail().contains(reason));
-		Thread.sleep(TIME_FOR_A_LIFT.toMillis());
+		Thread.sleep(TIME_FOR_AN_EARLY_END.toMillis());
 		assertThat(instance.isGranted(FREE)).isFalse();
 	}
 

@@ -13,10 +13,10 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisBinary;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ChangeOfServerTests {
 
-	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(Patience.LIMIT);
+	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(TestTimeouts.LIMIT);
 
 	/** A lease time and restart guard that is shorter than the demotion by a Sentinel. */
 	private static final Duration SHORT = Duration.ofSeconds(4);
@@ -50,7 +50,7 @@ class ChangeOfServerTests {
 				long movedAt = micros(next);
 				address.redirect(next.port());
 				address.reset();
-				Await.until("the instance has moved", () -> hasRoll(next));
+				Await.until("the instance has moved", () -> hasView(next));
 				assertThat(began(next)).isGreaterThanOrEqualTo(movedAt);
 			}
 		}
@@ -71,7 +71,7 @@ class ChangeOfServerTests {
 				holdersAddress.refuse();
 				address.redirect(next.port());
 				former.kill();
-				Await.until("the rival has moved", () -> hasRoll(next));
+				Await.until("the rival has moved", () -> hasView(next));
 				rival.acquire(ORDERS).close();
 				assertThat(lease.isHeld()).isFalse();
 			}
@@ -132,7 +132,7 @@ class ChangeOfServerTests {
 				sentinel.failOver();
 				Await.until("both instances have moved", () -> isQuarantined(one) && isQuarantined(other));
 				long began = began(replica);
-				other.acquire(LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT)).close();
+				other.acquire(LeaseRequest.of("invoices").withWaitTime(TestTimeouts.LIMIT)).close();
 				assertThat(Duration.ofNanos(1000 * (micros(replica) - began))).isGreaterThan(Duration.ofSeconds(17));
 				assertThat(lease.isHeld()).isTrue();
 			}
@@ -176,7 +176,7 @@ class ChangeOfServerTests {
 	}
 
 	private static QuorumLockManager connect(String instance, String uri) {
-		return connect(instance, uri, Patience.LEASE_TIME);
+		return connect(instance, uri, TestTimeouts.LEASE_TIME);
 	}
 
 	private static QuorumLockManager connect(String instance, String uri, Duration guard) {
@@ -194,7 +194,7 @@ class ChangeOfServerTests {
 		return node.up() && !node.voting();
 	}
 
-	private static boolean hasRoll(RedisServer server) {
+	private static boolean hasView(RedisServer server) {
 		return server.execute("HEXISTS " + HASH + " call").equals(":1");
 	}
 

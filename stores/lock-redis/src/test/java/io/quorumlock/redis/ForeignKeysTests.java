@@ -14,8 +14,8 @@ import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.testing.RecordedLog;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +85,7 @@ class ForeignKeysTests {
 
 	private LettuceLeaseNode start() {
 		RedisServers servers = new RedisServers(new NodeSetGuard(
-				NodeSetGuardSettings.of(new Member("shop", "ann/0f", Patience.LEASE_TIME), "1", 1, true),
+				NodeSetGuardSettings.of(new Member("shop", "ann/0f", TestTimeouts.LEASE_TIME), "1", 1, true),
 				this.fixture.loop.timers()));
 		LettuceLeaseNode node = new LettuceLeaseNode("node-1", List.of(RedisURI.create(this.server.uri())),
 				LeaseScript.KEY, this.fixture.client, PatientNodes.settings(), servers, this.fixture.timeouts);

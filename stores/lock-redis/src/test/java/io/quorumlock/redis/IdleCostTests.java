@@ -70,7 +70,7 @@ class IdleCostTests {
 		}
 
 		@Override
-		public boolean callsRoll() {
+		public boolean usesRollCall() {
 			return true;
 		}
 

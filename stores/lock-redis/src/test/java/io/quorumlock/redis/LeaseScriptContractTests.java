@@ -16,8 +16,8 @@ import io.quorumlock.testing.LeaseNodeContract;
 import io.quorumlock.testing.RollCallContract;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -38,7 +38,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 	private final RedisNodeSettings settings = PatientNodes.settings().withMaxClockSkew(maxClockSkew());
 
-	private static final String MARK = "that is all";
+	private static final String MARKER = "that is all";
 
 	private final List<String> told = new CopyOnWriteArrayList<>();
 
@@ -68,8 +68,8 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 		REPLY_CHANNELS.forEach((channel) -> this.fixture.loop.timers()
 			.execute(() -> this.fixture.node.subscribe(channel, (text) -> this.told.add(channel + " " + text))));
 		Await.until("messages are heard", () -> {
-			REPLY_CHANNELS.forEach((channel) -> this.fixture.run(new Operation.Announce(channel, MARK)));
-			return REPLY_CHANNELS.stream().allMatch((channel) -> this.told.contains(channel + " " + MARK));
+			REPLY_CHANNELS.forEach((channel) -> this.fixture.run(new Operation.Announce(channel, MARKER)));
+			return REPLY_CHANNELS.stream().allMatch((channel) -> this.told.contains(channel + " " + MARKER));
 		});
 	}
 
@@ -101,7 +101,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 		empty();
 		long before = serverMicros();
 		List<Answer> answers = this.fixture.answers(new Operation.QueryStatus(0),
-				new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "host", "replies"),
+				new Operation.Open(SESSION, TestTimeouts.LEASE_TIME.toMillis(), "host", "replies"),
 				new Operation.Acquire(SESSION, 1, "n", before, 1, false));
 		assertThat(((Answer.VotingStatus) answers.get(0)).nodeMicros()).isBetween(before, serverMicros());
 		assertThat(answers).endsWith(new Answer.Ok(), new Answer.Granted());
@@ -134,11 +134,11 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 	@Override
 	protected List<String> heard() {
-		String mark = MARK + " " + ++this.marks;
-		String last = REPLY_CHANNELS.get(0) + " " + mark;
-		submit(List.of(new Operation.Announce(REPLY_CHANNELS.get(0), mark)));
+		String marker = MARKER + " " + ++this.marks;
+		String last = REPLY_CHANNELS.get(0) + " " + marker;
+		submit(List.of(new Operation.Announce(REPLY_CHANNELS.get(0), marker)));
 		Await.until("all is heard", () -> this.told, (seen) -> seen.contains(last));
-		List<String> heard = this.told.stream().filter((each) -> !each.contains(MARK)).toList();
+		List<String> heard = this.told.stream().filter((each) -> !each.contains(MARKER)).toList();
 		this.told.clear();
 		return heard;
 	}

@@ -20,8 +20,8 @@ import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class LettuceLeaseNodeTests {
 
 	private static final SessionId SESSION = new SessionId("0123456789abcdef0123456789abcdef");
 
-	private static final Operation OPEN = new Operation.Open(SESSION, Patience.LEASE_TIME.toMillis(), "host",
+	private static final Operation OPEN = new Operation.Open(SESSION, TestTimeouts.LEASE_TIME.toMillis(), "host",
 			"replies");
 
 	private final RedisServer server = RedisServer.shared();
@@ -219,7 +219,7 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			fixture.timeouts.advance(Patience.NODE_TIMEOUT.minusMillis(1));
+			fixture.timeouts.advance(TestTimeouts.NODE_TIMEOUT.minusMillis(1));
 			assertThat(result).isNotDone();
 			assertThat(fixture.node.connected()).isTrue();
 			this.network.heal();
@@ -247,7 +247,7 @@ class LettuceLeaseNodeTests {
 			this.network.redirect(slower.port());
 			this.network.stall();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
+			fixture.timeouts.advance(TestTimeouts.NODE_TIMEOUT);
 			Await.until("another connection is under way", () -> !before.containsAll(clients(own)));
 			this.network.heal();
 			assertThat(result.get()).isInstanceOf(BatchResult.Answered.class);
@@ -267,7 +267,7 @@ class LettuceLeaseNodeTests {
 		try (NodeFixture fixture = idleNode()) {
 			this.network.forget();
 			CompletableFuture<BatchResult> result = fixture.submit(OPEN);
-			fixture.timeouts.advance(Patience.NODE_TIMEOUT);
+			fixture.timeouts.advance(TestTimeouts.NODE_TIMEOUT);
 			assertThat(result.get()).isInstanceOf(Answer.Unanswered.class);
 			assertThat(fixture.answers(OPEN)).containsExactly(new Answer.Ok());
 		}

@@ -20,9 +20,9 @@ import io.quorumlock.redis.nodeset.RedisServers;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Entropy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class NodeSetRegistryTests {
 
 	private static final String PEERS = "lock:{0}:members:shop";
 
-	private static final String FORMER_PEERS = "lock:members:shop";
+	private static final String LEGACY_PEERS = "lock:members:shop";
 
 	private static final Duration LIFETIME = Duration.ofHours(1);
 
@@ -88,17 +88,17 @@ class NodeSetRegistryTests {
 	/** Version 0.1 calls its own format 1 as well, but looks elsewhere. */
 	@Test
 	void version01AndThisOneRefuseAServerBesideEachOther() {
-		this.redis.hset(FORMER_PEERS, "old/0f", in(LIFETIME) + " 1 1 a1@node-0");
+		this.redis.hset(LEGACY_PEERS, "old/0f", in(LIFETIME) + " 1 1 a1@node-0");
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
 			instance.awaitStatus(0, "not used until instance old is gone: instance old keeps the same locks in format "
 					+ "0.1, this one in format 1");
-			assertThat(this.redis.hkeys(FORMER_PEERS)).containsExactly("old/0f");
-			this.redis.hdel(FORMER_PEERS, "old/0f");
+			assertThat(this.redis.hkeys(LEGACY_PEERS)).containsExactly("old/0f");
+			this.redis.hdel(LEGACY_PEERS, "old/0f");
 			instance.awaitConnected(0);
-			assertThat(this.redis.hvals(FORMER_PEERS)).singleElement(STRING).matches("\\d+ 2");
+			assertThat(this.redis.hvals(LEGACY_PEERS)).singleElement(STRING).matches("\\d+ 2");
 		}
-		Await.until("it has withdrawn", () -> this.redis.exists(FORMER_PEERS), (seen) -> seen == 0);
+		Await.until("it has withdrawn", () -> this.redis.exists(LEGACY_PEERS), (seen) -> seen == 0);
 	}
 
 	@Test
@@ -148,7 +148,7 @@ class NodeSetRegistryTests {
 	}
 
 	private void assertPeersExpireAfter(Duration lifetime) {
-		assertThat(Duration.ofMillis(this.redis.pttl(PEERS))).isBetween(lifetime.minus(Patience.LIMIT), lifetime);
+		assertThat(Duration.ofMillis(this.redis.pttl(PEERS))).isBetween(lifetime.minus(TestTimeouts.LIMIT), lifetime);
 	}
 
 	@Test

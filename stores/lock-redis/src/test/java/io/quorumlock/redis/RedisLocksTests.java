@@ -12,9 +12,9 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +52,7 @@ class RedisLocksTests {
 				QuorumLockManager shop = RedisLocks.builder().nodes(quorum.nodes()).namespace("shop").connect();
 				QuorumLockManager bank = RedisLocks.builder().nodes(quorum.nodes()).namespace("bank").connect()) {
 			// These have the usual node timeout, so they may need several attempts
-			LeaseRequest invoices = LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT);
+			LeaseRequest invoices = LeaseRequest.of("invoices").withWaitTime(TestTimeouts.LIMIT);
 			shop.acquire(invoices);
 			bank.acquire(invoices);
 			assertThat(quorum.server(0).execute("HEXISTS lock:{0}:v1 n:shop/invoices")).isEqualTo(":1");

@@ -15,9 +15,9 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class SentinelFailoverTests {
 
-	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(Patience.LIMIT);
+	private static final LeaseRequest ORDERS = LeaseRequest.of("orders").withWaitTime(TestTimeouts.LIMIT);
 
 	private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -69,7 +69,7 @@ class SentinelFailoverTests {
 		Lease lease = connect("holder", leaseTime, sentinel).acquire(ORDERS);
 		failOver(sentinel);
 		QuorumLockManager newcomer = connect("newcomer", leaseTime, sentinel);
-		newcomer.acquire(LeaseRequest.of("invoices").withWaitTime(Patience.LIMIT)).close();
+		newcomer.acquire(LeaseRequest.of("invoices").withWaitTime(TestTimeouts.LIMIT)).close();
 		// On a slow machine, the holder may have lost the lock
 		assertThat(newcomer.tryAcquire(LeaseRequest.of("orders")).isPresent() && lease.isHeld()).isFalse();
 	}
@@ -79,7 +79,7 @@ class SentinelFailoverTests {
 	void instanceFollowsThePromotionWithEachAcl(String rule) throws Exception {
 		RedisSentinel sentinel = sentinel();
 		sentinel.execute("ACL SETUSER default " + rule);
-		Lease lease = connect("holder", Patience.LEASE_TIME, sentinel).acquire(ORDERS);
+		Lease lease = connect("holder", TestTimeouts.LEASE_TIME, sentinel).acquire(ORDERS);
 		failOver(sentinel);
 		awaitMoves(1);
 		assertThat(lease.isHeld()).isTrue();
@@ -91,7 +91,8 @@ class SentinelFailoverTests {
 		for (int i = 0; i < sentinels.size(); i++) {
 			RedisSentinel first = sentinels.get(i);
 			Await.until("the Sentinels know each other", () -> first.execute("SENTINEL SENTINELS shop").equals("*2"));
-			connect("instance-" + i, Patience.LEASE_TIME, first, sentinels.get((i + 1) % 3), sentinels.get((i + 2) % 3))
+			connect("instance-" + i, TestTimeouts.LEASE_TIME, first, sentinels.get((i + 1) % 3),
+					sentinels.get((i + 2) % 3))
 				.acquire(ORDERS)
 				.close();
 		}
@@ -105,7 +106,7 @@ class SentinelFailoverTests {
 		stale.execute("SENTINEL REMOVE shop");
 		RedisSentinel leader = sentinel();
 		stale.kill();
-		connect("holder", Patience.LEASE_TIME, stale, leader).acquire(ORDERS);
+		connect("holder", TestTimeouts.LEASE_TIME, stale, leader).acquire(ORDERS);
 		stale.restart();
 		// As a user who may not subscribe, it hears nothing from other Sentinels
 		this.primary.execute("ACL SETUSER deaf on >deaf +ping");
@@ -118,10 +119,10 @@ class SentinelFailoverTests {
 	@Test
 	void instanceStaysBesideAnEarlierVersionUntilTheSwitch() throws Exception {
 		RedisSentinel sentinel = sentinel();
-		connect("holder", Patience.LEASE_TIME, sentinel).acquire(ORDERS);
+		connect("holder", TestTimeouts.LEASE_TIME, sentinel).acquire(ORDERS);
 		String members = "lock:{0}:members:shop";
 		// An instance of 0.5 with the same nodes
-		String id = Member.ofApplication("shop", "earlier", Patience.LEASE_TIME).id().replaceAll("..$", "05");
+		String id = Member.ofApplication("shop", "earlier", TestTimeouts.LEASE_TIME).id().replaceAll("..$", "05");
 		this.primary.execute("EVAL \"redis.call('HSET', KEYS[1], ARGV[1], redis.call('HVALS', KEYS[1])[1])\" 1 "
 				+ members + " " + id);
 		failOver(sentinel);

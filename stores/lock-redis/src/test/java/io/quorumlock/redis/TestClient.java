@@ -5,8 +5,8 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 
 /**
  * The client with which tests look into a server or change it. All tests of a JVM share
@@ -18,7 +18,7 @@ public final class TestClient {
 
 	static {
 		client.setOptions(ClientOptions.builder()
-			.socketOptions(SocketOptions.builder().connectTimeout(Patience.LIMIT).build())
+			.socketOptions(SocketOptions.builder().connectTimeout(TestTimeouts.LIMIT).build())
 			.build());
 	}
 
@@ -33,7 +33,7 @@ public final class TestClient {
 	/** Opens a connection that can run commands and listen to channels. */
 	public static StatefulRedisPubSubConnection<String, String> connect(RedisURI uri) {
 		RedisURI patient = RedisURI.builder(uri).build();
-		patient.setTimeout(Patience.LIMIT);
+		patient.setTimeout(TestTimeouts.LIMIT);
 		return client.connectPubSub(patient);
 	}
 

@@ -100,7 +100,7 @@ class ProgramTests {
 	}
 
 	@Test
-	void listenersOfFormerTypesAreCalledOnce(CapturedOutput output) {
+	void listenersOfLegacyTypesAreCalledOnce(CapturedOutput output) {
 		// Closed once all events are published
 		try (LockEventPublisher events = new LockEventPublisher(context, null, Ticker.system())) {
 			events.onEvent(new NodeEvent.Restarted("node-1", Duration.ofSeconds(3)));

@@ -14,10 +14,10 @@ import java.util.concurrent.Phaser;
 import com.example.bank.Teller.Way;
 import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.testkit.Cases;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.AfterEach;
@@ -135,7 +135,7 @@ class CanILoseAnUpdateTests {
 
 	private void start(String url, String... properties) {
 		for (int i = 0; i < 2; i++) {
-			this.instances.add(new SpringApplicationBuilder(BankApplication.class).properties(Patience.properties())
+			this.instances.add(new SpringApplicationBuilder(BankApplication.class).properties(TestTimeouts.properties())
 				.properties("spring.application.name=bank", "spring.datasource.url=" + url, "server.address=127.0.0.1",
 						"server.port=0", "lock.restart-guard=0")
 				.properties(properties)

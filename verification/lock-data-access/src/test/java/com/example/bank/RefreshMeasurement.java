@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -57,7 +57,7 @@ class RefreshMeasurement {
 
 	private ConfigurableApplicationContext start(boolean refresh) {
 		return new SpringApplicationBuilder(BankApplication.class).web(WebApplicationType.NONE)
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.properties("spring.application.name=bank-" + refresh, "spring.datasource.url=" + this.url,
 					"lock.restart-guard=0", "lock.refresh-entities=" + refresh)
 			.run();

@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 
 import com.example.shop.enhanced.Enhancement;
 import com.example.shop.model.Stock;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.SessionFactory;
@@ -66,7 +66,7 @@ public final class Shop implements AutoCloseable {
 	private Shop(Consumer<GenericApplicationContext> beans, String... properties) {
 		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.initializers((context) -> beans.accept((GenericApplicationContext) context))
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.properties("spring.application.name=shop", "spring.main.banner-mode=off", "lock.restart-guard=0",
 					"spring.data.jpa.repositories.enabled=false", "spring.data.jdbc.repositories.enabled=false",
 					"spring.jpa.hibernate.ddl-auto=create-only",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,8 +42,8 @@ class AwaitedShutdownTests {
 	@ParameterizedTest
 	@CsvSource({ "execution, false", "execution, true", "scheduling, false", "scheduling, true" })
 	void workFinishesWithTheFlagAndThePeriod(String group, boolean virtual, CapturedOutput log) {
-		assertThat(
-				finishes(group, virtual, true, "await-termination=true", "await-termination-period=" + Patience.LIMIT))
+		assertThat(finishes(group, virtual, true, "await-termination=true",
+				"await-termination-period=" + TestTimeouts.LIMIT))
 			.isTrue();
 		assertThat(log).doesNotContain(WARNING);
 	}
@@ -68,7 +68,7 @@ class AwaitedShutdownTests {
 	 */
 	private boolean finishes(String group, boolean virtual, boolean isAwaited, String... settings) {
 		List<String> properties = new ArrayList<>(List.of("spring.threads.virtual.enabled=" + virtual,
-				"spring.lifecycle.timeout-per-shutdown-phase=" + Patience.LIMIT));
+				"spring.lifecycle.timeout-per-shutdown-phase=" + TestTimeouts.LIMIT));
 		for (String setting : settings) {
 			properties.add("spring.task." + group + ".shutdown." + setting);
 		}

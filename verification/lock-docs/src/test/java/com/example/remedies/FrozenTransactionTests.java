@@ -3,7 +3,7 @@ package com.example.remedies;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
@@ -55,7 +55,7 @@ class FrozenTransactionTests {
 				.run((next) -> whileFrozen(former, "select 1",
 						() -> assertThatExceptionOfType(CannotAcquireLockException.class)
 							.isThrownBy(() -> deposit(next))));
-			instance.withPropertyValues("lock.fence-wait-time=" + Patience.LIMIT).run((next) -> {
+			instance.withPropertyValues("lock.fence-wait-time=" + TestTimeouts.LIMIT).run((next) -> {
 				whileFrozen(former, setting, () -> deposit(next));
 				assertThat(next.getBean(JdbcTemplate.class).queryForObject("select balance from account", Long.class))
 					.isOne();

@@ -5,7 +5,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -32,7 +32,7 @@ public final class Instances {
 					TransactionAutoConfiguration.class, TransactionManagerCustomizationAutoConfiguration.class,
 					LockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 					TransactionFenceAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withPropertyValues("spring.application.name=shop", "spring.datasource.url=" + url,
 					"spring.datasource.hikari.maximum-pool-size=3", "lock.nodes=datasource");
 	}

@@ -11,7 +11,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -114,7 +114,7 @@ class RedisAdviceTests {
 	private static ApplicationContextRunner application(String name, String redis, String... properties) {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withPropertyValues("spring.application.name=" + name, "lock.nodes=" + redis)
 			.withPropertyValues(properties);
 	}

@@ -25,8 +25,8 @@ public final class Await {
 	 * Waits until a condition holds.
 	 * @param what the condition in words, for the message
 	 * @param condition asked again and again
-	 * @throws AssertionError if it does not hold within {@link Patience#LIMIT}, or if the
-	 * thread is interrupted
+	 * @throws AssertionError if it does not hold within {@link TestTimeouts#LIMIT}, or if
+	 * the thread is interrupted
 	 */
 	public static void until(String what, BooleanSupplier condition) {
 		until(what, condition, SHORT_PAUSE);
@@ -93,7 +93,7 @@ public final class Await {
 	private static boolean holdsInTime(BooleanSupplier condition, Duration pause) {
 		long start = System.nanoTime();
 		while (!condition.getAsBoolean()) {
-			if (System.nanoTime() - start > Patience.LIMIT.toNanos() || Thread.currentThread().isInterrupted()) {
+			if (System.nanoTime() - start > TestTimeouts.LIMIT.toNanos() || Thread.currentThread().isInterrupted()) {
 				return false;
 			}
 			LockSupport.parkNanos(pause.toNanos());

@@ -148,7 +148,7 @@ public final class ChildJvm implements AutoCloseable {
 	 */
 	public String reply() {
 		try {
-			String reply = this.replies.poll(Patience.MILLIS, TimeUnit.MILLISECONDS);
+			String reply = this.replies.poll(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS);
 			if (reply == null) {
 				throw new AssertionError(describeSilence());
 			}
@@ -224,9 +224,9 @@ public final class ChildJvm implements AutoCloseable {
 	public void close() {
 		stop();
 		try {
-			if (!this.process.waitFor(Patience.MILLIS, TimeUnit.MILLISECONDS)) {
+			if (!this.process.waitFor(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS)) {
 				kill();
-				throw new AssertionError(this.name + " did not end within " + Patience.LIMIT);
+				throw new AssertionError(this.name + " did not end within " + TestTimeouts.LIMIT);
 			}
 		}
 		catch (InterruptedException ex) {

@@ -41,7 +41,7 @@ final class Containers {
 
 	private static int start(GenericContainer<?> container, int port, String ready, int times) {
 		container.withExposedPorts(port)
-			.waitingFor(Wait.forLogMessage(".*" + ready + ".*\\s", times).withStartupTimeout(Patience.LIMIT))
+			.waitingFor(Wait.forLogMessage(".*" + ready + ".*\\s", times).withStartupTimeout(TestTimeouts.LIMIT))
 			.start();
 		return container.getMappedPort(port);
 	}

@@ -207,7 +207,7 @@ public final class EtcdServer implements AutoCloseable {
 		if (connection instanceof HttpsURLConnection secure && this.tls != null) {
 			secure.setSSLSocketFactory(this.tls);
 		}
-		connection.setReadTimeout(Patience.MILLIS);
+		connection.setReadTimeout(TestTimeouts.MILLIS);
 		connection.setRequestProperty("Content-Type", "application/json");
 		connection.setRequestProperty("Connection", "close");
 		connection.setDoOutput(true);

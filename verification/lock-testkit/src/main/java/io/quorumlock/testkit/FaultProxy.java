@@ -208,7 +208,7 @@ public final class FaultProxy implements AutoCloseable {
 			done.complete(null);
 		});
 		this.selector.wakeup();
-		done.orTimeout(Patience.MILLIS, TimeUnit.MILLISECONDS).join();
+		done.orTimeout(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
 	private void run() {
@@ -287,7 +287,7 @@ public final class FaultProxy implements AutoCloseable {
 		try {
 			this.listener.close();
 			this.selector.close();
-			this.thread.join(Patience.MILLIS);
+			this.thread.join(TestTimeouts.MILLIS);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -66,7 +66,8 @@ public final class KafkaBroker {
 				num.network.threads=1
 				num.io.threads=2
 				background.threads=2
-				""".formatted(this.port, this.port + 1, directory.resolve("data"), Patience.NODE_TIMEOUT.toMillis());
+				""".formatted(this.port, this.port + 1, directory.resolve("data"),
+				TestTimeouts.NODE_TIMEOUT.toMillis());
 	}
 
 	private static List<String> command(String... mainClassAndArguments) {

@@ -136,7 +136,7 @@ public final class MongoServer implements AutoCloseable {
 	/** Returns a client without login or TLS, which is closed with the server. */
 	public synchronized MongoClient client() {
 		if (this.client == null) {
-			this.client = MongoClients.create(uri() + "/?serverSelectionTimeoutMS=" + Patience.MILLIS);
+			this.client = MongoClients.create(uri() + "/?serverSelectionTimeoutMS=" + TestTimeouts.MILLIS);
 		}
 		return this.client;
 	}

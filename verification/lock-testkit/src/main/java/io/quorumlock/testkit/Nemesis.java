@@ -60,7 +60,7 @@ public final class Nemesis {
 			this.over.await(this.length.toMillis(), TimeUnit.MILLISECONDS);
 			this.over.countDown();
 			for (Future<Void> end : ends) {
-				end.get(Patience.MILLIS, TimeUnit.MILLISECONDS);
+				end.get(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS);
 			}
 		}
 		catch (TimeoutException ex) {

@@ -74,7 +74,7 @@ public final class PostgresServer implements PostgresDatabase {
 				.setCleanDataDirectory(false)
 				.setRegisterShutdownHook(false)
 				.setPort(port)
-				.setPGStartupWait(Patience.LIMIT);
+				.setPGStartupWait(TestTimeouts.LIMIT);
 			List<String> command;
 			try (EmbeddedPostgres first = builder.start()) {
 				command = command(postmaster(data));

@@ -57,7 +57,7 @@ public final class RabbitBroker {
 		// down
 		Path configuration = processes.write("rabbitmq.config", """
 				[{rabbit, [{tcp_listeners, [{"127.0.0.1", %d}]}, {handshake_timeout, %d}, {disk_free_limit, 0}]}].
-				""".formatted(this.port, Patience.NODE_TIMEOUT.toMillis()));
+				""".formatted(this.port, TestTimeouts.NODE_TIMEOUT.toMillis()));
 		environment.put("HOME", directory.toString());
 		environment.put("ERL_AFLAGS", "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false "
 				+ "-kernel inet_dist_use_interface {127,0,0,1}");

@@ -273,8 +273,8 @@ public final class RedisServer implements AutoCloseable {
 
 	private static Socket connect(int port) throws IOException {
 		Socket socket = new Socket();
-		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Patience.MILLIS);
-		socket.setSoTimeout(Patience.MILLIS);
+		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TestTimeouts.MILLIS);
+		socket.setSoTimeout(TestTimeouts.MILLIS);
 		return socket;
 	}
 

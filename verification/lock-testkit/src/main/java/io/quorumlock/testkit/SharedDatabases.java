@@ -14,7 +14,7 @@ public final class SharedDatabases {
 
 	/** These servers never crash, and no test is about their limit for lock waits. */
 	private static final String[] OPTIONS = { "--skip-log-bin", "--innodb-flush-log-at-trx-commit=2",
-			"--innodb-lock-wait-timeout=" + Patience.LIMIT.toSeconds() };
+			"--innodb-lock-wait-timeout=" + TestTimeouts.LIMIT.toSeconds() };
 
 	private static final Map<String, InstalledServer> servers = new HashMap<>();
 

@@ -1,6 +1,6 @@
 /**
  * Real servers, faulty networks and patience, for the tests of all modules. Begin with
- * {@link Patience}.
+ * {@link TestTimeouts}.
  */
 @NullMarked
 package io.quorumlock.testkit;

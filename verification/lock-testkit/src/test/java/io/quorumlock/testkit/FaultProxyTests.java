@@ -68,7 +68,7 @@ class FaultProxyTests {
 			this.proxy.stall();
 			assertThat(pingsInVain(socket)).isTrue();
 			this.proxy.heal();
-			socket.setSoTimeout(Patience.MILLIS);
+			socket.setSoTimeout(TestTimeouts.MILLIS);
 			assertThat(read(socket)).isTrue();
 		}
 	}
@@ -152,7 +152,7 @@ class FaultProxyTests {
 	}
 
 	private static boolean ping(Socket socket) throws IOException {
-		return ping(socket, Patience.MILLIS);
+		return ping(socket, TestTimeouts.MILLIS);
 	}
 
 	private static boolean pingsInVain(Socket socket) throws IOException {

@@ -4,8 +4,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ShedLockAutoConfigurationTests {
 	@Test
 	void providerComesWithTheLockManagerOfTheStarter() {
 		try (RedisServer server = RedisServer.shared()) {
-			this.runner.withPropertyValues(Patience.properties())
+			this.runner.withPropertyValues(TestTimeouts.properties())
 				.withPropertyValues("lock.nodes=" + server.uri())
 				.run((context) -> assertThat(context).hasNotFailed()
 					.hasSingleBean(LockProvider.class)

@@ -56,7 +56,7 @@ final class LeasedLock implements DistributedLock {
 
 	private void lock(LeaseRequest request) {
 		this.local.lock();
-		enter(Acquisition.uninterruptible(() -> acquire(request)));
+		enter(AcquireStrategy.uninterruptible(() -> acquire(request)));
 	}
 
 	@Override
@@ -68,7 +68,7 @@ final class LeasedLock implements DistributedLock {
 	@Override
 	public boolean tryLock() {
 		LeaseRequest request = LeaseRequest.of(this.name);
-		return this.local.tryLock() && enter(Acquisition.uninterruptible(() -> attempt(request)));
+		return this.local.tryLock() && enter(AcquireStrategy.uninterruptible(() -> attempt(request)));
 	}
 
 	@Override
@@ -120,7 +120,7 @@ final class LeasedLock implements DistributedLock {
 	 * Acquires the lease, or checks it if this thread already has it. The thread must
 	 * hold the local lock, which is unlocked again if this method fails.
 	 */
-	private <E extends Exception> boolean enter(Acquisition<E> acquisition) throws E {
+	private <E extends Exception> boolean enter(AcquireStrategy<E> acquisition) throws E {
 		boolean entered = false;
 		try {
 			if (this.lease != null) {

@@ -20,9 +20,9 @@ import io.quorumlock.testing.Spin;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultyNetwork;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.Scenario;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -113,7 +113,7 @@ class RegistryOnRedisTests {
 		assertThat(there.tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
 		assertThat(lock(this.two, this.key + " too").tryLock()).isTrue();
 		here.unlock();
-		assertThat(there.tryLock(Patience.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
+		assertThat(there.tryLock(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
 		assertThat(here.tryLock()).isFalse();
 	}
 
@@ -203,7 +203,7 @@ class RegistryOnRedisTests {
 		Scenario.repeatUntil("the lock is renewed before it ends", () -> {
 			here.lock(Duration.ofMillis(500));
 			try {
-				this.one.getBean(QuorumLockRegistry.class).renewLock(this.key, Patience.LEASE_TIME);
+				this.one.getBean(QuorumLockRegistry.class).renewLock(this.key, TestTimeouts.LEASE_TIME);
 				return true;
 			}
 			catch (IllegalStateException ex) {
@@ -244,7 +244,7 @@ class RegistryOnRedisTests {
 		Await.until("the first leads", () -> first.getContext().isLeader());
 		LockRegistryLeaderInitiator second = startInitiator(this.two);
 		// Or the one that yields would win again by nearness
-		first.setBusyWaitMillis(Patience.LEASE_TIME.toMillis());
+		first.setBusyWaitMillis(TestTimeouts.LEASE_TIME.toMillis());
 		first.getContext().yield();
 		Await.until("the second leads", () -> second.getContext().isLeader());
 		assertThat(first.getContext().isLeader()).isFalse();
@@ -286,7 +286,7 @@ class RegistryOnRedisTests {
 			.web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
 					"spring.application.name=real-quorum")
-			.properties(Patience.properties())
+			.properties(TestTimeouts.properties())
 			.properties("lock.nodes=" + String.join(",", nodes))
 			.run(arguments);
 		this.applications.add(application);

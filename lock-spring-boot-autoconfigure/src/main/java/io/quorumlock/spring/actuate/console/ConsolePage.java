@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
 import io.quorumlock.HeldLock;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
 import io.quorumlock.election.Leader;
@@ -29,7 +29,7 @@ final class ConsolePage {
 
 	private static final int MAX_LOCKS = 200;
 
-	private static final int MAX_NOTES = 10;
+	private static final int MAX_EVENTS = 10;
 
 	/**
 	 * Above this number, the summary gives no exact count of lost leases, because
@@ -78,14 +78,14 @@ final class ConsolePage {
 			.locks()
 			.stream()
 			.flatMap((lock) -> Stream.concat(lock.holders().stream(), lock.waiting().stream()))
-			.map(Claim::instanceId);
+			.map(LockClaim::instanceId);
 		Stream<String> candidates = overview.roles()
 			.stream()
 			.flatMap((role) -> Stream.concat(Stream.ofNullable(role.leader()).map(Leader::instanceId),
 					role.candidates().stream()));
 		Stream<String> noted = Stream.of(overview.terms(), overview.losses(), overview.waits(), overview.holds())
 			.flatMap(List::stream)
-			.map(Note::instance);
+			.map(HistoryEvent::instance);
 		Stream<String> registered = (running != null) ? running.ids() : Stream.empty();
 		this.instances = List
 			.copyOf(Stream.of(holders, candidates, noted, registered, jobs.instances(), Stream.of(overview.instance()))
@@ -197,7 +197,7 @@ final class ConsolePage {
 		Instant latest = this.overview.at().minus(SHORTEST_HISTORY);
 		Instant begin = this.overview.terms()
 			.stream()
-			.map(Note::at)
+			.map(HistoryEvent::at)
 			.min(Comparator.naturalOrder())
 			.filter((at) -> at.isBefore(latest))
 			.orElse(latest);
@@ -222,15 +222,16 @@ final class ConsolePage {
 
 	private String history(Overview.Role role, Instant begin) {
 		Leader leader = role.leader();
-		List<Note> terms = Stream
+		List<HistoryEvent> terms = Stream
 			.concat(this.overview.terms().stream().filter((term) -> term.subject().equals(role.name())),
-					Stream.ofNullable(leader).map((led) -> Note.term(role.name(), led.instanceId(), led.term())))
+					Stream.ofNullable(leader)
+						.map((led) -> HistoryEvent.term(role.name(), led.instanceId(), led.term())))
 			.distinct()
-			.sorted(Comparator.comparing(Note::at))
+			.sorted(Comparator.comparing(HistoryEvent::at))
 			.toList();
 		Timeline timeline = new Timeline(begin, this.overview.at());
 		for (int i = 0; i < terms.size(); i++) {
-			Note term = terms.get(i);
+			HistoryEvent term = terms.get(i);
 			boolean last = i + 1 == terms.size();
 			// The store does not record when the last leader died, so its bar extends to
 			// the present
@@ -260,7 +261,7 @@ final class ConsolePage {
 	}
 
 	private Html.Row row(HeldLock lock) {
-		String name = Note.shortened(lock.lock().toString());
+		String name = HistoryEvent.shortened(lock.lock().toString());
 		String global = (lock.lock().scope() == LockScope.GLOBAL) ? " <small>global</small>" : "";
 		String missing = (lock.nodes() < needed() && this.overview.store().hasSeveralNodes())
 				? " <small>has " + lock.nodes() + " of the " + needed() + " votes that it needs</small>" : "";
@@ -282,7 +283,7 @@ final class ConsolePage {
 				since(lock.askedAt()) + " ago", waiting, buttons.strip());
 	}
 
-	private String release(HeldLock held, Claim holder, String name) {
+	private String release(HeldLock held, LockClaim holder, String name) {
 		if (this.overview.release() == null) {
 			return "";
 		}
@@ -304,17 +305,16 @@ final class ConsolePage {
 	}
 
 	private String waits() {
-		Holders holders = new Holders(this.overview.at(), this.overview.holds(), granted());
+		HolderTimeline holders = new HolderTimeline(this.overview.at(), this.overview.holds(), granted());
 		Set<String> shown = new HashSet<>();
 		return Html.section("waits", "Longest waits of the last ten minutes",
-				Html.table(List.of("Lock", "Waited", "By", "Held in the last 30 seconds by"),
-						this.overview.waits()
-							.stream()
-							.filter((note) -> shown.add(note.subject()))
-							.limit(MAX_NOTES)
-							.map((note) -> Html.row("", Html.name(note.subject()), Times.text(note.duration()),
-									badge(note.instance()) + " at " + this.clock.format(note.at()),
-									holders.html(note.subject(), this::color))),
+				Html.table(List.of("Lock", "Waited", "By", "Held in the last 30 seconds by"), this.overview.waits()
+					.stream()
+					.filter((event) -> shown.add(event.subject()))
+					.limit(MAX_EVENTS)
+					.map((event) -> Html.row("", Html.name(event.subject()), DurationFormat.text(event.duration()),
+							badge(event.instance()) + " at " + this.clock.format(event.at()),
+							holders.html(event.subject(), this::color))),
 						"Nobody had to wait."));
 	}
 
@@ -324,9 +324,9 @@ final class ConsolePage {
 					Html.table(List.of("Lock", "Instance", "At", "Why"),
 							this.overview.losses()
 								.stream()
-								.limit(MAX_NOTES)
-								.map((note) -> Html.row("", Html.name(note.subject()), badge(note.instance()),
-										this.clock.format(note.at()), Html.escape(note.detail()))),
+								.limit(MAX_EVENTS)
+								.map((event) -> Html.row("", Html.name(event.subject()), badge(event.instance()),
+										this.clock.format(event.at()), Html.escape(event.detail()))),
 							"No lock was lost."));
 	}
 
@@ -340,7 +340,7 @@ final class ConsolePage {
 
 	private String since(Instant time) {
 		// Another instance's clock may be ahead. A negative duration is shown as zero
-		return Times.text(Duration.between(time, this.overview.at()));
+		return DurationFormat.text(Duration.between(time, this.overview.at()));
 	}
 
 }

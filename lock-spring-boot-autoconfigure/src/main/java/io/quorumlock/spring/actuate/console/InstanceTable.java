@@ -67,7 +67,7 @@ record InstanceTable(@Nullable List<RegisteredInstance> registered, Set<String> 
 	private static Html.Row row(RegisteredInstance instance, UnaryOperator<String> badge, String state) {
 		return Html.row(attribute(instance.id()), badge.apply(instance.id()),
 				Html.escape(Objects.requireNonNullElse(instance.version(), "unknown")), state,
-				(instance.age().toSeconds() > 0) ? Times.text(instance.age()) + " ago" : "just now");
+				(instance.age().toSeconds() > 0) ? DurationFormat.text(instance.age()) + " ago" : "just now");
 	}
 
 	private static String attribute(String id) {

@@ -52,7 +52,8 @@ record ItemSummary(ItemProgress items, Instant now) {
 		ItemProgress.Running oldest = this.items.oldestRunning();
 		if (oldest != null) {
 			lines.add("Oldest running: " + code(oldest.item()) + " for "
-					+ Times.text(Duration.between(oldest.since(), this.now)) + " on " + badge.apply(oldest.instance()));
+					+ DurationFormat.text(Duration.between(oldest.since(), this.now)) + " on "
+					+ badge.apply(oldest.instance()));
 		}
 		this.items.failures()
 			.stream()

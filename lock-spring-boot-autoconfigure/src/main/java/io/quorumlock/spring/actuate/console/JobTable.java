@@ -106,7 +106,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 					+ ((pause.until() != null) ? " until " + time(pause.until()) : ""));
 		}
 		if (job.overdue() != null) {
-			lines.add(word("bad", "overdue") + "by " + Times.text(job.overdue()));
+			lines.add(word("bad", "overdue") + "by " + DurationFormat.text(job.overdue()));
 		}
 		List<HistoryEntry> failures = failures(job);
 		if (!failures.isEmpty()) {
@@ -116,7 +116,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 					+ Html.words(outcome(failures.get(0))) + "</small>");
 		}
 		job.runs().stream().filter((run) -> run.outcome() != Outcome.SKIPPED).findFirst().ifPresent((last) -> {
-			String where = Times.text(duration(last)) + " on " + badge.apply(last.instance());
+			String where = DurationFormat.text(duration(last)) + " on " + badge.apply(last.instance());
 			if (last.outcome() == Outcome.RUNNING) {
 				lines.add(word((job.overdue() != null) ? "warn" : "good", "running") + "for " + where);
 			}
@@ -181,7 +181,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 
 	private String describe(HistoryEntry run) {
 		String course = (run.outcome() == Outcome.SKIPPED) ? "" : ", started " + time(run.startedAt()) + " on "
-				+ run.instance() + ((run.duration() != null) ? ", took " + Times.text(run.duration()) : "");
+				+ run.instance() + ((run.duration() != null) ? ", took " + DurationFormat.text(run.duration()) : "");
 		return "Due " + time(run.dueAt()) + course + ": " + outcome(run);
 	}
 

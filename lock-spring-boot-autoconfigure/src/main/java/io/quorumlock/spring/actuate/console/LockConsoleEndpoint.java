@@ -17,9 +17,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
 import io.quorumlock.HeldLock;
 import io.quorumlock.HeldLocks;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockScope;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
@@ -144,7 +144,7 @@ public class LockConsoleEndpoint {
 			.stream()
 			.filter((lock) -> lock.lock().scope() != LockScope.GLOBAL && lock.nodes() >= health.needed())
 			.flatMap((lock) -> lock.holders().stream())
-			.map(Claim::instanceId)
+			.map(LockClaim::instanceId)
 			.collect(Collectors.toSet());
 		Optional<List<RegisteredInstance>> found = await(registered.thenApply(Optional::of), Optional.empty());
 		return new InstanceTable(found.orElse(null), active);
@@ -179,9 +179,9 @@ public class LockConsoleEndpoint {
 		return new Overview(this.engine.settings().instanceId(), this.engine.settings().namespace(),
 				this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS),
 				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
-				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(Note.Kind.WAITED),
-				this.history.latest(Note.Kind.HELD), this.history.latest(Note.Kind.LOST),
-				this.history.latest(Note.Kind.LED), this.links.release(), this.links.stepDown());
+				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
+				this.history.latest(HistoryEvent.Kind.HELD), this.history.latest(HistoryEvent.Kind.LOST),
+				this.history.latest(HistoryEvent.Kind.LED), this.links.release(), this.links.stepDown());
 	}
 
 	private List<Overview.Role> roles(HeldLocks held) {

@@ -44,7 +44,7 @@ public final class LockHistory {
 
 	private final String channel;
 
-	private final Map<Note.Kind, Map<String, Note>> notes = new ConcurrentHashMap<>();
+	private final Map<HistoryEvent.Kind, Map<String, HistoryEvent>> events = new ConcurrentHashMap<>();
 
 	/**
 	 * The lock names that belong to jobs. The value says whether the latest request for
@@ -68,17 +68,18 @@ public final class LockHistory {
 			requested(requested.lock());
 		}
 		else if (event instanceof LeaseEvent.Acquired acquired) {
-			note(Note.Kind.WAITED, acquired.lock(), acquired.waited(), "");
+			note(HistoryEvent.Kind.WAITED, acquired.lock(), acquired.waited(), "");
 		}
 		else if (event instanceof LeaseEvent.Refused refused) {
-			note(Note.Kind.WAITED, refused.lock(), refused.waited(), "");
+			note(HistoryEvent.Kind.WAITED, refused.lock(), refused.waited(), "");
 		}
 		else if (event instanceof LeaseEvent.Released released) {
-			note(Note.Kind.HELD, released.lock(), released.held(), "");
+			note(HistoryEvent.Kind.HELD, released.lock(), released.held(), "");
 		}
 		else if (event instanceof LeaseEvent.Lost lost) {
-			note(Note.Kind.HELD, lost.lock(), lost.held(), Note.UNTIL_THE_NEXT);
-			add(new Note(Note.Kind.LOST, self(), now(), Duration.ZERO, lost.lock().toString(), lost.cause().phrase()));
+			note(HistoryEvent.Kind.HELD, lost.lock(), lost.held(), HistoryEvent.UNTIL_THE_NEXT);
+			add(new HistoryEvent(HistoryEvent.Kind.LOST, self(), now(), Duration.ZERO, lost.lock().toString(),
+					lost.cause().phrase()));
 		}
 	}
 
@@ -108,35 +109,37 @@ public final class LockHistory {
 		return this.jobs.containsKey(lock.name());
 	}
 
-	private void note(Note.Kind kind, LockName lock, Duration duration, String detail) {
-		if (duration.compareTo(SHORTEST) >= 0 && !(kind == Note.Kind.WAITED && isStoodByFor(lock))) {
+	private void note(HistoryEvent.Kind kind, LockName lock, Duration duration, String detail) {
+		if (duration.compareTo(SHORTEST) >= 0 && !(kind == HistoryEvent.Kind.WAITED && isStoodByFor(lock))) {
 			Instant begin = now().minus(duration);
-			Note.subjects(lock).forEach((subject) -> add(new Note(kind, self(), begin, duration, subject, detail)));
+			HistoryEvent.subjects(lock)
+				.forEach((subject) -> add(new HistoryEvent(kind, self(), begin, duration, subject, detail)));
 		}
 	}
 
 	/** Remembers a leader. */
 	@EventListener
 	public void onEvent(LeaderChanged event) {
-		add(Note.term(event.role(), event.instanceId(), event.term()));
+		add(HistoryEvent.term(event.role(), event.instanceId(), event.term()));
 	}
 
-	private void add(Note note) {
-		Map<String, Note> known = known(note.kind());
-		Instant oldest = now().minus(note.kind().memory);
-		known.merge(note.key(), note,
+	private void add(HistoryEvent event) {
+		Map<String, HistoryEvent> known = known(event.kind());
+		Instant oldest = now().minus(event.kind().memory);
+		known.merge(event.key(), event,
 				(before, after) -> (before.end().isBefore(oldest) || after.duration().compareTo(before.duration()) > 0)
 						? after : before);
-		if (known.size() > note.kind().most) {
+		if (known.size() > event.kind().most) {
 			known.values()
 				.stream()
-				.min(Comparator.comparing((Note each) -> !each.end().isBefore(oldest)).thenComparing(note.kind().order))
+				.min(Comparator.comparing((HistoryEvent each) -> !each.end().isBefore(oldest))
+					.thenComparing(event.kind().order))
 				.ifPresent((least) -> known.remove(least.key(), least));
 		}
 	}
 
-	private Map<String, Note> known(Note.Kind kind) {
-		return this.notes.computeIfAbsent(kind, (key) -> new ConcurrentHashMap<>());
+	private Map<String, HistoryEvent> known(HistoryEvent.Kind kind) {
+		return this.events.computeIfAbsent(kind, (key) -> new ConcurrentHashMap<>());
 	}
 
 	/** Asks the other instances for their notes. The answers arrive asynchronously. */
@@ -153,7 +156,7 @@ public final class LockHistory {
 	 */
 	private void heard(String text) {
 		if (!text.equals(QUESTION)) {
-			text.lines().map(Note::read).filter(Objects::nonNull).forEach(this::add);
+			text.lines().map(HistoryEvent::read).filter(Objects::nonNull).forEach(this::add);
 		}
 		else if (this.toldAt.isBefore(now().minus(PAUSE.dividedBy(2)))) {
 			String answer = answer(this.toldAt);
@@ -167,12 +170,12 @@ public final class LockHistory {
 	private String answer(Instant lastAnswer) {
 		StringBuilder lines = new StringBuilder();
 		int length = 0;
-		for (Note.Kind kind : Note.Kind.values()) {
-			for (Note note : latest(kind)) {
+		for (HistoryEvent.Kind kind : HistoryEvent.Kind.values()) {
+			for (HistoryEvent event : latest(kind)) {
 				// Older holds were part of an earlier answer
-				boolean isNews = kind != Note.Kind.HELD || note.end().isAfter(lastAnswer);
-				if (isNews && note.instance().equals(self())) {
-					String line = note.text() + "\n";
+				boolean isNews = kind != HistoryEvent.Kind.HELD || event.end().isAfter(lastAnswer);
+				if (isNews && event.instance().equals(self())) {
+					String line = event.text() + "\n";
 					length += line.getBytes(StandardCharsets.UTF_8).length;
 					if (length >= MAX_ANSWER_LENGTH) {
 						return lines.toString();
@@ -188,11 +191,11 @@ public final class LockHistory {
 	 * Returns the notes of a kind that are still recent. Waits are sorted longest first,
 	 * and all other kinds latest first.
 	 */
-	List<Note> latest(Note.Kind kind) {
+	List<HistoryEvent> latest(HistoryEvent.Kind kind) {
 		Instant oldest = now().minus(kind.memory);
 		return known(kind).values()
 			.stream()
-			.filter((note) -> !note.end().isBefore(oldest))
+			.filter((event) -> !event.end().isBefore(oldest))
 			.sorted(kind.order.reversed())
 			.toList();
 	}

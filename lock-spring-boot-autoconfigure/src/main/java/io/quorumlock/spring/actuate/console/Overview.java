@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * allowed
  */
 record Overview(String instance, String namespace, Instant at, StoreTable store, HeldLocks locks, List<Role> roles,
-		List<Note> waits, List<Note> holds, List<Note> losses, List<Note> terms, @Nullable String release,
-		@Nullable String stepDown) {
+		List<HistoryEvent> waits, List<HistoryEvent> holds, List<HistoryEvent> losses, List<HistoryEvent> terms,
+		@Nullable String release, @Nullable String stepDown) {
 
 	/**
 	 * A role, with its leader if one is known, and the instance ids of its candidates.

@@ -57,7 +57,7 @@ record StoreTable(QuorumHealth health, Map<String, String> products) {
 		String title = product.isEmpty() ? Html.name(node.node()) : Html.escape(product)
 				+ (product.equalsIgnoreCase(node.node()) ? "" : " <small>" + Html.name(node.node()) + "</small>");
 		return Html.row("data-node=\"" + Html.escape(node.node()) + '"', title, state(node),
-				(node.latency() != null) ? Times.text(node.latency()) : "–");
+				(node.latency() != null) ? DurationFormat.text(node.latency()) : "–");
 	}
 
 	private String state(NodeHealth node) {

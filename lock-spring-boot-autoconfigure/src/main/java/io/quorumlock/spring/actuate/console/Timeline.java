@@ -29,7 +29,7 @@ final class Timeline {
 
 	void add(String instance, String look, Instant from, Instant to) {
 		Instant start = from.isBefore(this.begin) ? this.begin : from;
-		String text = instance + " for " + Times.text(Duration.between(from, to));
+		String text = instance + " for " + DurationFormat.text(Duration.between(from, to));
 		double width = percent(start, to);
 		// Only the browser can measure the name, and it can hide it only in HTML
 		String label = (width < SHORTEST_LABELED) ? "" : """

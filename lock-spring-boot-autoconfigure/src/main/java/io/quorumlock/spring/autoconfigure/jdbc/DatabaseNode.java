@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
 import io.quorumlock.jdbc.JdbcLeaseNode;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
@@ -13,7 +13,7 @@ import io.quorumlock.spring.autoconfigure.store.Store;
 public interface DatabaseNode extends Store {
 
 	/** The entry in {@code lock.nodes} that stands for the database. */
-	String NAME = Instances.NODE;
+	String NAME = InstanceRows.NODE;
 
 	@Override
 	default NodeSetGuardSettings guardSettings(Member member, boolean refuses) {

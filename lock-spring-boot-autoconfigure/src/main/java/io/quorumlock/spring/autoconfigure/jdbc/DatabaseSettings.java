@@ -22,7 +22,7 @@ final class DatabaseSettings {
 		return usual.withSilence(settings.silence(usual.silence()))
 			.withFences(settings.maxClockSkew(), settings.fenceRetention())
 			.withTables(prefix(properties), create)
-			.withRollCall(settings.callsRoll());
+			.withRollCall(settings.usesRollCall());
 	}
 
 	/** Returns the table prefix, after checking that it is safe to put into SQL. */

@@ -2,9 +2,9 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.transaction.FenceCleanup;
-import io.quorumlock.time.Daemons;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Timers;
-import io.quorumlock.time.Untraced;
+import io.quorumlock.time.TracingSuppression;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -28,8 +28,12 @@ final class FenceCleanupLifecycle implements SmartLifecycle {
 	public void start() {
 		Timers timers = this.manager.getObject().engine().timers();
 		// A thread that inherited a tenant would get the connections of that tenant
-		this.cleanup.start((delay, task) -> timers.schedule(delay.toNanos(),
-				() -> Daemons.threadWithoutContext(Untraced.task(task), "lock-fence-cleanup").start())::cancel);
+		this.cleanup
+			.start((delay,
+					task) -> timers.schedule(delay.toNanos(),
+							() -> DaemonThreads
+								.threadWithoutContext(TracingSuppression.task(task), "lock-fence-cleanup")
+								.start())::cancel);
 	}
 
 	@Override

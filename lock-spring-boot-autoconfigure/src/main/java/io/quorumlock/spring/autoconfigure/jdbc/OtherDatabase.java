@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Instances;
+import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -54,7 +54,7 @@ final class OtherDatabase implements OtherStore {
 
 	private boolean hasWarned;
 
-	private String identity = Instances.NO_IDENTITY;
+	private String identity = InstanceRows.NO_IDENTITY;
 
 	private Map<String, PeerNodeSet> registered = Map.of();
 
@@ -72,13 +72,13 @@ final class OtherDatabase implements OtherStore {
 
 	@Override
 	@SuppressWarnings("try")
-	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws SQLException {
+	public RegisteredPeers readPeers(Member self, @Nullable PeerNodeSet own) throws SQLException {
 		if (!this.isSupported) {
-			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
+			return new RegisteredPeers(InstanceRows.NO_IDENTITY, List.of());
 		}
 		try (Connection connection = connect(self)) {
-			Instances instances = instances(connection);
-			try (Instances.Restorer ignored = instances.limitWaits(WAIT_SECONDS)) {
+			InstanceRows instances = instances(connection);
+			try (InstanceRows.Restorer ignored = instances.limitWaits(WAIT_SECONDS)) {
 				this.hasRead |= readRegistry(instances, self, own);
 				return new RegisteredPeers(this.identity,
 						this.hasRead ? peers(self, instances, this.registered) : hiddenPeers(instances));
@@ -86,7 +86,7 @@ final class OtherDatabase implements OtherStore {
 		}
 		catch (UnsupportedDatabaseException ex) {
 			this.isSupported = false;
-			return new RegisteredPeers(Instances.NO_IDENTITY, List.of());
+			return new RegisteredPeers(InstanceRows.NO_IDENTITY, List.of());
 		}
 	}
 
@@ -94,9 +94,9 @@ final class OtherDatabase implements OtherStore {
 	 * Returns {@code false} if the table of instances is locked. The entries that were
 	 * last read then remain.
 	 */
-	private boolean readRegistry(Instances instances, Member self, @Nullable PeerNodeSet own) throws SQLException {
+	private boolean readRegistry(InstanceRows instances, Member self, @Nullable PeerNodeSet own) throws SQLException {
 		if (!instances.hasTable("instance")) {
-			this.identity = Instances.NO_IDENTITY;
+			this.identity = InstanceRows.NO_IDENTITY;
 			this.registered = Map.of();
 			return true;
 		}
@@ -119,7 +119,7 @@ final class OtherDatabase implements OtherStore {
 	 * The instances of this database keep their locks while their table is locked, so a
 	 * new instance must not overlook them.
 	 */
-	private List<PeerNodeSet> hiddenPeers(Instances instances) throws SQLException {
+	private List<PeerNodeSet> hiddenPeers(InstanceRows instances) throws SQLException {
 		if (this.anotherVotes || !instances.mayHaveResidents()) {
 			return List.of();
 		}
@@ -131,10 +131,11 @@ final class OtherDatabase implements OtherStore {
 						+ "the table is free, it counts them as the instance '{}'. Look for an open transaction or a "
 						+ "maintenance command on that table", this.name, this.prefix, HIDDEN);
 		}
-		return List.of(PeerNodeSet.of(HIDDEN, PeerNodeSet.TODAY, 1, Map.of(Instances.NO_IDENTITY, Instances.NODE)));
+		return List
+			.of(PeerNodeSet.of(HIDDEN, PeerNodeSet.TODAY, 1, Map.of(InstanceRows.NO_IDENTITY, InstanceRows.NODE)));
 	}
 
-	private List<PeerNodeSet> peers(Member self, Instances instances, Map<String, PeerNodeSet> registered)
+	private List<PeerNodeSet> peers(Member self, InstanceRows instances, Map<String, PeerNodeSet> registered)
 			throws SQLException {
 		List<PeerNodeSet> peers = new ArrayList<>(RegistryRules.VISITOR_AMONG_VISITORS.peers(self, registered));
 		// The tables of version 0.2 have no identity. If another database votes, they
@@ -152,7 +153,7 @@ final class OtherDatabase implements OtherStore {
 		return peers;
 	}
 
-	private void register(Instances instances, Member self, PeerNodeSet own) {
+	private void register(InstanceRows instances, Member self, PeerNodeSet own) {
 		try {
 			instances.registerElsewhere(self, own);
 			this.isRegistered = true;
@@ -172,9 +173,9 @@ final class OtherDatabase implements OtherStore {
 		}
 	}
 
-	private Instances instances(Connection connection) throws SQLException {
+	private InstanceRows instances(Connection connection) throws SQLException {
 		connection.setAutoCommit(true);
-		return new Instances(connection, Dialect.of(connection), this.prefix);
+		return new InstanceRows(connection, Dialect.of(connection), this.prefix);
 	}
 
 	private Connection connect(Member self) throws SQLException {
@@ -182,7 +183,7 @@ final class OtherDatabase implements OtherStore {
 			return this.dataSource.getConnection();
 		}
 		if (this.connections == null) {
-			this.connections = LockConnections.toLook(this.dataSource, this.prefix, self,
+			this.connections = LockConnections.forInspection(this.dataSource, this.prefix, self,
 					JdbcNodeSettings.defaults().silence());
 		}
 		return this.connections.getConnection();

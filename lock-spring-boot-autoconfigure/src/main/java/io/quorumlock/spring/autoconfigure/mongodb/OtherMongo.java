@@ -75,7 +75,7 @@ final class OtherMongo implements OtherStore {
 	}
 
 	@Override
-	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) {
+	public RegisteredPeers readPeers(Member self, @Nullable PeerNodeSet own) {
 		this.isInUse = this.isInUse || !(this.own.client() instanceof MongoClient client) || hasRecords(client);
 		if (!this.isInUse) {
 			return new RegisteredPeers("", List.of());
@@ -85,7 +85,7 @@ final class OtherMongo implements OtherStore {
 		}
 		// After a failure, the store has to be opened again
 		this.isOpen = false;
-		RegisteredPeers peers = this.instances.look(self, own);
+		RegisteredPeers peers = this.instances.readPeers(self, own);
 		this.isOpen = true;
 		return peers;
 	}

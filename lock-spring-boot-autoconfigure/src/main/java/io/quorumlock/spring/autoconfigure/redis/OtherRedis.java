@@ -29,7 +29,7 @@ record OtherRedis(String name, RedisConnectionFactory factory) implements OtherS
 	private static final Pattern ENTRY = Pattern.compile("(\\d{1,18}) (.+)");
 
 	@Override
-	public RegisteredPeers look(Member self, @Nullable PeerNodeSet own) {
+	public RegisteredPeers readPeers(Member self, @Nullable PeerNodeSet own) {
 		StringRedisTemplate redis = new StringRedisTemplate(this.factory);
 		Map<String, String> entries = redis.<String, String>opsForHash()
 			.entries(ScriptNodeSetRegistry.PEERS_KEY + self.namespace());

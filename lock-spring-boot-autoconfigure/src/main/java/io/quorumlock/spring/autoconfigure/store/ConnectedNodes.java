@@ -56,7 +56,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private final Duration maxClockSkew;
 
-	private final StoreWatch watch;
+	private final OtherStoreDetector detector;
 
 	private final StoreContext context;
 
@@ -75,9 +75,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 			guard = NodeSetGuardSettings.of(member, guard.format(), this.settings.quorum(),
 					settings.refusesConflicts());
 		}
-		this.watch = new StoreWatch(isStarted ? Stream.empty() : others.get(), properties, settings, this.settings,
-				ticker);
-		this.context = new StoreContext(this.watch.inform(guard), ticker);
+		this.detector = new OtherStoreDetector(isStarted ? Stream.empty() : others.get(), properties, settings,
+				this.settings, ticker);
+		this.context = new StoreContext(this.detector.inform(guard), ticker);
 	}
 
 	/**
@@ -150,10 +150,10 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 				this.settings.namespace(), this.settings.instanceId());
 		if (reason.isImplicit()) {
 			StoreType first = choice.stores().get(0);
-			this.watch.requireSameStore(this.context.guard(),
+			this.detector.requireSameStore(this.context.guard(),
 					Objects.requireNonNullElse(first.entryOf(names), first.example()), known);
 		}
-		this.watch.start(this.context.guard(), timers());
+		this.detector.start(this.context.guard(), timers());
 		new QuorumCheck(mode).report(this);
 	}
 
@@ -194,7 +194,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	@Override
 	public List<String> pauseWarnings() {
 		List<String> warnings = new ArrayList<>();
-		this.nodes.forEach((node) -> node.losesTextsIn()
+		this.nodes.forEach((node) -> node.losesValuesIn()
 			.ifPresent((event) -> warnings.add(node.name() + " may lose the pause in " + event)));
 		List<String> older = this.context.guard().olderInstances();
 		if (!older.isEmpty()) {
@@ -255,7 +255,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	@Override
 	public void close() {
-		this.watch.close();
+		this.detector.close();
 		this.connections.forEach((connection) -> connection.close().run());
 		this.context.close();
 	}

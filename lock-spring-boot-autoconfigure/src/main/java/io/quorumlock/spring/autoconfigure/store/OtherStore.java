@@ -14,8 +14,8 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * A store to which the application has a connection, and in which other instances might
- * keep the same locks. {@link StoreWatch} searches these stores to detect instances that
- * have chosen a different store.
+ * keep the same locks. {@link OtherStoreDetector} searches these stores to detect
+ * instances that have chosen a different store.
  */
 public interface OtherStore {
 
@@ -33,9 +33,9 @@ public interface OtherStore {
 	 * with this instance. If {@code own} is given and the store supports it, this
 	 * instance also leaves an entry, so that the other instances can find it.
 	 */
-	RegisteredPeers look(Member self, @Nullable PeerNodeSet own) throws Exception;
+	RegisteredPeers readPeers(Member self, @Nullable PeerNodeSet own) throws Exception;
 
-	/** Removes the entry that {@link #look} has left for other instances, if any. */
+	/** Removes the entry that {@link #readPeers} has left for other instances, if any. */
 	default void leave(Member self) throws Exception {
 	}
 

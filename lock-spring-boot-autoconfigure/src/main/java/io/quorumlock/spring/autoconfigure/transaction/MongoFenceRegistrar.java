@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
+import io.quorumlock.spring.transaction.CommitRefusal;
 import io.quorumlock.spring.transaction.MongoTransactionFence;
-import io.quorumlock.spring.transaction.Refusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,7 +36,7 @@ record MongoFenceRegistrar(ObjectProvider<MongoTransactionFence> fence) implemen
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 			if (beginFailure == null) {
-				Refusal refusal = this.fence.get().begin(this.manager.getResourceFactory(), transaction);
+				CommitRefusal refusal = this.fence.get().begin(this.manager.getResourceFactory(), transaction);
 				if (refusal != null && transaction instanceof DefaultTransactionStatus status) {
 					refusal.abort(this.manager, this, status);
 				}

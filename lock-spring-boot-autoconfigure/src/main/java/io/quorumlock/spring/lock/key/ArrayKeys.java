@@ -38,7 +38,7 @@ final class ArrayKeys {
 	 * can never hold its lock.
 	 * @param key the key of the whole array
 	 */
-	static List<String> formerKeys(Object array, String key) {
+	static List<String> legacyKeys(Object array, String key) {
 		Set<Object> elements = new HashSet<>();
 		for (int i = 0; i < Array.getLength(array); i++) {
 			Object element = Array.get(array, i);
@@ -50,7 +50,7 @@ final class ArrayKeys {
 		// A checkpoint is saved under the first key of a lease, in sorted order. Prefer
 		// former keys that sort after the array's key, so that the first key does not
 		// depend on the choice
-		List<String> choice = new ArrayList<>(all.stream().filter((former) -> former.compareTo(key) > 0).toList());
+		List<String> choice = new ArrayList<>(all.stream().filter((legacy) -> legacy.compareTo(key) > 0).toList());
 		if (choice.isEmpty()) {
 			return all.subList(0, 1);
 		}

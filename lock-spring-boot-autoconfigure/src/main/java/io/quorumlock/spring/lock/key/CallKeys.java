@@ -8,9 +8,9 @@ import io.quorumlock.LockName;
  * The result of a key expression for one call.
  *
  * @param lock the lock that the call needs
- * @param formerKeys if the key is a {@code byte[]} or {@code char[]}, the keys that
+ * @param legacyKeys if the key is a {@code byte[]} or {@code char[]}, the keys that
  * versions up to 0.3 lock for it (see {@link ArrayKeys}); otherwise empty
  */
-public record CallKeys(LockName lock, List<String> formerKeys) {
+public record CallKeys(LockName lock, List<String> legacyKeys) {
 
 }

@@ -93,16 +93,16 @@ public final class KeyExpression {
 
 	/**
 	 * Evaluates the expression, and returns the keys that the call needs.
-	 * @param withFormerKeys whether the call has to exclude versions up to 0.3
+	 * @param withLegacyKeys whether the call has to exclude versions up to 0.3
 	 * @throws IllegalLockKeyException if the result cannot be a key
 	 */
-	public CallKeys keys(String name, MethodCall call, boolean withFormerKeys) {
+	public CallKeys keys(String name, MethodCall call, boolean withLegacyKeys) {
 		Object value = ObjectUtils.unwrapOptional(value(context(call)));
 		try {
 			String array = ArrayKeys.keyOf(value);
 			if (value != null && array != null) {
 				return new CallKeys(LockName.of(name, array),
-						withFormerKeys ? ArrayKeys.formerKeys(value, array) : List.of());
+						withLegacyKeys ? ArrayKeys.legacyKeys(value, array) : List.of());
 			}
 			boolean several = value instanceof Collection || ObjectUtils.isArray(value);
 			List<String> texts = (value != null && several) ? texts(elements(value)) : List.of(text("", value));

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
-import io.quorumlock.SharedLease.LossWatch;
+import io.quorumlock.SharedLease.LossSubscription;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +31,9 @@ final class LeasedStage extends CompletableFuture<@Nullable Object> {
 	 */
 	static LeasedStage of(LeaseUse use, CompletionStage<?> work, boolean cancelIfLost) {
 		LeasedStage result = new LeasedStage();
-		LossWatch watch = cancelIfLost ? use.shared().onLost(() -> cancel(work)) : () -> true;
+		LossSubscription lossSubscription = cancelIfLost ? use.shared().onLost(() -> cancel(work)) : () -> true;
 		work.whenComplete((value, failure) -> {
-			watch.end();
+			lossSubscription.end();
 			Throwable loss = loss(use.lease());
 			boolean cancelledByLoss = cancelIfLost && loss != null && failure instanceof CancellationException;
 			result.release(use, value, (failure == null || cancelledByLoss) ? loss : failure);

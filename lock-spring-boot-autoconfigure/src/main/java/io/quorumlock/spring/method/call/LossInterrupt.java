@@ -12,14 +12,14 @@ final class LossInterrupt implements AutoCloseable {
 
 	private final Thread thread = Thread.currentThread();
 
-	private final SharedLease.LossWatch watch;
+	private final SharedLease.LossSubscription lossSubscription;
 
 	private boolean ended;
 
 	private boolean interrupted;
 
 	LossInterrupt(SharedLease shared) {
-		this.watch = shared.onLost(this::interrupt);
+		this.lossSubscription = shared.onLost(this::interrupt);
 	}
 
 	private synchronized void interrupt() {
@@ -35,7 +35,7 @@ final class LossInterrupt implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		if (!this.watch.end()) {
+		if (!this.lossSubscription.end()) {
 			takeBack();
 		}
 	}

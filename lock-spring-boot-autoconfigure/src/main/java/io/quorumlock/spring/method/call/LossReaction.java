@@ -16,16 +16,16 @@ public final class LossReaction {
 	private LossReaction() {
 	}
 
-	public static OnLeaseLost of(Annotation annotation, OnLeaseLost onLeaseLost, String formerName, Enum<?> former,
+	public static OnLeaseLost of(Annotation annotation, OnLeaseLost onLeaseLost, String legacyName, Enum<?> legacy,
 			BiConsumer<String, String> mistakes) {
-		OnLeaseLost reaction = switch (former.name()) {
+		OnLeaseLost reaction = switch (legacy.name()) {
 			case "UNSET" -> onLeaseLost;
 			case "SIGNAL", "WAIT" -> OnLeaseLost.CONTINUE;
-			default -> OnLeaseLost.valueOf(former.name());
+			default -> OnLeaseLost.valueOf(legacy.name());
 		};
 		if (reaction != onLeaseLost && onLeaseLost != AnnotationUtils.getDefaultValue(annotation, "onLeaseLost")) {
-			mistakes.accept(formerName + " = " + former + " contradicts onLeaseLost = " + onLeaseLost,
-					"Remove " + formerName + ", which is deprecated");
+			mistakes.accept(legacyName + " = " + legacy + " contradicts onLeaseLost = " + onLeaseLost,
+					"Remove " + legacyName + ", which is deprecated");
 		}
 		return reaction;
 	}

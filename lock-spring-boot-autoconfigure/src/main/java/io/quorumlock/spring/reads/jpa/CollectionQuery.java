@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.quorumlock.spring.reads.jpa.Elements.Element;
+import io.quorumlock.spring.reads.jpa.CollectionElements.Element;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param filters the filters under which the collections were loaded
  */
 @SuppressWarnings("removal")
-record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filters) {
+record CollectionQuery(RefreshContext refresh, CollectionPersister role, HibernateFilters filters) {
 
 	/** The most rows to read beyond those that the session knows. */
 	private static final int FURTHER_ROWS = 1000;
@@ -42,7 +42,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		for (LoadedCollection each : collections) {
 			List<Element> rows = found.getOrDefault(each.owner(), List.of());
 			boolean differs = cutOff || each.differs(rows);
-			if (differs && !each.baseline().whole() && !this.filters.equals(Filters.NONE)) {
+			if (differs && !each.baseline().whole() && !this.filters.equals(HibernateFilters.NONE)) {
 				// The query may have fetched it before the filters were enabled
 				unfiltered.add(each);
 				continue;
@@ -53,7 +53,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 			updates.add(() -> new CollectionUpdate(this.refresh, each).run(differs));
 		}
 		if (!unfiltered.isEmpty()) {
-			updates.addAll(new CollectionQuery(this.refresh, this.role, Filters.NONE).compare(unfiltered));
+			updates.addAll(new CollectionQuery(this.refresh, this.role, HibernateFilters.NONE).compare(unfiltered));
 		}
 		return updates;
 	}
@@ -61,7 +61,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 	private @Nullable Map<EntityKey, List<Element>> read(List<LoadedCollection> collections, int limit) {
 		EntityPersister owner = this.role.getOwnerEntityPersister();
 		String path = this.role.getRole().substring(owner.getEntityName().length() + 1);
-		Elements elements = collections.get(0).elements();
+		CollectionElements elements = collections.get(0).elements();
 		List<EntityKey> keys = collections.stream().map(LoadedCollection::owner).toList();
 		Map<EntityKey, List<Element>> stored = new HashMap<>();
 		Map<EntityKey, List<Object[]>> found = this.refresh
@@ -70,7 +70,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 			found.forEach((key, rows) -> stored.put(key, elements.of(rows.stream().map(this::element).toList())));
 			return stored;
 		}
-		found = Attribute.allOf(owner)
+		found = EntityAttribute.allOf(owner)
 			.stream()
 			.filter((each) -> each.path().equals(path))
 			.findAny()
@@ -83,7 +83,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 		return stored;
 	}
 
-	private String text(String path, Elements elements) {
+	private String text(String path, CollectionElements elements) {
 		String index = "0";
 		if (elements.collection() instanceof Map) {
 			index = "key(x)";
@@ -127,7 +127,7 @@ record CollectionQuery(Refresh refresh, CollectionPersister role, Filters filter
 	}
 
 	private void warnOfChange(LoadedCollection collection) {
-		Elements elements = collection.elements();
+		CollectionElements elements = collection.elements();
 		List<Element> before = elements.current();
 		this.refresh.findings()
 			.outdatedIf(() -> elements.isEditedSince(before),

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-import io.quorumlock.spring.reads.jpa.Elements.Element;
+import io.quorumlock.spring.reads.jpa.CollectionElements.Element;
 import org.hibernate.CacheMode;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionEntry;
@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({ "removal", "unchecked" })
 final class CollectionUpdate {
 
-	private final Refresh refresh;
+	private final RefreshContext refresh;
 
 	private final SessionImplementor session;
 
 	private final LoadedCollection loaded;
 
-	private final Elements elements;
+	private final CollectionElements elements;
 
 	private final PersistentCollection<?> former;
 
@@ -48,7 +48,7 @@ final class CollectionUpdate {
 
 	private final Object key;
 
-	CollectionUpdate(Refresh refresh, LoadedCollection loaded) {
+	CollectionUpdate(RefreshContext refresh, LoadedCollection loaded) {
 		this.refresh = refresh;
 		this.session = refresh.session();
 		this.loaded = loaded;
@@ -70,7 +70,7 @@ final class CollectionUpdate {
 		if (!differs && !misplaced && !(ordered && this.loaded.hasChangedElement())) {
 			return;
 		}
-		Attribute attribute = Attribute.allOf(this.entry.getPersister())
+		EntityAttribute attribute = EntityAttribute.allOf(this.entry.getPersister())
 			.stream()
 			.filter((each) -> value(each) == this.former)
 			.findFirst()
@@ -88,7 +88,7 @@ final class CollectionUpdate {
 			this.refresh.conflict(this.role.getRole() + reason, this.role.getRole(), this.key);
 		}
 		else if (!this.refresh.context().isLoadFinished()
-				|| !this.loaded.baseline().filters().equals(Filters.of(this.session, this.role))) {
+				|| !this.loaded.baseline().filters().equals(HibernateFilters.of(this.session, this.role))) {
 			warn("cannot be loaded again, since a stream is open or its filters are no longer the same", "");
 		}
 		else {
@@ -96,7 +96,7 @@ final class CollectionUpdate {
 		}
 	}
 
-	private @Nullable Object value(Attribute attribute) {
+	private @Nullable Object value(EntityAttribute attribute) {
 		return attribute.in(this.entry.getPersister().getValues(this.owner));
 	}
 
@@ -127,7 +127,7 @@ final class CollectionUpdate {
 					+ "the elements themselves instead of their owner");
 	}
 
-	private void reload(Attribute attribute, boolean misplaced, boolean ordered) {
+	private void reload(EntityAttribute attribute, boolean misplaced, boolean ordered) {
 		PersistentCollection<?> fresh = load();
 		List<Element> rows = this.elements.of(fresh);
 		// The query for the comparison does not know the order, or a custom loader
@@ -151,7 +151,7 @@ final class CollectionUpdate {
 		detach(this.session, this.former);
 		attach(fresh);
 		this.loaded.setBaseline(fresh, rows, this.loaded.baseline().filters());
-		Attribute root = attribute.root();
+		EntityAttribute root = attribute.root();
 		this.refresh.refuseChange(root.type(), value(root), this.role.getRole(), this.key);
 		attribute.set(this.owner, this.entry, fresh);
 		List<Element> original = this.elements.current();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Removes the entities whose rows are gone from the session, so that the method does not
  * find them. {@code Session.detach} would cascade to entities that still exist.
  */
-record DeletedEntities(Refresh refresh) {
+record DeletedEntities(RefreshContext refresh) {
 
 	void detach() {
 		if (!this.refresh.changes().containsValue(Part.DELETION)) {
@@ -56,7 +56,7 @@ record DeletedEntities(Refresh refresh) {
 	}
 
 	private static Stream<?> targets(Object entity, EntityPersister type) {
-		return Attribute.associations(type.getPropertyTypes(), type.getValues(entity))
+		return EntityAttribute.associations(type.getPropertyTypes(), type.getValues(entity))
 			.filter(Hibernate::isInitialized)
 			.map((each) -> (each instanceof Map<?, ?> map) ? map.values() : each)
 			.flatMap((each) -> (each instanceof Collection<?> elements) ? elements.stream() : Stream.of(each))

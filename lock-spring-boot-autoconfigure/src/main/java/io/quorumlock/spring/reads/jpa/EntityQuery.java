@@ -10,22 +10,21 @@ import org.hibernate.type.ManyToOneType;
 import org.jspecify.annotations.Nullable;
 
 /** Compares all entities of one type with their rows, in one query. */
-record EntityQuery(Refresh refresh, EntityPersister type) {
+record EntityQuery(RefreshContext refresh, EntityPersister type) {
 
 	/** Compares the attributes that any of the entities has loaded. */
 	void compare(List<LoadedEntity> entities) {
-		List<Attribute> attributes = Attribute.allOf(this.type)
+		List<EntityAttribute> attributes = EntityAttribute.allOf(this.type)
 			.stream()
 			.filter((each) -> !each.type().isCollectionType()
-					&& entities.stream().anyMatch((entity) -> Attribute.isFetched(entity.loaded(each))))
+					&& entities.stream().anyMatch((entity) -> EntityAttribute.isFetched(entity.loaded(each))))
 			.toList();
 		List<EntityKey> keys = entities.stream().map(LoadedEntity::key).toList();
-		Map<EntityKey, List<Object[]>> found = this.refresh.read(
-				RowQuery.of(text(attributes), attributes.stream().map(Attribute::type).toList(), Filters.NONE, 0),
-				keys);
+		Map<EntityKey, List<Object[]>> found = this.refresh.read(RowQuery.of(text(attributes),
+				attributes.stream().map(EntityAttribute::type).toList(), HibernateFilters.NONE, 0), keys);
 		boolean copies = found == null;
 		if (copies) {
-			found = this.refresh.read(RowQuery.ofCopies(this.type, null, Filters.NONE), keys);
+			found = this.refresh.read(RowQuery.ofCopies(this.type, null, HibernateFilters.NONE), keys);
 		}
 		for (LoadedEntity each : entities) {
 			List<Object[]> rows = (found != null) ? found.get(each.key()) : null;
@@ -41,9 +40,10 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 		}
 	}
 
-	private void compare(LoadedEntity entity, List<Attribute> attributes, Object[] row, Object @Nullable [] copy) {
+	private void compare(LoadedEntity entity, List<EntityAttribute> attributes, Object[] row,
+			Object @Nullable [] copy) {
 		for (int i = 0; i < attributes.size(); i++) {
-			Attribute attribute = attributes.get(i);
+			EntityAttribute attribute = attributes.get(i);
 			Object value = (copy != null) ? attribute.in(copy) : row[i + 1];
 			if (copy == null && attribute.type() instanceof EntityType reference) {
 				value = this.refresh.values(false).key(reference.getAssociatedEntityName(), value);
@@ -52,13 +52,13 @@ record EntityQuery(Refresh refresh, EntityPersister type) {
 			boolean mayBeHidden = value == null && attribute.type() instanceof ManyToOneType reference
 					&& (copy != null || !hasPlainForeignKey(reference))
 					&& (target(reference).hasWhereRestrictions() || target(reference).getSoftDeleteMapping() != null);
-			if (!mayBeHidden && Attribute.isFetched(value)) {
+			if (!mayBeHidden && EntityAttribute.isFetched(value)) {
 				entity.compare(attribute, value);
 			}
 		}
 	}
 
-	private String text(List<Attribute> attributes) {
+	private String text(List<EntityAttribute> attributes) {
 		StringBuilder columns = new StringBuilder("id(e)");
 		StringBuilder joins = new StringBuilder();
 		for (int i = 0; i < attributes.size(); i++) {

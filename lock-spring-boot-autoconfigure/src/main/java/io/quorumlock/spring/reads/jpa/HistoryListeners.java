@@ -113,7 +113,7 @@ final class HistoryListeners {
 	private static void loaded(PostLoadEvent event) {
 		EntityPersister type = event.getPersister();
 		SessionImplementor session = event.getSession();
-		if (Routing.releasesConnection(session)) {
+		if (RoutingCheck.releasesConnection(session)) {
 			SessionHistory.of(session)
 				.noteDatabase(session.getPersistenceContextInternal().getEntry(event.getEntity()), false);
 		}
@@ -127,7 +127,7 @@ final class HistoryListeners {
 	}
 
 	private static Stream<PersistentCollection<?>> loadedCollections(EntityPersister type, Object[] state) {
-		return Attribute.associations(type.getPropertyTypes(), state)
+		return EntityAttribute.associations(type.getPropertyTypes(), state)
 			.filter((each) -> each instanceof PersistentCollection<?> collection && collection.wasInitialized())
 			.map((each) -> (PersistentCollection<?>) each);
 	}
@@ -202,10 +202,10 @@ final class HistoryListeners {
 			history.replaced(session.getPersistenceContextInternal()
 				.getCollection(new CollectionKey(role, entry.getCurrentKey())), collection, role);
 		}
-		else if (Elements.savesEdits(role)) {
+		else if (CollectionElements.savesEdits(role)) {
 			history.edited(collection);
 		}
-		if (!Elements.savesEdits(role) || !role.getElementType().isEntityType()) {
+		if (!CollectionElements.savesEdits(role) || !role.getElementType().isEntityType()) {
 			return;
 		}
 		EntityKey owner = session.generateEntityKey(id, role.getOwnerEntityPersister());
@@ -213,7 +213,7 @@ final class HistoryListeners {
 		if (!collection.wasInitialized()) {
 			return;
 		}
-		Elements elements = new Elements(new StoredValues(session, null), role, collection);
+		CollectionElements elements = new CollectionElements(new StoredValues(session, null), role, collection);
 		Object snapshot = collection.getStoredSnapshot();
 		Set<EntityKey> had = (before && snapshot != null) ? elements.keys(elements.of(snapshot)) : Set.of();
 		Set<EntityKey> has = after ? elements.keys(elements.current()) : Set.of();
@@ -222,11 +222,11 @@ final class HistoryListeners {
 				.forEach(
 						(element, times) -> history.wrote(owner, new Repetition(new Link(role, element, true), times)));
 		}
-		for (EntityKey element : Elements.inOnlyOne(had, has)) {
+		for (EntityKey element : CollectionElements.inOnlyOne(had, has)) {
 			if (role.isOneToMany()) {
 				history.wrote(element, Part.ROW);
 				history.wrote(element, Part.FOREIGN_KEY);
-				history.wrote(element, new KeyColumn(Elements.keyColumn(role).getSelectionExpression()));
+				history.wrote(element, new KeyColumn(CollectionElements.keyColumn(role).getSelectionExpression()));
 			}
 			history.wrote(owner, new Link(role, element, has.contains(element)));
 		}
@@ -279,7 +279,7 @@ final class HistoryListeners {
 			SessionHistory history = SessionHistory.of(session);
 			loadedCollections(type, type.getValues(merged)).forEach((each) -> {
 				CollectionPersister role = history.role(each);
-				if (role != null && Elements.savesEdits(role) && copied.contains(role.getRole())) {
+				if (role != null && CollectionElements.savesEdits(role) && copied.contains(role.getRole())) {
 					history.forget(each);
 				}
 			});

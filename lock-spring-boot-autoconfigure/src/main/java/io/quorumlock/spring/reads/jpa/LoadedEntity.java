@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadedEntity {
 
-	private final Refresh refresh;
+	private final RefreshContext refresh;
 
 	private final Object entity;
 
@@ -44,12 +44,12 @@ final class LoadedEntity {
 	private final StoredValues values;
 
 	/** The values in which the row differs from the loaded state. */
-	private final Map<Attribute, @Nullable Object> differences = new LinkedHashMap<>();
+	private final Map<EntityAttribute, @Nullable Object> differences = new LinkedHashMap<>();
 
 	/** Whether any of these differences comes from another holder. */
 	private boolean rowChanged;
 
-	LoadedEntity(Refresh refresh, Object entity, EntityEntry entry) {
+	LoadedEntity(RefreshContext refresh, Object entity, EntityEntry entry) {
 		this.refresh = refresh;
 		this.entity = entity;
 		this.entry = entry;
@@ -64,11 +64,11 @@ final class LoadedEntity {
 		return this.entry.getEntityKey();
 	}
 
-	@Nullable Object loaded(Attribute attribute) {
+	@Nullable Object loaded(EntityAttribute attribute) {
 		return attribute.in(this.loaded);
 	}
 
-	private @Nullable Object current(Attribute attribute) {
+	private @Nullable Object current(EntityAttribute attribute) {
 		return attribute.in(this.type.getValues(this.entity));
 	}
 
@@ -80,10 +80,10 @@ final class LoadedEntity {
 	 * Compares an attribute with its row.
 	 * @param stored the value in the row, with a key in the place of an entity
 	 */
-	void compare(Attribute attribute, @Nullable Object stored) {
+	void compare(EntityAttribute attribute, @Nullable Object stored) {
 		Object held = loaded(attribute);
 		// Hibernate does not record an edit of the mappedBy side in the loaded state
-		if (Attribute.isFetched(held) && (!this.values.isSame(attribute.type(), attribute.mapping(), held, stored)
+		if (EntityAttribute.isFetched(held) && (!this.values.isSame(attribute.type(), attribute.mapping(), held, stored)
 				|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
 			this.differences.put(attribute, stored);
 		}
@@ -94,7 +94,7 @@ final class LoadedEntity {
 	 * compared.
 	 */
 	void report() {
-		for (Attribute each : this.differences.keySet()) {
+		for (EntityAttribute each : this.differences.keySet()) {
 			if (isInverse(each) || isLocator(each) || isOwnWork(each) || leadsToHiddenRow(each)) {
 				continue;
 			}
@@ -110,12 +110,12 @@ final class LoadedEntity {
 		}
 	}
 
-	private static boolean isInverse(Attribute attribute) {
+	private static boolean isInverse(EntityAttribute attribute) {
 		return attribute.type() instanceof OneToOneType;
 	}
 
 	/** Hibernate loads a foreign key as {@code null} if it does not find the row. */
-	private boolean leadsToHiddenRow(Attribute attribute) {
+	private boolean leadsToHiddenRow(EntityAttribute attribute) {
 		return loaded(attribute) == null && attribute.type().isAssociationType()
 				&& (this.refresh.hidden().contains(this.values.keyOf(this.differences.get(attribute)))
 						|| resolve(attribute) == null);
@@ -161,7 +161,7 @@ final class LoadedEntity {
 	}
 
 	/** The content of a driver's LOB is not compared, so it is always exchanged. */
-	private boolean isLocator(Attribute attribute) {
+	private boolean isLocator(EntityAttribute attribute) {
 		return Stream.of(loaded(attribute), this.differences.get(attribute))
 			.allMatch((each) -> each instanceof Blob || each instanceof Clob);
 	}
@@ -171,20 +171,20 @@ final class LoadedEntity {
 	 * for an attribute that Hibernate does not update, such as a second mapping of a
 	 * foreign key.
 	 */
-	private boolean isOwnWork(Attribute attribute) {
+	private boolean isOwnWork(EntityAttribute attribute) {
 		int position = attribute.root().position();
 		if (this.type.getPropertyUpdateability()[position] || !wrote(Part.ROW)) {
 			return false;
 		}
 		return wrote(new UnsavedAttribute(attribute.root().path())) || (!this.type.getPropertyInsertability()[position]
-				&& (attribute.type().isAssociationType() || Attribute.columns(this.type, position)
+				&& (attribute.type().isAssociationType() || EntityAttribute.columns(this.type, position)
 					.stream()
 					.anyMatch((column) -> wrote(new KeyColumn(column))
-							|| Attribute.writerOf(this.type, column) != null)));
+							|| EntityAttribute.writerOf(this.type, column) != null)));
 	}
 
 	/** Does the same for the {@code mappedBy} side of a one-to-one association. */
-	private boolean isOwnWorkOnOtherSide(Attribute attribute) {
+	private boolean isOwnWorkOnOtherSide(EntityAttribute attribute) {
 		Object stored = this.differences.get(attribute);
 		if (this.values.isSame(attribute.type(), current(attribute), stored)) {
 			return true;
@@ -198,13 +198,13 @@ final class LoadedEntity {
 	}
 
 	/** Returns whether another holder has moved or deleted the target of the entity. */
-	private boolean isTakenAway(Attribute attribute) {
+	private boolean isTakenAway(EntityAttribute attribute) {
 		EntityKey target = isInverse(attribute) ? this.values.keyOf(current(attribute)) : null;
 		return target != null && this.refresh.isChanged(target, Part.FOREIGN_KEY);
 	}
 
 	/** Returns the value of the row, with an entity of this session in place of a key. */
-	private @Nullable Object resolve(Attribute attribute) {
+	private @Nullable Object resolve(EntityAttribute attribute) {
 		Object stored = this.differences.get(attribute);
 		EntityKey target = attribute.type().isAssociationType() ? this.values.keyOf(stored) : null;
 		return (target != null)
@@ -235,8 +235,8 @@ final class LoadedEntity {
 					+ "row has changed in the same attribute", this.type.getEntityName(), this.entry.getId());
 			return false;
 		}
-		for (Attribute each : this.differences.keySet()) {
-			Attribute root = each.root();
+		for (EntityAttribute each : this.differences.keySet()) {
+			EntityAttribute root = each.root();
 			this.refresh.refuseChange(root.type(), current(root), this.type.getEntityName() + "." + root.path(),
 					this.entry.getId());
 			each.set(this.entity, this.entry, resolve(each));
@@ -244,7 +244,7 @@ final class LoadedEntity {
 		return changed;
 	}
 
-	private boolean hasPendingChange(Attribute attribute) {
+	private boolean hasPendingChange(EntityAttribute attribute) {
 		return !this.refresh.values(false).isSame(attribute.type(), loaded(attribute), current(attribute))
 				&& !isTakenAway(attribute);
 	}

@@ -14,13 +14,13 @@ import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Rows} reads for a list of IDs. Each row begins with one of these IDs.
+ * What {@link RowReader} reads for a list of IDs. Each row begins with one of these IDs.
  *
  * @param name identifies the query, also in the log
  * @param copies whether it loads whole entities instead of columns
  * @param types the types that it reads
  */
-record RowQuery(String name, boolean copies, List<Type> types, Filters filters,
+record RowQuery(String name, boolean copies, List<Type> types, HibernateFilters filters,
 		BiFunction<Session, List<Object>, List<Object[]>> reader) {
 
 	/** The most IDs in one statement, which every database accepts. */
@@ -31,7 +31,7 @@ record RowQuery(String name, boolean copies, List<Type> types, Filters filters,
 	 * @param hql has the parameter {@code ids}
 	 * @param limit the most rows to read with one statement, or 0 for all
 	 */
-	static RowQuery of(String hql, List<Type> types, Filters filters, int limit) {
+	static RowQuery of(String hql, List<Type> types, HibernateFilters filters, int limit) {
 		return new RowQuery(hql, false, types, filters, (session, ids) -> {
 			List<Object[]> rows = new ArrayList<>();
 			for (int first = 0; first < ids.size(); first += BATCH) {
@@ -50,7 +50,7 @@ record RowQuery(String name, boolean copies, List<Type> types, Filters filters,
 	 * a generic association in version 6.6, or any columns if it enforces strict JPQL.
 	 * @param collection a collection to put into the row instead of the state
 	 */
-	static RowQuery ofCopies(EntityPersister type, @Nullable Attribute collection, Filters filters) {
+	static RowQuery ofCopies(EntityPersister type, @Nullable EntityAttribute collection, HibernateFilters filters) {
 		String name = "a load of " + type.getEntityName() + ((collection != null) ? "." + collection.path() : "");
 		List<Type> types = List.of(type.getPropertyTypes());
 		return new RowQuery(name, true, types, filters, (session, ids) -> {
@@ -72,7 +72,7 @@ record RowQuery(String name, boolean copies, List<Type> types, Filters filters,
 
 	boolean hasLob() {
 		return this.types.stream()
-			.flatMap(Attribute::leaves)
+			.flatMap(EntityAttribute::leaves)
 			.anyMatch((type) -> type instanceof JdbcMapping column && column.getJdbcType().isLob());
 	}
 

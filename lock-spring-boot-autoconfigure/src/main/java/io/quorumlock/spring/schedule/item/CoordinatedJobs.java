@@ -25,7 +25,7 @@ import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.ShortDigest;
 import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -138,7 +138,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	@Override
 	public List<String> pause(String name, @Nullable Instant until) {
-		JobWatch job = this.coordinator.registry().find(name);
+		JobPoller job = this.coordinator.registry().find(name);
 		Instant now = this.coordinator.host().time().now().truncatedTo(ChronoUnit.MILLIS);
 		Assert.isTrue(until == null || until.isAfter(now), () -> "'until' must lie after " + now + ", or be left out");
 		save(job, new JobPause(now, until, this.coordinator.host().store().instance()));
@@ -148,20 +148,20 @@ public final class CoordinatedJobs implements Jobs {
 
 	@Override
 	public void resume(String name) {
-		JobWatch job = this.coordinator.registry().find(name);
+		JobPoller job = this.coordinator.registry().find(name);
 		save(job, null);
 		publish(JobCommand.Type.JOB_RESUMED, job, null, "is resumed");
 	}
 
-	private void save(JobWatch job, @Nullable JobPause pause) {
+	private void save(JobPoller job, @Nullable JobPause pause) {
 		this.coordinator.host().store().requirePauses(job.job().name());
 		Futures.await(job.job().pauses().save(pause));
-		job.lookSoon();
+		job.pollSoon();
 	}
 
 	@Override
 	public void run(String name) {
-		JobWatch job = this.coordinator.registry().find(name);
+		JobPoller job = this.coordinator.registry().find(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
 		job.requestRun();
 	}
@@ -169,12 +169,12 @@ public final class CoordinatedJobs implements Jobs {
 	@Override
 	public ScheduledRun runAndWait(String name, Duration timeout) {
 		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0, "'timeout' must be positive");
-		JobWatch job = this.coordinator.registry().findAny(name);
+		JobPoller job = this.coordinator.registry().findAny(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
 		return job.operator().request().await(timeout);
 	}
 
-	private void publish(JobCommand.Type type, JobWatch job, @Nullable Instant until, String phrase) {
+	private void publish(JobCommand.Type type, JobPoller job, @Nullable Instant until, String phrase) {
 		String name = job.job().name();
 		logger.atInfo().addKeyValue("job", name).log("Scheduled method {} {}", name, phrase);
 		this.context.publishEvent(new JobCommand(type, name, until));

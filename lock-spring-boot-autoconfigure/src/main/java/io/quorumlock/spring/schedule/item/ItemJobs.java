@@ -31,7 +31,7 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.watch.JobHost;
-import io.quorumlock.spring.schedule.watch.JobWatch;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.RunResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +84,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		this.beans = beans;
 		this.reader = reader;
 		this.requests = requests;
-		coordinator.host().tap().onCall(this::begin);
+		coordinator.host().decorator().onCall(this::begin);
 	}
 
 	/**
@@ -94,7 +94,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	@Override
 	public void afterSingletonsInstantiated() {
 		Set<String> users = JobCoordinator.usersOfJobs(this.beans);
-		for (String name : Stream.concat(users.stream(), this.coordinator.host().tap().beansWithTasks())
+		for (String name : Stream.concat(users.stream(), this.coordinator.host().decorator().beansWithTasks())
 			.sorted()
 			.toList()) {
 			Object bean = this.beans.getSingleton(name);
@@ -138,7 +138,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 * own query for the items is recorded in the round.
 	 */
 	private void begin(TaskCall taskCall) {
-		TaskOwner owner = taskCall.slot().owner();
+		TaskOwner owner = taskCall.handle().owner();
 		if (owner != null && !taskCall.isOneTime()) {
 			this.jobs.getOrDefault(new BeanMethod(owner.bean(), owner.method()), Optional.empty())
 				.ifPresent((job) -> begin(job, taskCall));
@@ -147,23 +147,23 @@ public final class ItemJobs implements SmartInitializingSingleton {
 
 	/**
 	 * Begins a call of a job, or skips it if another call of the job is in progress.
-	 * Spring's own call and a call from the {@link JobWatch} may run on different
+	 * Spring's own call and a call from the {@link JobPoller} may run on different
 	 * threads, but the method must not overlap with itself. The watch repeats a skipped
 	 * call if it is still needed.
 	 */
 	private void begin(ItemJob job, TaskCall taskCall) {
-		JobWatch watch = job.watch();
-		RunResult result = watch.operator().begin(taskCall.reason());
+		JobPoller poller = job.poller();
+		RunResult result = poller.operator().begin(taskCall.reason());
 		if (result == null) {
 			taskCall.skip();
-			watch.refused();
+			poller.refused();
 			return;
 		}
 		taskCall.onEnd((failure) -> {
-			if (watch.job().end()) {
-				watch.requestRun();
+			if (poller.job().end()) {
+				poller.requestRun();
 			}
-			watch.lookSoon();
+			poller.pollSoon();
 		});
 		RoundCall call = call(job, taskCall);
 		if (taskCall.reason() == CallReason.OPERATOR) {
@@ -182,13 +182,13 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 */
 	private void warnIfWithoutForEach(ItemJob job) {
 		BeanMethod method = job.method();
-		if (job.watch().job().definition().explicitName() != null && this.checked.add(method)
+		if (job.poller().job().definition().explicitName() != null && this.checked.add(method)
 				&& !ForEachCalls.isIn(method.method())) {
 			logger.atWarn()
-				.addKeyValue("job", job.watch().job().name())
+				.addKeyValue("job", job.poller().job().name())
 				.log("{} has @JobName and no lock, but has returned without calling forEach(). Unless it only had no "
 						+ "items, it runs on every instance and ignores pauses. " + "Add @DistributedLock(\"{}\")",
-						method, job.watch().job().definition().explicitName());
+						method, job.poller().job().definition().explicitName());
 		}
 	}
 
@@ -202,7 +202,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		if (taskCall == null || taskCall.isOneTime() || !LeaseScope.all().isEmpty()) {
 			return null;
 		}
-		TaskOwner owner = taskCall.slot().owner();
+		TaskOwner owner = taskCall.handle().owner();
 		if (owner == null) {
 			throw new IllegalStateException(
 					"Jobs.forEach() was called by a scheduled task that does not belong to a @Scheduled method, "
@@ -215,7 +215,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 
 	private RoundCall call(ItemJob job, TaskCall taskCall) {
 		return taskCall.attachment(job, RoundCall.class,
-				() -> new RoundCall(this.coordinator.host(), job.watch(), job.queue(), taskCall));
+				() -> new RoundCall(this.coordinator.host(), job.poller(), job.queue(), taskCall));
 	}
 
 	private static boolean hasLock(Class<?> type, Method method) {
@@ -242,15 +242,15 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		JobDefinition job = this.reader.read(method.getDeclaringClass(), method, OnMissed.RUN, (mistake) -> {
 			throw new InvalidAnnotationException(List.of(mistake));
 		});
-		JobWatch watch = (job != null) ? this.coordinator.registry().add(job, new JobLock.PerItem(), call) : null;
-		if (watch == null) {
+		JobPoller poller = (job != null) ? this.coordinator.registry().add(job, new JobLock.PerItem(), call) : null;
+		if (poller == null) {
 			return Optional.empty();
 		}
 		JobHost host = this.coordinator.host();
-		ItemQueue queue = new ItemQueue(watch.job(), host,
-				() -> new ItemRunner(watch.job(), host, this.beans.getBean(LockManager.class), this.requests));
-		watch.watch(queue);
-		return Optional.of(new ItemJob(call, watch, queue));
+		ItemQueue queue = new ItemQueue(poller.job(), host,
+				() -> new ItemRunner(poller.job(), host, this.beans.getBean(LockManager.class), this.requests));
+		poller.watch(queue);
+		return Optional.of(new ItemJob(call, poller, queue));
 	}
 
 	LeaseRequest request(LockName item) {
@@ -265,7 +265,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 	 * A job with items: its method, its watch, and the queue of its items on this
 	 * instance.
 	 */
-	record ItemJob(BeanMethod method, JobWatch watch, ItemQueue queue) {
+	record ItemJob(BeanMethod method, JobPoller poller, ItemQueue queue) {
 	}
 
 }

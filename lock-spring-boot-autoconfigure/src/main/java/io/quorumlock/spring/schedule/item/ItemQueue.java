@@ -23,7 +23,7 @@ import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.Rounds;
+import io.quorumlock.spring.schedule.watch.RoundParticipation;
 import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The design note is in the description of this package, under "The item queue".
  * Thread-safe.
  */
-final class ItemQueue implements Rounds {
+final class ItemQueue implements RoundParticipation {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
 
@@ -77,7 +77,7 @@ final class ItemQueue implements Rounds {
 		this.job = job;
 		this.host = host;
 		this.runner = SingletonSupplier.of(runner);
-		this.open = new OpenItems(host.time(), job::now, this::lookAgain);
+		this.open = new OpenItems(host.time(), job::now, this::pollAgain);
 		this.reports = new RoundReports(job, host, this::reportOf, this::worker, this::reported);
 	}
 
@@ -253,7 +253,7 @@ final class ItemQueue implements Rounds {
 		return this.open.finish(turn, result);
 	}
 
-	private void lookAgain() {
+	private void pollAgain() {
 		synchronized (this) {
 			this.open.readyPostponed();
 		}

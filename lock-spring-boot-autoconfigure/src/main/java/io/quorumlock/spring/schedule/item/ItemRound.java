@@ -40,7 +40,7 @@ final class ItemRound {
 	/** The places in the code from which items were passed. */
 	private final Set<String> sites = ConcurrentHashMap.newKeySet();
 
-	private final Map<LockName, Share> items = new HashMap<>();
+	private final Map<LockName, ItemState> items = new HashMap<>();
 
 	private final List<ItemProgress.Failure> failures = new ArrayList<>();
 
@@ -135,21 +135,22 @@ final class ItemRound {
 	 * or if the item has failed in this round.
 	 */
 	boolean add(LockName item, ItemStep.Id step) {
-		Share share = this.items.computeIfAbsent(item, (first) -> new Share());
-		if (share.hasFailed || share.steps.stream().anyMatch((known) -> step.matches(known, this.sites::contains))) {
+		ItemState itemState = this.items.computeIfAbsent(item, (first) -> new ItemState());
+		if (itemState.hasFailed
+				|| itemState.steps.stream().anyMatch((known) -> step.matches(known, this.sites::contains))) {
 			return false;
 		}
-		share.steps.add(step);
-		if (!share.isOpen) {
-			share.isOpen = true;
+		itemState.steps.add(step);
+		if (!itemState.isOpen) {
+			itemState.isOpen = true;
 			this.open++;
 		}
 		return true;
 	}
 
 	int stepsOf(LockName item) {
-		Share share = this.items.get(item);
-		return (share != null) ? share.steps.size() : 0;
+		ItemState itemState = this.items.get(item);
+		return (itemState != null) ? itemState.steps.size() : 0;
 	}
 
 	/**
@@ -157,19 +158,19 @@ final class ItemRound {
 	 * which is the case at its first failure and at its end.
 	 */
 	boolean settle(LockName item, ItemRunner.Result result) {
-		Share share = Objects.requireNonNull(this.items.get(item));
-		share.isOpen = false;
+		ItemState itemState = Objects.requireNonNull(this.items.get(item));
+		itemState.isOpen = false;
 		this.open--;
 		this.worked |= result.hasRunHere();
 		noteException(result.failure());
 		String error = result.error();
 		if (error != null) {
-			share.hasFailed = true;
+			itemState.hasFailed = true;
 			this.newlyFailed += result.hasRunHere() ? 1 : 0;
 			fail(item.toString(), error);
 		}
-		else if (result.hasRunHere() && !share.isCounted) {
-			share.isCounted = true;
+		else if (result.hasRunHere() && !itemState.isCounted) {
+			itemState.isCounted = true;
 			this.newlyDone++;
 		}
 		return (error != null && this.failed == 1) || !isActive();
@@ -243,7 +244,7 @@ final class ItemRound {
 	}
 
 	/** What the round knows about one item. */
-	private static final class Share {
+	private static final class ItemState {
 
 		private final List<ItemStep.Id> steps = new ArrayList<>(1);
 

@@ -82,7 +82,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable whenAStepBegins)
 			throws InterruptedException {
 		// Other instances run most of the items, and a query costs less than a lock
-		Result seen = resultOf(Futures.await(this.job.ledger().queryItem(item)), round, steps);
+		Result seen = resultOf(Futures.await(this.job.repository().queryItem(item)), round, steps);
 		if (seen != null) {
 			return seen;
 		}
@@ -94,7 +94,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		Instant deadline = deadline(request);
 		SharedLease shared = new SharedLease(this.locks, lease);
 		try {
-			Optional<Checkpoint.Saved> saved = Futures.await(this.job.ledger().readItem(lease));
+			Optional<Checkpoint.Saved> saved = Futures.await(this.job.repository().readItem(lease));
 			seen = resultOf(saved, round, steps);
 			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, whenAStepBegins);
 		}
@@ -204,7 +204,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		ItemRecord last = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
 				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error);
 		Duration retention = RETENTION.plus(this.job.definition().pauseAfter(now));
-		return RepeatedSave.start(lease, this.host.time(), () -> this.job.ledger().saveItem(lease, last, retention))
+		return RepeatedSave.start(lease, this.host.time(), () -> this.job.repository().saveItem(lease, last, retention))
 			.saved();
 	}
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.time.Futures;
 
 import org.springframework.context.ApplicationContext;
@@ -58,9 +58,9 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		CompletableFuture<?> ended = Futures.all(busy, (job) -> job.queue().idle());
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		for (ItemJobs.ItemJob job : busy) {
-			TaskSlot slot = job.watch().job().origin().slot();
-			if (slot != null) {
-				slot.execute(() -> {
+			TaskHandle handle = job.poller().job().origin().handle();
+			if (handle != null) {
+				handle.execute(() -> {
 					begun.complete(null);
 					await(ended, busy);
 				});

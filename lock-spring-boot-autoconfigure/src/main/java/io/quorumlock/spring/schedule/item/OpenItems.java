@@ -39,7 +39,7 @@ final class OpenItems {
 	private final InstantSource clock;
 
 	/** Runs on the timer thread when the postponed items should be tried again. */
-	private final Runnable lookAgain;
+	private final Runnable pollAgain;
 
 	private final Map<LockName, Item> open = new HashMap<>();
 
@@ -52,12 +52,12 @@ final class OpenItems {
 	/** The items whose action is running, the oldest first. */
 	private final Map<Item, Instant> running = new LinkedHashMap<>();
 
-	private Duration lookPause = FIRST_PAUSE;
+	private Duration pollPause = FIRST_PAUSE;
 
-	OpenItems(TimeSource time, InstantSource clock, Runnable lookAgain) {
+	OpenItems(TimeSource time, InstantSource clock, Runnable pollAgain) {
 		this.time = time;
 		this.clock = clock;
-		this.lookAgain = lookAgain;
+		this.pollAgain = pollAgain;
 	}
 
 	boolean isEmpty() {
@@ -120,7 +120,7 @@ final class OpenItems {
 			postpone(item);
 			return List.of();
 		}
-		this.lookPause = FIRST_PAUSE;
+		this.pollPause = FIRST_PAUSE;
 		boolean hasNewSteps = result.error() == null && turn.round().stepsOf(item.name) > turn.known();
 		// Whether an earlier round has steps that this round has not passed (yet), on any
 		// instance
@@ -159,8 +159,8 @@ final class OpenItems {
 	private void postpone(Item item) {
 		this.postponed.add(item);
 		if (this.postponed.size() == 1) {
-			this.time.schedule(this.lookPause, this.lookAgain);
-			this.lookPause = Collections.min(List.of(this.lookPause.multipliedBy(2), LONGEST_PAUSE));
+			this.time.schedule(this.pollPause, this.pollAgain);
+			this.pollPause = Collections.min(List.of(this.pollPause.multipliedBy(2), LONGEST_PAUSE));
 		}
 	}
 

@@ -21,12 +21,12 @@ import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.JobWatch;
-import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.schedule.watch.RunResult;
+import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +42,14 @@ import org.springframework.util.ReflectionUtils;
  * {@code forEach} then passes its items to the {@link ItemQueue}.
  * <p>
  * If there is no round to join, the method still runs, but its items are dropped. The
- * {@link JobWatch} calls the method again once a round is possible. Only the scheduler's
+ * {@link JobPoller} calls the method again once a round is possible. Only the scheduler's
  * thread uses this class, and blocks while the round is opened.
  */
 final class RoundCall {
 
 	private final JobHost host;
 
-	private final JobWatch watch;
+	private final JobPoller poller;
 
 	private final JobState job;
 
@@ -72,10 +72,10 @@ final class RoundCall {
 	/** The actions that each item has been passed with. */
 	private final Map<LockName, List<Action>> passed = new HashMap<>();
 
-	RoundCall(JobHost host, JobWatch watch, ItemQueue queue, TaskCall taskCall) {
+	RoundCall(JobHost host, JobPoller poller, ItemQueue queue, TaskCall taskCall) {
 		this.host = host;
-		this.watch = watch;
-		this.job = watch.job();
+		this.poller = poller;
+		this.job = poller.job();
 		this.queue = queue;
 		this.taskCall = taskCall;
 		ItemRound joined = join();
@@ -85,16 +85,16 @@ final class RoundCall {
 			taskCall.onEnd((failure) -> {
 				scope.close();
 				queue.endCall(joined, failure);
-				watch.plan();
+				poller.plan();
 			});
 		}
 	}
 
 	private @Nullable ItemRound join() {
 		CallReason reason = this.taskCall.reason();
-		RunDecision decision = new RunDecision(this.host, this.watch, reason);
+		RunDecision decision = new RunDecision(this.host, this.poller, reason);
 		RoundOpener opener = new RoundOpener(this.host, this.job, decision);
-		this.watch.begin();
+		this.poller.begin();
 		try {
 			Futures.await(this.job.origin().register());
 			if (reason == CallReason.OPERATOR) {
@@ -103,7 +103,7 @@ final class RoundCall {
 			if (decision.isHeldBack()) {
 				return null;
 			}
-			JobView view = Futures.await(this.job.ledger().underControlLocks(opener::openIfDue));
+			JobView view = Futures.await(this.job.repository().underControlLocks(opener::openIfDue));
 			HistoryEntry entry = view.newerFormat().isEmpty() ? opener.latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
@@ -111,10 +111,10 @@ final class RoundCall {
 				SkipLog.skipped(this.job, SkipLog.NOT_DUE);
 				return null;
 			}
-			TaskSlot slot = this.taskCall.slot();
+			TaskHandle handle = this.taskCall.handle();
 			return this.queue.beginCall(entry, view,
 					(reason == CallReason.OPERATOR) ? this.job.pauses().current() : null,
-					(failure) -> slot.execute(() -> ReflectionUtils.rethrowRuntimeException(failure)));
+					(failure) -> handle.execute(() -> ReflectionUtils.rethrowRuntimeException(failure)));
 		}
 		catch (LockException ex) {
 			decision.refused(ex);
@@ -136,7 +136,7 @@ final class RoundCall {
 			return;
 		}
 		joined.sites().add(site);
-		TaskDecorator decorator = this.taskCall.slot().decorator();
+		TaskDecorator decorator = this.taskCall.handle().decorator();
 		Action added = new Action(site, action);
 		IdentityHashMap<Action, Boolean> sameAsAdded = new IdentityHashMap<>();
 		Map<LockName, ItemStep> steps = new LinkedHashMap<>();
@@ -157,7 +157,7 @@ final class RoundCall {
 			former.add(added);
 		});
 		this.queue.offer(joined, steps, threads);
-		this.watch.plan();
+		this.poller.plan();
 	}
 
 	/** Has the outcome of the round reported once all items have a result. */

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockException;
-import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.ledger.RunRepository;
 import io.quorumlock.spring.schedule.run.RunDecision;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 
 	/** Completes with the stored rounds, including the new round if one was due. */
-	CompletableFuture<JobView> openIfDue(HeldLedger ledger) {
-		FencingToken token = ledger.token();
-		return ledger.read().thenCompose((read) -> {
+	CompletableFuture<JobView> openIfDue(RunRepository repository) {
+		FencingToken token = repository.token();
+		return repository.read().thenCompose((read) -> {
 			JobView view = this.job.sawAsHolder(read, token);
 			JobTiming timing = this.job.timing(view);
 			DueRun due = this.decision.due(timing);
@@ -45,12 +45,12 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 			// The saved run may be the only trace of the former round, and is about to be
 			// overwritten
 			CompletableFuture<?> kept = (due.isRepeat() || complete.equals(view.history()))
-					? CompletableFuture.completedFuture(null) : ledger.save(complete);
+					? CompletableFuture.completedFuture(null) : repository.save(complete);
 			// The round exists as soon as its run is saved. A failure to save the history
 			// is ignored, because the next report adds the missing entry
-			CompletableFuture<?> saved = due.isRepeat() ? ledger.save(changed.history())
-					: kept.thenCompose((done) -> ledger.save(opened))
-						.thenCompose((done) -> ledger.save(changed.history()).handle((noted, ex) -> ex));
+			CompletableFuture<?> saved = due.isRepeat() ? repository.save(changed.history())
+					: kept.thenCompose((done) -> repository.save(opened))
+						.thenCompose((done) -> repository.save(changed.history()).handle((noted, ex) -> ex));
 			// If the store refuses the save, the call counts as refused, so that the next
 			// refusal is not logged again
 			return saved.whenComplete((done, failure) -> {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.ledger.RunRepository;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
@@ -106,7 +106,7 @@ final class RoundReports {
 			return;
 		}
 		Instant now = this.job.now();
-		Futures.attempt(() -> this.job.ledger().underControlLocks((ledger) -> write(rounds, now, ledger)))
+		Futures.attempt(() -> this.job.repository().underControlLocks((repository) -> write(rounds, now, repository)))
 			.whenComplete((saved, failure) -> {
 				if (failure != null) {
 					logger.debug("The history of {} could not be saved", this.job.name(), failure);
@@ -124,23 +124,23 @@ final class RoundReports {
 			});
 	}
 
-	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, HeldLedger ledger) {
-		Checkpoint progress = ledger.progress();
+	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, RunRepository repository) {
+		Checkpoint progress = repository.progress();
 		CompletionStage<Optional<Checkpoint.Saved>> reading = progress.readAsync();
-		return ledger.read().thenCompose((read) -> reading.thenCompose((savedProgress) -> {
+		return repository.read().thenCompose((read) -> reading.thenCompose((savedProgress) -> {
 			List<RoundReport> made = rounds.stream()
 				.map(this.reports)
 				.sorted(Comparator.comparing((report) -> report.entry().startedAt()))
 				.toList();
-			JobView view = this.job.sawAsHolder(read, ledger.token());
+			JobView view = this.job.sawAsHolder(read, repository.token());
 			RunHistory history = view.history();
 			for (RoundReport report : made) {
 				history = report.addTo(history, now);
 			}
 			RunHistory changedHistory = history;
 			CompletableFuture<?> noted = history.equals(view.history()) ? CompletableFuture.completedFuture(null)
-					: ledger.save(history).thenRun(() -> {
-						this.job.sawAsHolder(view.with(changedHistory), ledger.token());
+					: repository.save(history).thenRun(() -> {
+						this.job.sawAsHolder(view.with(changedHistory), repository.token());
 						announceEnds(made, view.history(), changedHistory, now);
 					});
 			return CompletableFuture.allOf(noted, save(made, savedProgress, progress));

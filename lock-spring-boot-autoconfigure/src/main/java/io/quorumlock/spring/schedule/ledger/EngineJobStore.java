@@ -81,7 +81,7 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 
 	@Override
 	public CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
-		return this.engine.monitor().queryText(lock, key);
+		return this.engine.monitor().queryValue(lock, key);
 	}
 
 	@Override

@@ -63,7 +63,7 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 	}
 
 	/** Returns the control keys that an instance of version 0.3 may use. */
-	List<String> former() {
+	List<String> legacy() {
 		return this.control.stream().filter((key) -> !key.startsWith(PREFIX)).toList();
 	}
 

@@ -27,7 +27,7 @@ public final class JobPauses {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobPauses.class);
 
-	private final JobLedger ledger;
+	private final JobRepository repository;
 
 	private final String name;
 
@@ -41,8 +41,8 @@ public final class JobPauses {
 	/** The command in force, which may also be one that version 0.3 has just given. */
 	private @Nullable PauseCommand current;
 
-	JobPauses(JobLedger ledger, String name, PauseScope scope) {
-		this.ledger = ledger;
+	JobPauses(JobRepository repository, String name, PauseScope scope) {
+		this.repository = repository;
 		this.name = name;
 		this.scope = scope;
 	}
@@ -53,13 +53,14 @@ public final class JobPauses {
 		synchronized (this) {
 			command = this.current;
 		}
-		return (command != null) ? command.pauseAt(this.ledger.now()) : null;
+		return (command != null) ? command.pauseAt(this.repository.now()) : null;
 	}
 
 	/** Reads the pause from the store, and completes with whether the job is paused. */
 	public CompletableFuture<Boolean> refresh() {
-		return PauseTexts
-			.read(this.ledger.keys(), this.scope, (key, text) -> this.ledger.store().query(LockName.ofJob(key), text))
+		return PauseValues
+			.read(this.repository.keys(), this.scope,
+					(key, text) -> this.repository.store().query(LockName.ofJob(key), text))
 			.thenApply((stored) -> {
 				PauseCommand latest = saw(stored);
 				if (latest != null && !stored.lacking(latest).isEmpty()) {
@@ -77,7 +78,7 @@ public final class JobPauses {
 			// A pause of an earlier version has stopped all jobs with this method, so its
 			// end is meant for all of them too
 			boolean endsSharedPause = pause == null && former != null && current() != null && stored.isShared(former);
-			return write(PauseCommand.after(former, text, this.ledger.now()),
+			return write(PauseCommand.after(former, text, this.repository.now()),
 					endsSharedPause ? PauseScope.of(null) : this.scope, stored.places(), leases);
 		});
 	}
@@ -90,7 +91,7 @@ public final class JobPauses {
 		}
 	}
 
-	private CompletableFuture<Void> restore(PauseTexts stored, Function<String, Lease> leases) {
+	private CompletableFuture<Void> restore(PauseValues stored, Function<String, Lease> leases) {
 		PauseCommand latest = saw(stored);
 		if (latest == null || stored.lacking(latest).isEmpty()) {
 			return CompletableFuture.completedFuture(null);
@@ -105,14 +106,14 @@ public final class JobPauses {
 	}
 
 	private CompletableFuture<Void> change(
-			BiFunction<PauseTexts, Function<String, Lease>, CompletableFuture<Void>> how) {
-		return this.ledger.store()
-			.locked(this.ledger.keys().control(),
+			BiFunction<PauseValues, Function<String, Lease>, CompletableFuture<Void>> how) {
+		return this.repository.store()
+			.locked(this.repository.keys().control(),
 					(leases) -> readAsHolder(leases).thenCompose((stored) -> how.apply(stored, leases)));
 	}
 
-	CompletableFuture<PauseTexts> readAsHolder(Function<String, Lease> leases) {
-		return PauseTexts.read(this.ledger.keys(), this.scope,
+	CompletableFuture<PauseValues> readAsHolder(Function<String, Lease> leases) {
+		return PauseValues.read(this.repository.keys(), this.scope,
 				(key, text) -> leases.apply(key).checkpoint(text).readAsync());
 	}
 
@@ -121,11 +122,11 @@ public final class JobPauses {
 	 * pause. Otherwise the older pause would reappear from a node that has missed the
 	 * resume.
 	 */
-	private CompletableFuture<Void> write(PauseCommand command, PauseScope meantFor, List<PauseTexts.Place> places,
+	private CompletableFuture<Void> write(PauseCommand command, PauseScope meantFor, List<PauseValues.Place> places,
 			Function<String, Lease> leases) {
 		PauseCommand labeled = new PauseCommand(command.order(), meantFor.label(command.pause()));
 		CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
-		for (PauseTexts.Place place : places) {
+		for (PauseValues.Place place : places) {
 			saved = saved
 				.thenCompose((former) -> leases.apply(place.lock())
 					.checkpoint(place.key())
@@ -135,14 +136,14 @@ public final class JobPauses {
 		return saved;
 	}
 
-	private @Nullable PauseCommand saw(PauseTexts stored) {
-		return saw(stored.command(), stored.ofFormerVersion(this.ledger.now()));
+	private @Nullable PauseCommand saw(PauseValues stored) {
+		return saw(stored.command(), stored.ofLegacyVersion(this.repository.now()));
 	}
 
 	private synchronized @Nullable PauseCommand saw(@Nullable PauseCommand saved,
-			@Nullable PauseCommand ofFormerVersion) {
+			@Nullable PauseCommand ofLegacyVersion) {
 		this.known = PauseCommand.later(this.known, saved);
-		this.current = PauseCommand.later(this.known, ofFormerVersion);
+		this.current = PauseCommand.later(this.known, ofLegacyVersion);
 		return this.current;
 	}
 

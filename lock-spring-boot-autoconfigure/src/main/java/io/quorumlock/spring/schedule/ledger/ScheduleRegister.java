@@ -40,7 +40,7 @@ public final class ScheduleRegister {
 
 	static final String KEY = "schedule";
 
-	private final JobLedger ledger;
+	private final JobRepository repository;
 
 	private final JobDefinition job;
 
@@ -57,8 +57,9 @@ public final class ScheduleRegister {
 
 	private final AtomicReference<@Nullable CompletableFuture<ScheduleLog.Entry>> entry = new AtomicReference<>();
 
-	public ScheduleRegister(JobLedger ledger, JobDefinition job, JobLock lock, InstantSource clock, boolean isChange) {
-		this.ledger = ledger;
+	public ScheduleRegister(JobRepository repository, JobDefinition job, JobLock lock, InstantSource clock,
+			boolean isChange) {
+		this.repository = repository;
 		this.job = job;
 		this.lock = lock;
 		this.clock = clock;
@@ -102,14 +103,16 @@ public final class ScheduleRegister {
 	 * another instance may still have to restore a pause.
 	 */
 	public CompletableFuture<Boolean> isRecovering() {
-		if (!this.ledger.store().canBeQueried()) {
+		if (!this.repository.store().canBeQueried()) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return this.ledger.store().query(LockName.ofJob(this.ledger.keys().controlOfId()), KEY).thenCompose((saved) -> {
-			ScheduleLog log = log(saved);
-			return saved.isEmpty() ? reassert().thenApply((done) -> true) : CompletableFuture
-				.completedFuture(log != null && log.wasRestored() && saved.get().age().compareTo(RECOVERY) < 0);
-		});
+		return this.repository.store()
+			.query(LockName.ofJob(this.repository.keys().controlOfId()), KEY)
+			.thenCompose((saved) -> {
+				ScheduleLog log = log(saved);
+				return saved.isEmpty() ? reassert().thenApply((done) -> true) : CompletableFuture
+					.completedFuture(log != null && log.wasRestored() && saved.get().age().compareTo(RECOVERY) < 0);
+			});
 	}
 
 	/**
@@ -134,10 +137,10 @@ public final class ScheduleRegister {
 	 * which is rare.
 	 */
 	private CompletableFuture<ScheduleLog> change(Function<@Nullable ScheduleLog, ScheduleLog> how) {
-		String key = this.ledger.keys().controlOfId();
-		return this.ledger.store().query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
+		String key = this.repository.keys().controlOfId();
+		return this.repository.store().query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
 			ScheduleLog wanted = how.apply(log(seen));
-			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted) : this.ledger.store()
+			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted) : this.repository.store()
 				.locked(List.of(key), (leases) -> change(leases.apply(key).checkpoint(KEY), how));
 		});
 	}

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.stored.JobStatus;
@@ -23,9 +23,9 @@ import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.schedule.watch.JobListener;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobRegistry;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.JobWatch;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ import org.springframework.context.SmartLifecycle;
  * The coordinator has three tasks:
  * <ul>
  * <li>At startup, it collects the jobs in the {@link JobRegistry}, which creates a
- * {@link JobState} and a {@link JobWatch} for each. It starts the watches when the
+ * {@link JobState} and a {@link JobPoller} for each. It starts the watches when the
  * application is ready, or when a job is switched on later.</li>
  * <li>When a locked method is called, {@link #claim} tells a call by the scheduler from a
  * call by application code. Only the scheduler's call gets a {@link ScheduledCall}, and
@@ -77,8 +77,8 @@ public final class JobCoordinator
 		this.registry = new JobRegistry(host);
 		this.tasksInCode = new TasksInCode(host, this.registry, reader);
 		this.reader = reader;
-		host.tap().onTasksChanged(this::follow);
-		host.tap().onCall(this::noteTick);
+		host.decorator().onTasksChanged(this::follow);
+		host.decorator().onCall(this::noteTick);
 	}
 
 	/** Adds a scheduled method that has a lock or a role. */
@@ -93,47 +93,47 @@ public final class JobCoordinator
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		this.ready = true;
-		boolean isScheduling = BootLine.isScheduling(this.host.beans());
-		for (JobWatch watch : this.registry.all()) {
-			if (watch.job().definition().isEnabled()) {
-				watch.begin();
+		boolean isScheduling = BootVersion.isScheduling(this.host.beans());
+		for (JobPoller poller : this.registry.all()) {
+			if (poller.job().definition().isEnabled()) {
+				poller.begin();
 				if (isScheduling) {
-					watch.job().origin().warnIfUnscheduled(watch.job().type());
+					poller.job().origin().warnIfUnscheduled(poller.job().type());
 				}
 			}
 			else if (isScheduling) {
-				registerDisabled(watch.job());
+				registerDisabled(poller.job());
 			}
 		}
 	}
 
 	private void noteTick(TaskCall call) {
-		TaskOwner owner = call.slot().owner();
-		JobWatch watch = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
+		TaskOwner owner = call.handle().owner();
+		JobPoller poller = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
 				? this.registry.declared(owner) : null;
-		if (watch != null && watch.job().type().isAnnotated()) {
-			watch.tickBegins();
+		if (poller != null && poller.job().type().isAnnotated()) {
+			poller.tickBegins();
 			call.onEnd((failure) -> {
 				if (failure != null) {
-					watch.allowExtraCall();
+					poller.allowExtraCall();
 				}
 			});
 		}
 	}
 
 	private void follow(TaskOwner owner, boolean isComplete) {
-		boolean isSwitchedOff = isComplete && this.host.tap().slot(owner.bean(), owner.method()).isEmpty()
+		boolean isSwitchedOff = isComplete && this.host.decorator().handle(owner.bean(), owner.method()).isEmpty()
 				&& this.reader.isSwitchedOff(owner.method());
-		JobWatch watch = this.registry.follow(owner, isComplete, isSwitchedOff);
-		if (watch == null || !this.ready) {
+		JobPoller poller = this.registry.follow(owner, isComplete, isSwitchedOff);
+		if (poller == null || !this.ready) {
 			return;
 		}
-		if (watch.job().definition().isEnabled()) {
-			watch.begin();
-			watch.lookSoon();
+		if (poller.job().definition().isEnabled()) {
+			poller.begin();
+			poller.pollSoon();
 		}
 		else {
-			registerDisabled(watch.job());
+			registerDisabled(poller.job());
 		}
 	}
 
@@ -155,10 +155,10 @@ public final class JobCoordinator
 	 * that they catch up the runs that were missed while the role had no leader.
 	 */
 	public void granted(String role) {
-		for (JobWatch watch : this.registry.enabled()) {
-			if (role.equals(watch.job().type().role())) {
-				watch.begin();
-				watch.refused();
+		for (JobPoller poller : this.registry.enabled()) {
+			if (role.equals(poller.job().type().role())) {
+				poller.begin();
+				poller.refused();
 			}
 		}
 	}
@@ -171,19 +171,19 @@ public final class JobCoordinator
 	 */
 	public @Nullable ScheduledCall claim(JobDefinition job) {
 		TaskCall taskCall = TaskCall.current();
-		JobWatch watch = this.registry.declared(job);
-		if (taskCall == null || watch == null || taskCall.isOneTime()) {
+		JobPoller poller = this.registry.declared(job);
+		if (taskCall == null || poller == null || taskCall.isOneTime()) {
 			return null;
 		}
-		JobDefinition scheduled = watch.job().origin().claim(taskCall.slot());
+		JobDefinition scheduled = poller.job().origin().claim(taskCall.handle());
 		if (scheduled == null) {
 			return null;
 		}
 		if (taskCall.reason() == CallReason.TICK) {
-			watch.allowExtraCall();
+			poller.allowExtraCall();
 		}
-		ScheduledCall call = taskCall.attachment(watch, ScheduledCall.class,
-				() -> new ScheduledCall(this.host, watch, scheduled, taskCall));
+		ScheduledCall call = taskCall.attachment(poller, ScheduledCall.class,
+				() -> new ScheduledCall(this.host, poller, scheduled, taskCall));
 		return call.isUsedUp() ? null : call;
 	}
 
@@ -193,9 +193,9 @@ public final class JobCoordinator
 	 * scheduler's thread.
 	 */
 	@Nullable ScheduledCall claimSubscription(JobDefinition job) {
-		JobWatch watch = this.registry.get(job);
-		return (TaskCall.current() != null || watch == null) ? claim(job)
-				: new ScheduledCall(this.host, watch, watch.job().definition(), null);
+		JobPoller poller = this.registry.get(job);
+		return (TaskCall.current() != null || poller == null) ? claim(job)
+				: new ScheduledCall(this.host, poller, poller.job().definition(), null);
 	}
 
 	/**
@@ -204,7 +204,7 @@ public final class JobCoordinator
 	 */
 	public static boolean isInTaskFromCode() {
 		TaskCall taskCall = TaskCall.current();
-		return taskCall != null && taskCall.slot().owner() == null && !taskCall.isOneTime()
+		return taskCall != null && taskCall.handle().owner() == null && !taskCall.isOneTime()
 				&& LeaseScope.all().isEmpty();
 	}
 
@@ -245,7 +245,7 @@ public final class JobCoordinator
 	 */
 	public boolean mayHaveItems() {
 		return this.host.beans() instanceof ConfigurableListableBeanFactory beans
-				&& this.host.tap().beansWithTasks().anyMatch(usersOfJobs(beans)::contains);
+				&& this.host.decorator().beansWithTasks().anyMatch(usersOfJobs(beans)::contains);
 	}
 
 	/** Returns the names of the beans that depend on {@link Jobs}. */
@@ -259,13 +259,13 @@ public final class JobCoordinator
 	public void addListener(JobListener listener) {
 		synchronized (this.registry) {
 			this.host.listeners().add(listener);
-			this.registry.enabled().forEach((watch) -> listener.added(watch.job().name()));
+			this.registry.enabled().forEach((poller) -> listener.added(poller.job().name()));
 		}
 	}
 
 	/** Returns what this instance knows about the jobs, in the order of their names. */
 	public List<JobStatus> status() {
-		return this.registry.enabled().stream().map(JobWatch::status).toList();
+		return this.registry.enabled().stream().map(JobPoller::status).toList();
 	}
 
 	/** Returns what this instance knows about a job, without asking the store. */
@@ -278,8 +278,8 @@ public final class JobCoordinator
 	 * job, its last known status is returned.
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
-		List<JobWatch> jobs = this.registry.enabled();
-		return this.host.store().together(() -> Futures.all(jobs, JobWatch::readStatus));
+		List<JobPoller> jobs = this.registry.enabled();
+		return this.host.store().together(() -> Futures.all(jobs, JobPoller::readStatus));
 	}
 
 	public CompletableFuture<JobStatus> readStatus(String name) {
@@ -298,7 +298,7 @@ public final class JobCoordinator
 	public void start() {
 		this.running = true;
 		this.host.setStopped(false);
-		this.registry.enabled().forEach(JobWatch::restart);
+		this.registry.enabled().forEach(JobPoller::restart);
 	}
 
 	/**
@@ -318,7 +318,7 @@ public final class JobCoordinator
 
 	@Override
 	public void destroy() {
-		this.registry.all().forEach(JobWatch::close);
+		this.registry.all().forEach(JobPoller::close);
 	}
 
 }

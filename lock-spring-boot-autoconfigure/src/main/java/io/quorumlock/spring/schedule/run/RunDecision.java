@@ -22,8 +22,8 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.JobWatch;
 import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Decides whether one call of a job begins a run, and tells the {@link JobWatch} and the
+ * Decides whether one call of a job begins a run, and tells the {@link JobPoller} and the
  * log. A call of a locked method and a call that opens a round take the same steps, but
  * in a different order: a round checks the pause first, because a paused job must not
  * join a round either.
@@ -46,7 +46,7 @@ public final class RunDecision {
 
 	private final JobHost host;
 
-	private final JobWatch watch;
+	private final JobPoller poller;
 
 	private final JobState job;
 
@@ -58,10 +58,10 @@ public final class RunDecision {
 	/** The answers to {@link #askAhead}, if that was called. */
 	private volatile @Nullable CompletableFuture<Obstacles> obstacles;
 
-	public RunDecision(JobHost host, JobWatch watch, CallReason reason) {
+	public RunDecision(JobHost host, JobPoller poller, CallReason reason) {
 		this.host = host;
-		this.watch = watch;
-		this.job = watch.job();
+		this.poller = poller;
+		this.job = poller.job();
 		this.reason = reason;
 		this.calledAs = this.job.definition();
 	}
@@ -105,12 +105,12 @@ public final class RunDecision {
 		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
 		if (found.isPaused()) {
 			SkipLog.skipped(this.job, SkipLog.PAUSED);
-			this.watch.decided();
+			this.poller.decided();
 			return true;
 		}
 		if (found.isRecovering() || this.host.store().grantsShortLeases()) {
 			SkipLog.skipped(this.job, "the store or this instance has just started, so the run is postponed");
-			this.watch.refused();
+			this.poller.refused();
 			return true;
 		}
 		return false;
@@ -134,7 +134,7 @@ public final class RunDecision {
 		if (timing.view().newerFormat().isEmpty()) {
 			this.job.recordSuccess();
 		}
-		this.watch.decided();
+		this.poller.decided();
 	}
 
 	/** Logs that a run begins, if it catches up a run that was missed or cut short. */
@@ -194,10 +194,10 @@ public final class RunDecision {
 		}
 		if (refusal instanceof LockNotAcquiredException taken
 				&& taken.getHolder().filter(this::isOtherRunner).isPresent()) {
-			this.watch.yielded();
+			this.poller.yielded();
 		}
 		else {
-			this.watch.refused();
+			this.poller.refused();
 		}
 	}
 
@@ -207,7 +207,7 @@ public final class RunDecision {
 	 */
 	private boolean needsAttention(LockException refusal) {
 		if (refusal instanceof QuorumUnavailableException && this.job.definition().onMissed() == OnMissed.RUN) {
-			Duration overdue = this.watch.status().overdue();
+			Duration overdue = this.poller.status().overdue();
 			return overdue != null && overdue.compareTo(LONG_DELAY) > 0;
 		}
 		return !(refusal instanceof LockNotAcquiredException);

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
-import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.ledger.RunRepository;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.tap.CallReason;
 import io.quorumlock.spring.schedule.tap.TaskCall;
@@ -17,8 +17,8 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.watch.CallFilter;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.JobWatch;
 import io.quorumlock.spring.schedule.watch.RunResult;
 import io.quorumlock.spring.schedule.watch.SkipLog;
 import io.quorumlock.spring.time.Futures;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * lock is taken, and the {@link ScheduledLease} saves it before the lock is released.
  * <p>
  * A call that cannot decide, because the lock is taken or the store does not answer,
- * throws nothing. It tells the {@link JobWatch}, which submits another call if the job
+ * throws nothing. It tells the {@link JobPoller}, which submits another call if the job
  * stays due. The object lasts for the whole {@link TaskCall}, so that retry advice around
  * the method can repeat a failed run with the same scheduled time.
  */
@@ -52,7 +52,7 @@ public final class ScheduledCall {
 
 	private final JobHost host;
 
-	private final JobWatch watch;
+	private final JobPoller poller;
 
 	private final JobState job;
 
@@ -77,14 +77,14 @@ public final class ScheduledCall {
 	 * @param taskCall the scheduler's call, or {@code null} if a publisher is subscribed
 	 * to on another thread
 	 */
-	ScheduledCall(JobHost host, JobWatch watch, JobDefinition scheduled, @Nullable TaskCall taskCall) {
+	ScheduledCall(JobHost host, JobPoller poller, JobDefinition scheduled, @Nullable TaskCall taskCall) {
 		this.host = host;
-		this.watch = watch;
-		this.job = watch.job();
+		this.poller = poller;
+		this.job = poller.job();
 		this.scheduled = scheduled;
 		this.taskCall = taskCall;
 		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
-		this.decision = new RunDecision(host, watch, this.reason);
+		this.decision = new RunDecision(host, poller, this.reason);
 		if (taskCall != null && this.reason == CallReason.OPERATOR) {
 			taskCall.onEnd(this::report);
 		}
@@ -134,8 +134,8 @@ public final class ScheduledCall {
 			failed.awaitEnd();
 		}
 		this.job.type().runsUnder(lock);
-		this.watch.begin();
-		RunResult begun = this.watch.operator().begin(this.reason);
+		this.poller.begin();
+		RunResult begun = this.poller.operator().begin(this.reason);
 		if (begun == null) {
 			SkipLog.skipped(this.job, "it is still running on this instance");
 			return null;
@@ -210,19 +210,19 @@ public final class ScheduledCall {
 	}
 
 	private boolean isNeedless() {
-		CallFilter filter = this.watch.filter();
+		CallFilter filter = this.poller.filter();
 		return (this.reason == CallReason.TICK && this.taskCall != null
-				&& filter.dropsFromBacklog(this.taskCall.slot())) || filter.skips(this.scheduled, this.reason);
+				&& filter.dropsFromBacklog(this.taskCall.handle())) || filter.skips(this.scheduled, this.reason);
 	}
 
 	private @Nullable ScheduledLease start(Lease acquired, boolean isRetry) {
-		HeldLedger ledger = this.job.ledger().under(acquired);
+		RunRepository repository = this.job.repository().under(acquired);
 		JobView view = this.job.viewUnder(acquired.fencingToken());
 		if (view == null) {
 			Futures.await(this.job.origin().register());
 			JobView read = Futures.await(this.host.store().together(() -> {
 				this.decision.askAhead();
-				return ledger.read();
+				return repository.read();
 			}));
 			view = this.job.sawAsHolder(read.settled(), acquired.fencingToken());
 		}
@@ -239,7 +239,7 @@ public final class ScheduledCall {
 		if (!isRetry) {
 			this.decision.logIfCatchUp(due, timing);
 		}
-		this.lease = new ScheduledLease(acquired, this.watch, this.host, ledger, view.settled(), due);
+		this.lease = new ScheduledLease(acquired, this.poller, this.host, repository, view.settled(), due);
 		return this.lease;
 	}
 
@@ -269,16 +269,16 @@ public final class ScheduledCall {
 	private void end(@Nullable Lease acquired) {
 		try {
 			if (acquired != null) {
-				this.watch.filter().lockWasNeedless();
+				this.poller.filter().lockWasNeedless();
 				acquired.close();
 			}
 			else {
-				this.job.type().endedWithoutLease(this.watch);
+				this.job.type().endedWithoutLease(this.poller);
 			}
 		}
 		finally {
 			if (this.job.end()) {
-				this.watch.requestRun();
+				this.poller.requestRun();
 			}
 		}
 	}

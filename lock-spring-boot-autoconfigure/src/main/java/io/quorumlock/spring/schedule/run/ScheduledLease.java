@@ -14,15 +14,15 @@ import io.quorumlock.job.RunScope;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
-import io.quorumlock.spring.schedule.ledger.HeldLedger;
 import io.quorumlock.spring.schedule.ledger.RepeatedSave;
+import io.quorumlock.spring.schedule.ledger.RunRepository;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobState;
-import io.quorumlock.spring.schedule.watch.JobWatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +44,11 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 
 	private final Lease lease;
 
-	private final JobWatch watch;
+	private final JobPoller poller;
 
 	private final JobHost host;
 
-	private final HeldLedger ledger;
+	private final RunRepository repository;
 
 	private final DueRun due;
 
@@ -66,18 +66,18 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	private @Nullable RunScope scope;
 
 	/** Begins the run, and adds it to the history. */
-	ScheduledLease(Lease lease, JobWatch watch, JobHost host, HeldLedger ledger, JobView view, DueRun due) {
+	ScheduledLease(Lease lease, JobPoller poller, JobHost host, RunRepository repository, JobView view, DueRun due) {
 		super(lease);
 		this.lease = lease;
-		this.watch = watch;
+		this.poller = poller;
 		this.host = host;
-		this.ledger = ledger;
+		this.repository = repository;
 		this.due = due;
-		Instant now = watch.job().now();
+		Instant now = poller.job().now();
 		this.started = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
-		watch.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
+		poller.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
 		if (due.skipped() != null) {
-			host.ended(watch.job(), HistoryEntry.Outcome.SKIPPED, Duration.ZERO);
+			host.ended(poller.job(), HistoryEntry.Outcome.SKIPPED, Duration.ZERO);
 		}
 		// The method does not wait for this save, because the end of the run saves the
 		// history again
@@ -114,7 +114,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	void whenEnded(Consumer<@Nullable Throwable> action) {
 		this.ended.thenRun(() -> action
 			.accept((this.failure != null || this.outcome != HistoryEntry.Outcome.CUT_SHORT) ? this.failure
-					: new IllegalStateException("The run of job " + this.watch.job().name() + " was cut short")));
+					: new IllegalStateException("The run of job " + this.poller.job().name() + " was cut short")));
 	}
 
 	void awaitEnd() {
@@ -130,7 +130,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		RepeatedSave save = saveEnd();
 		// A leader keeps its role after the run, so no other instance can repeat the run,
 		// and the caller need not wait for the store
-		boolean isOfLeader = this.watch.job().type().keepsLockAfterRun();
+		boolean isOfLeader = this.poller.job().type().keepsLockAfterRun();
 		if (isOfLeader) {
 			end();
 		}
@@ -168,7 +168,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	 * last run, so that it is repeated.
 	 */
 	private RepeatedSave saveEnd() {
-		JobState job = this.watch.job();
+		JobState job = this.poller.job();
 		Instant now = job.now();
 		if (!isHeld()) {
 			this.outcome = HistoryEntry.Outcome.CUT_SHORT;
@@ -195,7 +195,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private RepeatedSave save(@Nullable SavedRun run, BooleanSupplier isNeeded) {
-		JobState job = this.watch.job();
+		JobState job = this.poller.job();
 		job.beginSaving();
 		RepeatedSave save = RepeatedSave.start(this.lease, this.host.time(), () -> {
 			JobView view = job.viewUnder(fencingToken());
@@ -205,15 +205,15 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 			SavedRun.Last last = view.last();
 			return this.host.store()
 				.together(() -> (run == null || last == null)
-						? CompletableFuture.allOf(this.ledger.save(view.history()))
-						: CompletableFuture.allOf(this.ledger.save(last.run()), this.ledger.save(view.history())));
+						? CompletableFuture.allOf(this.repository.save(view.history())) : CompletableFuture
+							.allOf(this.repository.save(last.run()), this.repository.save(view.history())));
 		});
 		save.saved().whenComplete((done, failure) -> job.endSaving());
 		return save;
 	}
 
 	private boolean logIfUnsaved(@Nullable Throwable failure) {
-		JobState job = this.watch.job();
+		JobState job = this.poller.job();
 		boolean isLogged = failure != null && this.outcome != HistoryEntry.Outcome.CUT_SHORT && job.recordFailure();
 		if (failure != null && isLogged) {
 			logger.atWarn()
@@ -229,16 +229,16 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		if (this.ended.isDone()) {
 			return;
 		}
-		boolean isRequested = this.watch.job().end();
+		boolean isRequested = this.poller.job().end();
 		this.ended.complete(null);
 		if (isRequested) {
-			this.watch.requestRun();
+			this.poller.requestRun();
 		}
 		if (this.outcome == HistoryEntry.Outcome.CUT_SHORT) {
-			this.watch.refused();
+			this.poller.refused();
 		}
 		else {
-			this.watch.plan();
+			this.poller.plan();
 		}
 	}
 

@@ -12,14 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import io.quorumlock.spring.schedule.watch.JobHost;
+import io.quorumlock.spring.schedule.watch.JobPoller;
 import io.quorumlock.spring.schedule.watch.JobRegistry;
-import io.quorumlock.spring.schedule.watch.JobWatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,22 +61,22 @@ final class TasksInCode {
 	 */
 	@Nullable ScheduledCall claim(TaskCall taskCall, MethodCall call, @Nullable LockName lock) {
 		Method method = AopUtils.getMostSpecificMethod(call.method(), call.targetClass());
-		Schedule schedule = TaskSchedules.ofCall(taskCall.slot(), taskCall.slot().timing().now(this.host.time()));
+		Schedule schedule = TaskSchedules.ofCall(taskCall.handle(), taskCall.handle().timing().now(this.host.time()));
 		JobDefinition job = this.reader.inCode(call.targetClass(), method, schedule);
 		Object target = Objects.requireNonNullElse(call.invocation().getThis(), call.targetClass());
 		// A method with parameters or keys is no job, because its calls may be different
 		// work. Neither is a method with a result, which a skipped call lacks
 		if (lock == null || this.everywhere.contains(job.method()) || method.getParameterCount() > 0
 				|| method.getReturnType() != void.class
-				|| !isOnlyWork(job, new Caller(taskCall.slot(), target, schedule))) {
+				|| !isOnlyWork(job, new Caller(taskCall.handle(), target, schedule))) {
 			runEverywhere(job);
 			return null;
 		}
-		JobWatch watch = this.registry.addFromCode(job, lock);
-		watch.job().origin().calledFrom(taskCall.slot());
+		JobPoller poller = this.registry.addFromCode(job, lock);
+		poller.job().origin().calledFrom(taskCall.handle());
 		Steps steps = taskCall.attachment(this, Steps.class, () -> new Steps(new ArrayList<>()));
-		return taskCall.attachment(watch, ScheduledCall.class,
-				() -> steps.add(new ScheduledCall(this.host, watch, job, taskCall)));
+		return taskCall.attachment(poller, ScheduledCall.class,
+				() -> steps.add(new ScheduledCall(this.host, poller, job, taskCall)));
 	}
 
 	/**
@@ -85,8 +85,8 @@ final class TasksInCode {
 	 */
 	private synchronized boolean isOnlyWork(JobDefinition job, Caller caller) {
 		List<Caller> known = this.callers.computeIfAbsent(job.method(), (first) -> new ArrayList<>());
-		known.removeIf((other) -> !other.slot().isRepeating()
-				|| (other.slot() == caller.slot() && other.target() == caller.target()));
+		known.removeIf((other) -> !other.handle().isRepeating()
+				|| (other.handle() == caller.handle() && other.target() == caller.target()));
 		boolean isOnly = known.stream().noneMatch(caller::mayDifferFrom);
 		known.add(caller);
 		return isOnly;
@@ -96,7 +96,7 @@ final class TasksInCode {
 		if (!this.everywhere.add(job.method())) {
 			return;
 		}
-		JobWatch former = this.registry.get(job);
+		JobPoller former = this.registry.get(job);
 		if (former != null) {
 			former.job().origin().calledFrom(null);
 		}
@@ -108,7 +108,7 @@ final class TasksInCode {
 	}
 
 	/** The latest call of a method by one task. */
-	private record Caller(TaskSlot slot, Object target, Schedule schedule) {
+	private record Caller(TaskHandle handle, Object target, Schedule schedule) {
 
 		/**
 		 * Returns whether two callers may mean different work, as when they call the
@@ -117,7 +117,7 @@ final class TasksInCode {
 		 * different times.
 		 */
 		boolean mayDifferFrom(Caller other) {
-			return this.target != other.target || this.slot.hasSameCode(other.slot) || this.schedule.isRelative()
+			return this.target != other.target || this.handle.hasSameCode(other.handle) || this.schedule.isRelative()
 					|| other.schedule.isRelative() || this.schedule.equals(other.schedule);
 		}
 

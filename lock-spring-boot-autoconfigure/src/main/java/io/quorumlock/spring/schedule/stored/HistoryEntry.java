@@ -11,7 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;
 
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,7 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	 * earlier version has saved it.
 	 */
 	static String errorLine(String error) {
-		return firstLine(Passwords.mask(firstLine(error, MAX_SEARCHED_BYTES)), MAX_ERROR_BYTES);
+		return firstLine(PasswordMasker.mask(firstLine(error, MAX_SEARCHED_BYTES)), MAX_ERROR_BYTES);
 	}
 
 	/** Describes an exception and its root cause in one line, without passwords. */
@@ -152,14 +152,15 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	}
 
 	static @Nullable HistoryEntry read(String line) {
-		return Words.read(line,
-				(words) -> new HistoryEntry(Instant.ofEpochMilli(words.number()), Instant.ofEpochMilli(words.number()),
-						words.next(), words.optional().map(Long::parseLong).map(Duration::ofMillis).orElse(null),
-						Outcome.valueOf(words.next()), words.rest()));
+		return LineCodec.read(line,
+				(fields) -> new HistoryEntry(Instant.ofEpochMilli(fields.number()),
+						Instant.ofEpochMilli(fields.number()), fields.next(),
+						fields.optional().map(Long::parseLong).map(Duration::ofMillis).orElse(null),
+						Outcome.valueOf(fields.next()), fields.rest()));
 	}
 
 	String text() {
-		return Words.join(this.dueAt.toEpochMilli(), this.startedAt.toEpochMilli(), this.instance,
+		return LineCodec.join(this.dueAt.toEpochMilli(), this.startedAt.toEpochMilli(), this.instance,
 				(this.duration != null) ? this.duration.toMillis() : null, this.outcome,
 				Objects.toString(this.error, ""));
 	}

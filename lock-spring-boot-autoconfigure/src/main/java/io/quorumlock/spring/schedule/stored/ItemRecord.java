@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,19 +38,19 @@ public record ItemRecord(SavedRun run, @Nullable Instant attempt, @Nullable Inst
 	public static ItemRecord parse(String text) {
 		String[] lines = text.split("\n", 2);
 		SavedRun run = SavedRun.parse(lines[0]);
-		ItemRecord parsed = (lines.length < 2) ? null : Words.read(lines[1], (words) -> {
-			Instant attempt = Instant.ofEpochMilli(words.number());
-			Instant missedSince = words.optional().map(Long::parseLong).map(Instant::ofEpochMilli).orElse(null);
-			List<ItemStep.Id> done = words.optional()
+		ItemRecord parsed = (lines.length < 2) ? null : LineCodec.read(lines[1], (fields) -> {
+			Instant attempt = Instant.ofEpochMilli(fields.number());
+			Instant missedSince = fields.optional().map(Long::parseLong).map(Instant::ofEpochMilli).orElse(null);
+			List<ItemStep.Id> done = fields.optional()
 				.stream()
 				.flatMap((steps) -> Stream.of(steps.split(",")))
 				.map(ItemStep.Id::parse)
 				.toList();
-			String error = words.rest();
+			String error = fields.rest();
 			return new ItemRecord(run, attempt, missedSince, done, error.isEmpty() ? null : error);
 		});
 		return (parsed != null) ? parsed
-				: new ItemRecord(run, null, null, List.of(ItemStep.Id.OF_FORMER_VERSION), null);
+				: new ItemRecord(run, null, null, List.of(ItemStep.Id.OF_LEGACY_VERSION), null);
 	}
 
 	public String text() {
@@ -62,7 +62,7 @@ public record ItemRecord(SavedRun run, @Nullable Instant attempt, @Nullable Inst
 			.map(ItemStep.Id::text)
 			.collect(Collectors.joining(","));
 		return this.run.text() + "\n"
-				+ Words.join(this.attempt.toEpochMilli(),
+				+ LineCodec.join(this.attempt.toEpochMilli(),
 						(this.missedSince != null) ? this.missedSince.toEpochMilli() : null,
 						steps.isEmpty() ? null : steps, Objects.toString(this.error, ""));
 	}

@@ -24,7 +24,7 @@ public record ItemStep(Id id, Runnable action) {
 		 * The id for a run that version 0.3 has saved. That version has one step per
 		 * item.
 		 */
-		static final Id OF_FORMER_VERSION = new Id(0, "0", 0);
+		static final Id OF_LEGACY_VERSION = new Id(0, "0", 0);
 
 		static Id parse(String text) {
 			String[] parts = text.split("\\.", 3);

@@ -3,8 +3,8 @@ package io.quorumlock.spring.schedule.stored;
 import java.time.Instant;
 
 import io.quorumlock.Checkpoint;
+import io.quorumlock.node.LineCodec;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,8 @@ public record JobPause(Instant since, @Nullable Instant until, String instance) 
 		if (saved.text().equals(NONE)) {
 			return null;
 		}
-		JobPause pause = Words.read(saved.text(), (words) -> new JobPause(Instant.parse(words.next()),
-				words.optional().map(Instant::parse).orElse(null), words.rest()));
+		JobPause pause = LineCodec.read(saved.text(), (fields) -> new JobPause(Instant.parse(fields.next()),
+				fields.optional().map(Instant::parse).orElse(null), fields.rest()));
 		if (pause == null) {
 			return new JobPause(now.minus(saved.age()), null,
 					StoredFormat.newerThan(FORMAT, saved.text()).isPresent() ? "a newer version" : "unknown");
@@ -40,7 +40,7 @@ public record JobPause(Instant since, @Nullable Instant until, String instance) 
 	}
 
 	public String text() {
-		return Words.join(this.since, this.until, this.instance);
+		return LineCodec.join(this.since, this.until, this.instance);
 	}
 
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record PauseCommand(long order, String pause) {
 
 	public static @Nullable PauseCommand read(String text) {
-		return Words.read(text, (words) -> new PauseCommand(words.number(), words.rest()));
+		return LineCodec.read(text, (fields) -> new PauseCommand(fields.number(), fields.rest()));
 	}
 
 	/**
@@ -38,7 +38,7 @@ public record PauseCommand(long order, String pause) {
 	}
 
 	public String text() {
-		return Words.join(this.order, this.pause);
+		return LineCodec.join(this.order, this.pause);
 	}
 
 }

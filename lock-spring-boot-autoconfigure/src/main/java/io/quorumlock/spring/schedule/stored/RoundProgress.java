@@ -11,7 +11,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 	 * The key of the progress. It has the form of a history's key, with a name that no
 	 * job can have.
 	 */
-	public static final String KEY = SavedText.RUNS + "@items";
+	public static final String KEY = SavedValue.RUNS + "@items";
 
 	public static final int MAX_FAILURES = 10;
 
@@ -97,7 +97,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 				this.counts.seenDone(), this.counts.seenFailed(), this.counts.done(), this.counts.failed()));
 		this.failures.forEach((failure) -> lines.add(line("failed", failure.item(), failure.error())));
 		this.workers.forEach((worker) -> lines.add(worker.text()));
-		int room = SavedText.MAX_RUNS_BYTES;
+		int room = SavedValue.MAX_RUNS_BYTES;
 		StringJoiner text = new StringJoiner("\n");
 		for (String line : lines) {
 			room -= line.getBytes(StandardCharsets.UTF_8).length + 1;

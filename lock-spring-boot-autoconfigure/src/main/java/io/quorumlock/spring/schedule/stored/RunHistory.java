@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.LineCodec;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.node.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 	private static final Duration TIME_TO_REPORT = Duration.ofSeconds(3);
 
 	public static String key(String job) {
-		return SavedText.RUNS + job;
+		return SavedValue.RUNS + job;
 	}
 
 	public static RunHistory of(Optional<Checkpoint.Saved> saved) {
@@ -56,8 +56,8 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 		List<HistoryEntry> runs = new ArrayList<>();
 		text.lines().forEach((line) -> {
 			HistoryEntry run = HistoryEntry.read(line);
-			Instant since = Words.read(line,
-					(words) -> words.next().equals(MISSED_SINCE) ? Instant.ofEpochMilli(words.number()) : null);
+			Instant since = LineCodec.read(line,
+					(fields) -> fields.next().equals(MISSED_SINCE) ? Instant.ofEpochMilli(fields.number()) : null);
 			if (run != null) {
 				runs.add(run);
 			}
@@ -72,7 +72,7 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 		return this.runs.stream()
 			.flatMap((run) -> Stream.concat(Stream.of(run.text()),
 					Stream.ofNullable(run.missedSince())
-						.map((since) -> Words.join(MISSED_SINCE, since.toEpochMilli()))))
+						.map((since) -> LineCodec.join(MISSED_SINCE, since.toEpochMilli()))))
 			.collect(Collectors.joining("\n"));
 	}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import io.quorumlock.node.Words;
+import io.quorumlock.node.LineCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,12 +72,12 @@ public record ScheduleLog(Entry current, @Nullable Entry former) {
 		}
 
 		static @Nullable Entry read(String line) {
-			return Words.read(line, (words) -> new Entry(words.next(), Instant.ofEpochMilli(words.number()),
-					words.optional().isPresent()));
+			return LineCodec.read(line, (fields) -> new Entry(fields.next(), Instant.ofEpochMilli(fields.number()),
+					fields.optional().isPresent()));
 		}
 
 		String text() {
-			return Words.join(this.schedule, this.since.toEpochMilli(), this.isFirst ? "first" : null);
+			return LineCodec.join(this.schedule, this.since.toEpochMilli(), this.isFirst ? "first" : null);
 		}
 
 	}

@@ -18,7 +18,7 @@ public final class TaskCall {
 
 	private static final ThreadLocal<@Nullable TaskCall> CURRENT = new ThreadLocal<>();
 
-	private final TaskSlot slot;
+	private final TaskHandle handle;
 
 	private final CallReason reason;
 
@@ -30,8 +30,8 @@ public final class TaskCall {
 
 	private boolean skipped;
 
-	TaskCall(TaskSlot slot, CallReason reason) {
-		this.slot = slot;
+	TaskCall(TaskHandle handle, CallReason reason) {
+		this.handle = handle;
 		this.reason = reason;
 	}
 
@@ -40,13 +40,13 @@ public final class TaskCall {
 		return CURRENT.get();
 	}
 
-	public TaskSlot slot() {
-		return this.slot;
+	public TaskHandle handle() {
+		return this.handle;
 	}
 
 	/** Whether Spring runs the task only once. Such a task is not a job. */
 	public boolean isOneTime() {
-		return this.slot.timing().kind() == TaskTiming.Kind.ONCE;
+		return this.handle.timing().kind() == TaskTiming.Kind.ONCE;
 	}
 
 	public CallReason reason() {
@@ -75,7 +75,7 @@ public final class TaskCall {
 
 	/**
 	 * Keeps the task from running. This only has an effect in a listener that was
-	 * registered with {@link SchedulerTap#onCall}.
+	 * registered with {@link TaskSchedulerDecorator#onCall}.
 	 */
 	public void skip() {
 		this.skipped = true;

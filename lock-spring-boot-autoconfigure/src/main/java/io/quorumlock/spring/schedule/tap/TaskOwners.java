@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.AnnotatedTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +140,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 	}
 
 	private List<TaskOwner> ownersOf(Object bean, String name) {
-		if (bean instanceof AopInfrastructureBean || !BootLine.isScheduling(this.beans)) {
+		if (bean instanceof AopInfrastructureBean || !BootVersion.isScheduling(this.beans)) {
 			return List.of();
 		}
 		String original = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;

@@ -43,8 +43,9 @@ import org.jspecify.annotations.Nullable;
  * if the job has run the first time.
  * <p>
  * A decision to run is only binding if the view was read by the holder of the job's lock,
- * or of its control locks for a job with items. The {@code JobWatch} uses {@link #callAt}
- * on a view that may be outdated, but only to decide when to submit a call.
+ * or of its control locks for a job with items. The {@code JobPoller} uses
+ * {@link #callAt} on a view that may be outdated, but only to decide when to submit a
+ * call.
  *
  * @param inForceSince the time before which the schedules do not apply, or {@code null}
  * if they have applied since the last run
@@ -282,7 +283,7 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 			if (!isExact && this.view.last() == null) {
 				return next.plus(Schedule.TOLERANCE);
 			}
-			return next.plus(isExact ? Schedule.TIMER_ERROR : schedule.patience());
+			return next.plus(isExact ? Schedule.TIMER_ERROR : schedule.gracePeriod());
 		});
 	}
 

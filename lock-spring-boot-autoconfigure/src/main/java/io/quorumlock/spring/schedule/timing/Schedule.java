@@ -111,7 +111,7 @@ public sealed interface Schedule {
 	 * due. Waiting makes sense if Spring calls at the same times on all instances, or
 	 * calls again soon.
 	 */
-	Duration patience();
+	Duration gracePeriod();
 
 	/** Returns how much earlier than due Spring's scheduler may call the method. */
 	Duration tolerance();
@@ -233,7 +233,7 @@ public sealed interface Schedule {
 		}
 
 		@Override
-		public Duration patience() {
+		public Duration gracePeriod() {
 			return TOLERANCE;
 		}
 
@@ -276,7 +276,7 @@ public sealed interface Schedule {
 		}
 
 		@Override
-		default Duration patience() {
+		default Duration gracePeriod() {
 			return (period().compareTo(LONG) >= 0) ? TIMER_ERROR : period().plus(SLACK);
 		}
 
@@ -372,7 +372,7 @@ public sealed interface Schedule {
 		}
 
 		@Override
-		public Duration patience() {
+		public Duration gracePeriod() {
 			return TOLERANCE;
 		}
 

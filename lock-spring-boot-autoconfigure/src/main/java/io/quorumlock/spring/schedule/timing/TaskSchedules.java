@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 
 import io.quorumlock.spring.boot.ForeignField;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.tap.TaskTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +21,8 @@ public final class TaskSchedules {
 	 * Returns the schedule of a task, or {@code null} if its times cannot be computed in
 	 * advance.
 	 */
-	public static @Nullable Schedule of(TaskSlot slot) {
-		TaskTiming timing = slot.timing();
+	public static @Nullable Schedule of(TaskHandle handle) {
+		TaskTiming timing = handle.timing();
 		return switch (timing.kind()) {
 			case FIXED_RATE -> new Schedule.Rate(timing.period());
 			case FIXED_DELAY -> new Schedule.Delay(timing.period());
@@ -35,9 +35,9 @@ public final class TaskSchedules {
 	 * Returns the schedule for one call of a task that was registered in code, whose
 	 * trigger may be of any kind.
 	 */
-	public static Schedule ofCall(TaskSlot slot, Instant now) {
-		Schedule periodic = (slot.timing().trigger() == null) ? of(slot) : null;
-		return (periodic != null) ? periodic : new Schedule.Tick(slot.firedAt(now));
+	public static Schedule ofCall(TaskHandle handle, Instant now) {
+		Schedule periodic = (handle.timing().trigger() == null) ? of(handle) : null;
+		return (periodic != null) ? periodic : new Schedule.Tick(handle.firedAt(now));
 	}
 
 	private static @Nullable Schedule cron(CronTrigger trigger, ZoneId zoneOfClock) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.tap.CallReason;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.tap.TaskTiming;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.time.Futures;
@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallFilter {
 
-	private final JobWatch watch;
+	private final JobPoller poller;
 
 	private final JobState job;
 
-	private final JobObserver observer;
+	private final JobStateReader stateReader;
 
 	private volatile boolean queriesFirst;
 
 	/** How late the previous tick was, if it was dropped from a backlog. */
 	private volatile @Nullable Duration droppedLateness;
 
-	CallFilter(JobWatch watch, JobState job, JobObserver observer) {
-		this.watch = watch;
+	CallFilter(JobPoller poller, JobState job, JobStateReader stateReader) {
+		this.poller = poller;
 		this.job = job;
-		this.observer = observer;
+		this.stateReader = stateReader;
 	}
 
 	/**
@@ -51,17 +51,17 @@ public final class CallFilter {
 		}
 		boolean isQuerying = this.queriesFirst && reason == CallReason.TICK && !isDone(scheduled, reason);
 		if (isQuerying) {
-			Futures.await(this.observer.refresh());
+			Futures.await(this.stateReader.refresh());
 		}
 		boolean isDone = isDone(scheduled, reason);
 		if (isDone || (isQuerying && this.job.pauses().current() != null)) {
 			SkipLog.skipped(this.job, isDone ? SkipLog.NOT_DUE : SkipLog.PAUSED);
-			this.watch.decided();
+			this.poller.decided();
 			return true;
 		}
-		if (isQuerying && this.observer.isRunningElsewhere()) {
+		if (isQuerying && this.stateReader.isRunningElsewhere()) {
 			SkipLog.skipped(this.job, "it is running on another instance");
-			this.watch.yielded();
+			this.poller.yielded();
 			return true;
 		}
 		this.queriesFirst = false;
@@ -83,12 +83,12 @@ public final class CallFilter {
 	 * first, so a backlog that kept growing would starve its other tasks. No further tick
 	 * is dropped if that does not shorten the backlog.
 	 */
-	public boolean dropsFromBacklog(TaskSlot slot) {
-		Duration period = slot.timing().period();
-		Duration lateness = slot.lateness();
+	public boolean dropsFromBacklog(TaskHandle handle) {
+		Duration period = handle.timing().period();
+		Duration lateness = handle.lateness();
 		Duration before = this.droppedLateness;
 		SavedRun.Last last = this.job.view().last();
-		boolean drops = slot.timing().kind() == TaskTiming.Kind.FIXED_RATE && lateness.compareTo(period) > 0
+		boolean drops = handle.timing().kind() == TaskTiming.Kind.FIXED_RATE && lateness.compareTo(period) > 0
 				&& last != null && last.run().startedAt().plus(period).isBefore(last.run().endedAt())
 				&& (before == null || lateness.compareTo(before) < 0);
 		this.droppedLateness = drops ? lateness : null;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.schedule.ledger.JobLedger;
+import io.quorumlock.spring.schedule.ledger.JobRepository;
 import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.Schedule;
@@ -34,35 +34,35 @@ final class CurrentSchedule {
 	 */
 	private static final Duration REGISTRATION = Duration.ofSeconds(1);
 
-	private final JobLedger ledger;
+	private final JobRepository repository;
 
 	private final JobLock lock;
 
 	private final Ticker time;
 
-	private final Supplier<List<TaskSlot>> tasks;
+	private final Supplier<List<TaskHandle>> tasks;
 
 	private JobDefinition definition;
 
 	private ScheduleRegister register;
 
 	/** The tasks from which the schedules were taken. */
-	private List<TaskSlot> followed = List.of();
+	private List<TaskHandle> followed = List.of();
 
 	/** The task that was added last, whose scheduler has the job's clock. */
-	private volatile @Nullable TaskSlot newest;
+	private volatile @Nullable TaskHandle newest;
 
 	/** When the newest task was added, by the monotonic clock. */
 	private long addedAt;
 
-	CurrentSchedule(JobDefinition declared, JobLock lock, JobLedger ledger, Ticker time,
-			Supplier<List<TaskSlot>> tasks) {
-		this.ledger = ledger;
+	CurrentSchedule(JobDefinition declared, JobLock lock, JobRepository repository, Ticker time,
+			Supplier<List<TaskHandle>> tasks) {
+		this.repository = repository;
 		this.lock = lock;
 		this.time = time;
 		this.tasks = tasks;
 		this.definition = declared;
-		this.register = new ScheduleRegister(ledger, declared, lock, this::now, false);
+		this.register = new ScheduleRegister(repository, declared, lock, this::now, false);
 	}
 
 	synchronized JobDefinition definition() {
@@ -76,8 +76,8 @@ final class CurrentSchedule {
 	}
 
 	Instant now() {
-		TaskSlot slot = this.newest;
-		return (slot != null) ? slot.timing().now(this.time) : this.time.now();
+		TaskHandle handle = this.newest;
+		return (handle != null) ? handle.timing().now(this.time) : this.time.now();
 	}
 
 	boolean hasHadTasks() {
@@ -89,11 +89,11 @@ final class CurrentSchedule {
 	 * @param isComplete whether it is known that Spring is not about to add another task
 	 */
 	synchronized void follow(boolean isComplete) {
-		List<TaskSlot> present = this.tasks.get();
+		List<TaskHandle> present = this.tasks.get();
 		if (present.isEmpty() || present.equals(this.followed)) {
 			return;
 		}
-		TaskSlot last = present.get(present.size() - 1);
+		TaskHandle last = present.get(present.size() - 1);
 		if (last != this.newest && !this.followed.contains(last)) {
 			added(last);
 		}
@@ -106,7 +106,7 @@ final class CurrentSchedule {
 		}
 		this.followed = present;
 		List<Schedule> schedules = present.stream()
-			.flatMap((slot) -> Stream.ofNullable(TaskSchedules.of(slot)))
+			.flatMap((handle) -> Stream.ofNullable(TaskSchedules.of(handle)))
 			.toList();
 		if (schedules.size() == present.size()) {
 			changeTo(schedules);
@@ -117,11 +117,11 @@ final class CurrentSchedule {
 		changeTo(List.of());
 	}
 
-	private void added(TaskSlot slot) {
+	private void added(TaskHandle handle) {
 		boolean isFirst = !hasHadTasks();
-		this.newest = slot;
+		this.newest = handle;
 		this.addedAt = this.time.nanos();
-		if (isFirst && slot.timing().hasOwnClock()) {
+		if (isFirst && handle.timing().hasOwnClock()) {
 			// The former register has taken its start from the system's clock
 			renewRegister(false);
 		}
@@ -131,13 +131,13 @@ final class CurrentSchedule {
 		JobDefinition changed = this.definition.with(schedules);
 		if (!changed.signature().equals(this.definition.signature())) {
 			this.definition = changed;
-			this.ledger.follow(changed);
+			this.repository.follow(changed);
 			renewRegister(true);
 		}
 	}
 
 	private void renewRegister(boolean isChange) {
-		this.register = new ScheduleRegister(this.ledger, this.definition, this.lock, this::now, isChange);
+		this.register = new ScheduleRegister(this.repository, this.definition, this.lock, this::now, isChange);
 	}
 
 }

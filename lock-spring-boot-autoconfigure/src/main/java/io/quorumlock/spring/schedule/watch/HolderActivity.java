@@ -2,7 +2,7 @@ package io.quorumlock.spring.schedule.watch;
 
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class HolderActivity {
 	/** How far the end of a lease may seem to move because answers are delayed. */
 	private static final long ERROR_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private @Nullable Claim holder;
+	private @Nullable LockClaim holder;
 
 	private long expiresAt;
 
@@ -26,7 +26,7 @@ final class HolderActivity {
 	private @Nullable Long activeAfter;
 
 	synchronized void reported(@Nullable OwnerReport report, long now) {
-		Claim before = this.holder;
+		LockClaim before = this.holder;
 		this.holder = (report != null) ? report.holder() : null;
 		long expires = now + ((report != null) ? report.remaining().toNanos() : 0);
 		if (this.holder == null || before == null) {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
-import io.quorumlock.spring.schedule.ledger.HeldLedger;
+import io.quorumlock.spring.schedule.ledger.RunRepository;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 
 /**
@@ -20,7 +20,7 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
  * copies it to those nodes, so that the servers can be replaced one by one.</li>
  * </ul>
  * <p>
- * The {@link JobWatch} calls this class at each poll. No method blocks.
+ * The {@link JobPoller} calls this class at each poll. No method blocks.
  */
 final class JobCopier {
 
@@ -45,7 +45,7 @@ final class JobCopier {
 	/** Copies what has been found missing. If that fails, the next call tries again. */
 	CompletableFuture<?> copyIfNeeded() {
 		if (!this.spread && this.host.store().hasSeveralNodes()) {
-			return this.job.ledger().spreadControlTexts().thenCompose((done) -> {
+			return this.job.repository().spreadControlValues().thenCompose((done) -> {
 				this.spread = true;
 				this.job.setUncopied(!this.job.view().isEmpty());
 				return copyIfNeeded();
@@ -60,7 +60,7 @@ final class JobCopier {
 
 	/** Copies the last round and the history of a job with items. */
 	CompletableFuture<Boolean> copyUnderControlLocks() {
-		return this.job.ledger().underControlLocks(this::copy);
+		return this.job.repository().underControlLocks(this::copy);
 	}
 
 	/**
@@ -77,13 +77,14 @@ final class JobCopier {
 		}
 		return acquisition.get()
 			.thenCompose((found) -> found
-				.map((lease) -> copy(this.job.ledger().under(lease)).whenComplete((done, failure) -> lease.release()))
+				.map((lease) -> copy(this.job.repository().under(lease))
+					.whenComplete((done, failure) -> lease.release()))
 				.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
-	private CompletableFuture<Boolean> copy(HeldLedger ledger) {
+	private CompletableFuture<Boolean> copy(RunRepository repository) {
 		long version = this.job.version();
-		return ledger.copyToAllKeys(() -> this.job.version() == version && !this.job.isBusy());
+		return repository.copyToAllKeys(() -> this.job.version() == version && !this.job.isBusy());
 	}
 
 }

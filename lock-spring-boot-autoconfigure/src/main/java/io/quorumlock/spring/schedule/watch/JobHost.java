@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.schedule.ledger.JobStore;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
-import io.quorumlock.spring.schedule.tap.SchedulerTap;
+import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -34,7 +34,7 @@ public final class JobHost {
 
 	private final TimeSource time;
 
-	private final SchedulerTap tap;
+	private final TaskSchedulerDecorator decorator;
 
 	private final SharedPolls polls;
 
@@ -53,12 +53,12 @@ public final class JobHost {
 	 * @param ending tells whether the application is shutting down
 	 * @param roles returns this instance's {@link Leadership} for a role
 	 */
-	public JobHost(BeanFactory beans, Supplier<JobStore> store, TimeSource time, SchedulerTap tap,
+	public JobHost(BeanFactory beans, Supplier<JobStore> store, TimeSource time, TaskSchedulerDecorator decorator,
 			BooleanSupplier ending, Function<String, Leadership> roles) {
 		this.beans = beans;
 		this.store = SingletonSupplier.of(store);
 		this.time = time;
-		this.tap = tap;
+		this.decorator = decorator;
 		this.polls = new SharedPolls(time, this.store);
 		this.ending = ending;
 		this.roles = roles;
@@ -76,8 +76,8 @@ public final class JobHost {
 		return this.time;
 	}
 
-	public SchedulerTap tap() {
-		return this.tap;
+	public TaskSchedulerDecorator decorator() {
+		return this.decorator;
 	}
 
 	SharedPolls polls() {

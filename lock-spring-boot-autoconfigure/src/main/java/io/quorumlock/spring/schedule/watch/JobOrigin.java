@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.schedule.ledger.ScheduleRegister;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
@@ -23,22 +23,22 @@ public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
 	Instant now();
 
 	/** Returns the job's schedule in Spring, or {@code null} if it has none here. */
-	@Nullable TaskSlot slot();
+	@Nullable TaskHandle handle();
 
 	/**
 	 * Returns the slot for an operator's run, or {@code null} if the job cannot be
 	 * called.
 	 */
-	@Nullable TaskSlot slotForOperator();
+	@Nullable TaskHandle handleForOperator();
 
 	/** Notes which task from code calls the method, or that none does any longer. */
-	void calledFrom(@Nullable TaskSlot slot);
+	void calledFrom(@Nullable TaskHandle handle);
 
 	/**
 	 * Returns the job with the schedules that decide about a task's call, or {@code null}
 	 * if the task does not stand for the annotation of the job's method.
 	 */
-	@Nullable JobDefinition claim(TaskSlot slot);
+	@Nullable JobDefinition claim(TaskHandle handle);
 
 	/** Returns whether a scheduled method of a bean has declared the job. */
 	boolean isDeclaredBy(String bean);

@@ -38,7 +38,7 @@ public final class JobRegistry {
 	private final JobHost host;
 
 	/** The jobs by class and method name, including those whose cron is disabled. */
-	private final ConcurrentMap<String, JobWatch> jobs = new ConcurrentSkipListMap<>();
+	private final ConcurrentMap<String, JobPoller> jobs = new ConcurrentSkipListMap<>();
 
 	/** The methods that cannot be jobs, because more than one object may have them. */
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
@@ -58,8 +58,8 @@ public final class JobRegistry {
 	 * does not become a job, because the store could not tell the beans apart.
 	 * @return the job's watch, or {@code null} if the method runs on every instance
 	 */
-	public synchronized @Nullable JobWatch add(JobDefinition job, JobLock lock, BeanMethod method) {
-		JobWatch former = this.jobs.get(job.method());
+	public synchronized @Nullable JobPoller add(JobDefinition job, JobLock lock, BeanMethod method) {
+		JobPoller former = this.jobs.get(job.method());
 		if (former != null && former.job().origin().isDeclaredBy(method.bean())) {
 			return former;
 		}
@@ -89,15 +89,15 @@ public final class JobRegistry {
 	 * Adds a job that was registered in code, unless the method is a job already. It
 	 * replaces a job whose cron is disabled.
 	 */
-	public synchronized JobWatch addFromCode(JobDefinition job, LockName lock) {
-		JobWatch former = this.jobs.get(job.method());
+	public synchronized JobPoller addFromCode(JobDefinition job, LockName lock) {
+		JobPoller former = this.jobs.get(job.method());
 		if (former != null && former.job().definition().isEnabled()) {
 			return former;
 		}
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
 		return put(new JobState(job, new JobLock.Plain(null, lock), this.host,
-				(ledger) -> new TaskFromCode(job, this.host.time())));
+				(repository) -> new TaskFromCode(job, this.host.time())));
 	}
 
 	/**
@@ -106,22 +106,22 @@ public final class JobRegistry {
 	 * @param isSwitchedOff whether the method has no task because its cron is disabled
 	 * @return the job's watch, or {@code null} if the method is not a job
 	 */
-	public synchronized @Nullable JobWatch follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
+	public synchronized @Nullable JobPoller follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
 		Declaration declaration = declarationOf(owner);
 		if (declaration == null) {
 			return null;
 		}
-		JobWatch watch = declared(declaration.job());
-		if (watch != null && watch.job().origin() instanceof ScheduledMethod method) {
+		JobPoller poller = declared(declaration.job());
+		if (poller != null && poller.job().origin() instanceof ScheduledMethod method) {
 			if (isSwitchedOff) {
 				method.schedule().switchOff();
 			}
 			method.schedule().follow(isComplete);
-			announce(watch.job());
-			return watch;
+			announce(poller.job());
+			return poller;
 		}
 		// A job from code has taken the place of this one while it was disabled
-		return this.host.tap().slot(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
+		return this.host.decorator().handle(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
 	}
 
 	private @Nullable Declaration declarationOf(TaskOwner owner) {
@@ -132,26 +132,26 @@ public final class JobRegistry {
 			.orElse(null);
 	}
 
-	private static void close(@Nullable JobWatch removed) {
+	private static void close(@Nullable JobPoller removed) {
 		if (removed != null) {
 			removed.close();
 		}
 	}
 
-	private JobWatch put(Declaration declared) {
-		return put(
-				new JobState(declared.job(), declared.lock(), this.host, (ledger) -> new ScheduledMethod(declared.job(),
-						declared.lock(), declared.method(), ledger, this.host)));
+	private JobPoller put(Declaration declared) {
+		return put(new JobState(declared.job(), declared.lock(), this.host,
+				(repository) -> new ScheduledMethod(declared.job(), declared.lock(), declared.method(), repository,
+						this.host)));
 	}
 
-	private JobWatch put(JobState job) {
-		JobWatch watch = new JobWatch(job, this.host);
-		close(this.jobs.put(job.definition().method(), watch));
+	private JobPoller put(JobState job) {
+		JobPoller poller = new JobPoller(job, this.host);
+		close(this.jobs.put(job.definition().method(), poller));
 		if (job.lockName() != null || job.definition().explicitName() != null) {
 			identify();
 		}
 		announce(job);
-		return watch;
+		return poller;
 	}
 
 	private void announce(JobState job) {
@@ -165,18 +165,18 @@ public final class JobRegistry {
 	 */
 	private void identify() {
 		Map<String, Long> uses = all().stream()
-			.map(JobWatch::job)
+			.map(JobPoller::job)
 			.flatMap((job) -> Stream.of(job.lockName(), job.definition().explicitName()).distinct())
 			.filter(Objects::nonNull)
 			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-		for (JobWatch watch : all()) {
-			String name = watch.job().lockName();
-			watch.job().ledger().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
+		for (JobPoller poller : all()) {
+			String name = poller.job().lockName();
+			poller.job().repository().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
 		}
 	}
 
 	private void requireUniqueName(JobDefinition job, Method method) {
-		for (JobWatch other : all()) {
+		for (JobPoller other : all()) {
 			if (other.job().name().equals(job.name())) {
 				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
 						"its job has the name \"" + job.name() + "\", and so has " + other.job().definition().method(),
@@ -197,42 +197,42 @@ public final class JobRegistry {
 	}
 
 	/** Returns the job of a method, or {@code null} if it runs on every instance. */
-	public @Nullable JobWatch get(JobDefinition job) {
-		JobWatch watch = this.jobs.get(job.method());
-		return (watch != null && watch.job().definition().isEnabled()) ? watch : null;
+	public @Nullable JobPoller get(JobDefinition job) {
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller != null && poller.job().definition().isEnabled()) ? poller : null;
 	}
 
 	/**
 	 * Returns the job that a method's annotation has declared, even if it is disabled, or
 	 * {@code null} if there is none.
 	 */
-	public @Nullable JobWatch declared(JobDefinition job) {
-		JobWatch watch = this.jobs.get(job.method());
-		return (watch != null && watch.job().origin() instanceof ScheduledMethod) ? watch : null;
+	public @Nullable JobPoller declared(JobDefinition job) {
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller != null && poller.job().origin() instanceof ScheduledMethod) ? poller : null;
 	}
 
 	/** Returns the job of a task's method, or {@code null} if the method is not a job. */
-	public @Nullable JobWatch declared(TaskOwner owner) {
+	public @Nullable JobPoller declared(TaskOwner owner) {
 		Declaration declaration = declarationOf(owner);
 		return (declaration != null) ? declared(declaration.job()) : null;
 	}
 
 	/** Returns whether a method's annotation gives it a repeating schedule at present. */
 	public boolean hasOwnSchedule(JobDefinition job) {
-		JobWatch watch = this.jobs.get(job.method());
-		return (watch == null) ? job.isEnabled()
-				: watch.job().origin() instanceof ScheduledMethod method && method.definition().isEnabled();
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller == null) ? job.isEnabled()
+				: poller.job().origin() instanceof ScheduledMethod method && method.definition().isEnabled();
 	}
 
-	public Collection<JobWatch> all() {
+	public Collection<JobPoller> all() {
 		return this.jobs.values();
 	}
 
 	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
-	public List<JobWatch> enabled() {
+	public List<JobPoller> enabled() {
 		return all().stream()
-			.filter((watch) -> watch.job().definition().isEnabled())
-			.sorted(Comparator.comparing((watch) -> watch.job().name()))
+			.filter((poller) -> poller.job().definition().isEnabled())
+			.sorted(Comparator.comparing((poller) -> poller.job().name()))
 			.toList();
 	}
 
@@ -240,27 +240,27 @@ public final class JobRegistry {
 	 * Finds a job by its name, by its class and method name or a unique suffix of them,
 	 * or by its id.
 	 */
-	public JobWatch find(String name) {
+	public JobPoller find(String name) {
 		return find(name, enabled());
 	}
 
 	/** Finds a job as {@link #find} does, even if its cron is disabled. */
-	public JobWatch findAny(String name) {
+	public JobPoller findAny(String name) {
 		return find(name, all());
 	}
 
-	private static JobWatch find(String name, Collection<JobWatch> among) {
+	private static JobPoller find(String name, Collection<JobPoller> among) {
 		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
 				(job) -> job.definition().method().equals(name),
-				(job) -> job.definition().method().endsWith("." + name), (job) -> job.ledger().id().equals(name));
+				(job) -> job.definition().method().endsWith("." + name), (job) -> job.repository().id().equals(name));
 		for (Predicate<JobState> way : ways) {
-			List<JobWatch> found = among.stream().filter((watch) -> way.test(watch.job())).toList();
+			List<JobPoller> found = among.stream().filter((poller) -> way.test(poller.job())).toList();
 			if (found.size() == 1) {
 				return found.get(0);
 			}
 		}
 		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
-				+ "Name one of the scheduled methods " + among.stream().map((watch) -> watch.job().name()).toList()
+				+ "Name one of the scheduled methods " + among.stream().map((poller) -> poller.job().name()).toList()
 				+ ". A job with a disabled cron expression is not listed, and a job that is registered in code is "
 				+ "listed only after its first call");
 	}

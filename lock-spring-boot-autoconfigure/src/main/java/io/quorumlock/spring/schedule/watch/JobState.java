@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.spring.schedule.ledger.JobLedger;
 import io.quorumlock.spring.schedule.ledger.JobPauses;
+import io.quorumlock.spring.schedule.ledger.JobRepository;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.SavedRun;
@@ -57,7 +57,7 @@ public final class JobState {
 
 	private final TimeSource time;
 
-	private final JobLedger ledger;
+	private final JobRepository repository;
 
 	private volatile @Nullable RoundProgress progress;
 
@@ -92,13 +92,13 @@ public final class JobState {
 	/** The view of the latest holder on this instance. Queries never replace it. */
 	private @Nullable HeldView held;
 
-	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobLedger, JobOrigin> origin) {
+	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobRepository, JobOrigin> origin) {
 		this.name = job.name();
 		this.lockName = lock.name();
 		this.type = JobType.of(lock, host);
 		this.time = host.time();
-		this.ledger = new JobLedger(job, lock, host::store, this.time);
-		this.origin = origin.apply(this.ledger);
+		this.repository = new JobRepository(job, lock, host::store, this.time);
+		this.origin = origin.apply(this.repository);
 	}
 
 	/** Returns the job with its present schedules, which may change at any time. */
@@ -132,11 +132,11 @@ public final class JobState {
 	}
 
 	public JobPauses pauses() {
-		return this.ledger.pauses();
+		return this.repository.pauses();
 	}
 
-	public JobLedger ledger() {
-		return this.ledger;
+	public JobRepository repository() {
+		return this.repository;
 	}
 
 	boolean isUncopied() {

@@ -58,7 +58,7 @@ public sealed interface JobType permits SingleRunJob, RoundJob {
 	/**
 	 * Tells the watch whatever it must know about a call that has ended without a lease.
 	 */
-	default void endedWithoutLease(JobWatch watch) {
+	default void endedWithoutLease(JobPoller poller) {
 	}
 
 	/** Returns whether it is known with which locks the runs are saved. */
@@ -84,7 +84,7 @@ public sealed interface JobType permits SingleRunJob, RoundJob {
 	}
 
 	/** Has the observer query the runs from the place where this type saves them. */
-	CompletableFuture<?> observe(JobObserver observer, long version);
+	CompletableFuture<?> observe(JobStateReader stateReader, long version);
 
 	/**
 	 * Has the copier copy the runs under the locks of this type, and completes with
@@ -94,10 +94,11 @@ public sealed interface JobType permits SingleRunJob, RoundJob {
 
 	/**
 	 * Completes with whether a call would find its lock free. The lock must be known.
-	 * @param observer the observer, which has just refreshed the job
+	 * @param stateReader the observer, which has just refreshed the job
 	 * @param afterWaiting runs if another holder has had the lock in the meantime
 	 */
-	default CompletableFuture<Boolean> awaitLock(JobObserver observer, Supplier<CompletableFuture<?>> afterWaiting) {
+	default CompletableFuture<Boolean> awaitLock(JobStateReader stateReader,
+			Supplier<CompletableFuture<?>> afterWaiting) {
 		return CompletableFuture.completedFuture(true);
 	}
 

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.schedule.tap.TaskCall;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
-import io.quorumlock.spring.waits.Startup;
-import io.quorumlock.spring.waits.Wait;
+import io.quorumlock.spring.waits.ApplicationWait;
+import io.quorumlock.spring.waits.StartupBlocker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,25 +28,25 @@ public final class JobWaits {
 
 	public JobWaits(JobHost host, JobRegistry registry) {
 		this.registry = registry;
-		host.tap().onCall((call) -> {
+		host.decorator().onCall((call) -> {
 			this.running.add(call);
 			call.onEnd((failure) -> this.running.remove(call));
 		});
 	}
 
-	public List<Wait> find(Startup startup) {
-		List<JobWatch> scheduled = this.registry.enabled()
+	public List<ApplicationWait> find(StartupBlocker startup) {
+		List<JobPoller> scheduled = this.registry.enabled()
 			.stream()
-			.filter((watch) -> watch.job().origin().slot() != null)
+			.filter((poller) -> poller.job().origin().handle() != null)
 			.toList();
-		List<Wait> waits = new ArrayList<>();
+		List<ApplicationWait> waits = new ArrayList<>();
 		if (scheduled.stream()
-			.anyMatch((watch) -> !watch.hasBegun() && watch.job().definition().onMissed() == OnMissed.RUN)) {
+			.anyMatch((poller) -> !poller.hasBegun() && poller.job().definition().onMissed() == OnMissed.RUN)) {
 			waits.add(startup.waitOf("The catch-up of missed runs"));
 		}
 		scheduled.stream()
-			.filter((watch) -> watch.hasBegun() && watch.job().type().mayRunHere())
-			.flatMap((watch) -> Stream.ofNullable(ofOverdue(watch)))
+			.filter((poller) -> poller.hasBegun() && poller.job().type().mayRunHere())
+			.flatMap((poller) -> Stream.ofNullable(ofOverdue(poller)))
 			.forEach(waits::add);
 		return waits;
 	}
@@ -55,21 +55,20 @@ public final class JobWaits {
 	 * Returns the wait of a job if it is overdue, unless the cause lies in the store or
 	 * in a run elsewhere.
 	 */
-	private @Nullable Wait ofOverdue(JobWatch watch) {
-		Duration overdue = watch.status().overdue();
+	private @Nullable ApplicationWait ofOverdue(JobPoller poller) {
+		Duration overdue = poller.status().overdue();
 		if (overdue == null) {
 			return null;
 		}
-		JobState job = watch.job();
+		JobState job = poller.job();
 		String subject = "Job " + job.name();
 		if (job.view().history().isRunning()) {
-			return (job.isBusy() || watch.hasItems())
-					? new Wait(subject, "its previous run to end", "Take a thread dump to see where that run is")
-					: null;
+			return (job.isBusy() || poller.hasItems()) ? new ApplicationWait(subject, "its previous run to end",
+					"Take a thread dump to see where that run is") : null;
 		}
-		TaskSlot slot = job.origin().slot();
-		if (!job.isBusy() && (watch.isCalling() || (slot != null && slot.lateness().toSeconds() > 0))) {
-			return new Wait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
+		TaskHandle handle = job.origin().handle();
+		if (!job.isBusy() && (poller.isCalling() || (handle != null && handle.lateness().toSeconds() > 0))) {
+			return new ApplicationWait(subject, "a thread of its scheduler", "The running tasks are " + runningTasks()
 					+ ". Make those tasks shorter, or raise spring.task.scheduling.pool.size. With virtual threads, "
 					+ "Spring ignores that size, so define a ThreadPoolTaskScheduler bean with more threads");
 		}
@@ -78,9 +77,9 @@ public final class JobWaits {
 			return null;
 		}
 		// Nobody has to act if the holder has died, because its lease expires
-		String holder = watch.livingHolder(overdue);
+		String holder = poller.livingHolder(overdue);
 		return (holder == null) ? null
-				: new Wait(subject, "its lock",
+				: new ApplicationWait(subject, "its lock",
 						"Instance " + holder + " holds that lock without running the job. If other code uses the lock, "
 								+ "release it sooner, or give the job a lock of its own. If the lock has a minHold, "
 								+ "make that shorter than the time between two runs");
@@ -88,7 +87,7 @@ public final class JobWaits {
 
 	private List<String> runningTasks() {
 		return this.running.stream().map((call) -> {
-			TaskOwner owner = call.slot().owner();
+			TaskOwner owner = call.handle().owner();
 			return (owner != null) ? owner.method().getDeclaringClass().getName() + "." + owner.method().getName()
 					: "a task from code";
 		}).distinct().sorted().toList();

@@ -41,10 +41,10 @@ final class LeaderJob extends SingleRunJob {
 	}
 
 	@Override
-	public void endedWithoutLease(JobWatch watch) {
+	public void endedWithoutLease(JobPoller poller) {
 		// This instance is a follower. The watch need not retry, because it is woken when
 		// the role is granted
-		watch.decided();
+		poller.decided();
 	}
 
 }

@@ -42,8 +42,9 @@ final class LockedJob extends SingleRunJob {
 	 * that is in constant use, or that an instance retains.
 	 */
 	@Override
-	public CompletableFuture<Boolean> awaitLock(JobObserver observer, Supplier<CompletableFuture<?>> afterWaiting) {
-		if (observer.isLockFree()) {
+	public CompletableFuture<Boolean> awaitLock(JobStateReader stateReader,
+			Supplier<CompletableFuture<?>> afterWaiting) {
+		if (stateReader.isLockFree()) {
 			return CompletableFuture.completedFuture(true);
 		}
 		return this.host.store()

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.spring.schedule.tap.CallReason;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,8 +57,8 @@ public final class OperatorRuns {
 			this.submitted.add(result);
 			this.next = new RunResult(this.job.name());
 		}
-		TaskSlot slot = this.job.origin().slotForOperator();
-		if (slot == null || !slot.call(CallReason.OPERATOR, () -> called(result))) {
+		TaskHandle handle = this.job.origin().handleForOperator();
+		if (handle == null || !handle.call(CallReason.OPERATOR, () -> called(result))) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
 				.log("Job {} does not run now, because Spring no longer schedules it", this.job.name());

@@ -28,12 +28,12 @@ final class RoundJob implements JobType {
 
 	@Override
 	public Duration idleInterval() {
-		return LookPlan.ATTENTIVE;
+		return PollSchedule.ATTENTIVE;
 	}
 
 	@Override
-	public CompletableFuture<?> observe(JobObserver observer, long version) {
-		return CompletableFuture.allOf(observer.readRounds(version), observer.readProgress());
+	public CompletableFuture<?> observe(JobStateReader stateReader, long version) {
+		return CompletableFuture.allOf(stateReader.readRounds(version), stateReader.readProgress());
 	}
 
 	@Override

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.quorumlock.spring.boot.BootLine;
+import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.ledger.JobLedger;
+import io.quorumlock.spring.schedule.ledger.JobRepository;
 import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.tap.TaskOwner;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.TaskSchedules;
@@ -35,12 +35,12 @@ final class ScheduledMethod implements JobOrigin {
 	/** The task from code that calls the method since its own tasks were cancelled. */
 	private final TaskFromCode successor;
 
-	ScheduledMethod(JobDefinition declared, JobLock lock, BeanMethod method, JobLedger ledger, JobHost host) {
+	ScheduledMethod(JobDefinition declared, JobLock lock, BeanMethod method, JobRepository repository, JobHost host) {
 		this.method = method;
 		this.host = host;
 		// A shutdown cancels the tasks one by one, which is no change of the schedule
-		this.schedule = new CurrentSchedule(declared, lock, ledger, host.time(),
-				() -> host.isEnding() ? List.of() : host.tap().slots(method.bean(), method.method()));
+		this.schedule = new CurrentSchedule(declared, lock, repository, host.time(),
+				() -> host.isEnding() ? List.of() : host.decorator().handles(method.bean(), method.method()));
 		this.successor = new TaskFromCode(declared, host.time());
 	}
 
@@ -59,42 +59,42 @@ final class ScheduledMethod implements JobOrigin {
 	}
 
 	@Override
-	public @Nullable TaskSlot slot() {
-		return this.host.tap().slot(this.method.bean(), this.method.method()).orElse(null);
+	public @Nullable TaskHandle handle() {
+		return this.host.decorator().handle(this.method.bean(), this.method.method()).orElse(null);
 	}
 
 	@Override
-	public @Nullable TaskSlot slotForOperator() {
-		return Objects.requireNonNullElseGet(slot(), this::withoutScheduler);
+	public @Nullable TaskHandle handleForOperator() {
+		return Objects.requireNonNullElseGet(handle(), this::withoutScheduler);
 	}
 
 	@Override
-	public void calledFrom(@Nullable TaskSlot slot) {
+	public void calledFrom(@Nullable TaskHandle handle) {
 		// The method's own task remains its slot
 	}
 
 	@Override
-	public @Nullable JobDefinition claim(TaskSlot slot) {
-		TaskOwner owner = slot.owner();
+	public @Nullable JobDefinition claim(TaskHandle handle) {
+		TaskOwner owner = handle.owner();
 		JobDefinition job = definition();
 		if (owner == null) {
-			return (job.isEnabled() && slot() == null) ? claimWithoutOwner(job, slot) : null;
+			return (job.isEnabled() && handle() == null) ? claimWithoutOwner(job, handle) : null;
 		}
 		if (!owner.is(this.method.bean(), this.method.method())) {
 			return null;
 		}
 		// A call that was under way when Spring replaced its task is not a tick of the
 		// new schedule
-		return (slot.isRepeating() || slot() == null) ? job : job.with(List.of());
+		return (handle.isRepeating() || handle() == null) ? job : job.with(List.of());
 	}
 
-	private JobDefinition claimWithoutOwner(JobDefinition job, TaskSlot slot) {
+	private JobDefinition claimWithoutOwner(JobDefinition job, TaskHandle handle) {
 		if (!this.schedule.hasHadTasks()) {
 			// This may be the method's own task, which was not recognized
 			return job;
 		}
-		this.successor.calledFrom(slot);
-		return job.with(List.of(TaskSchedules.ofCall(slot, now())));
+		this.successor.calledFrom(handle);
+		return job.with(List.of(TaskSchedules.ofCall(handle, now())));
 	}
 
 	@Override
@@ -105,12 +105,12 @@ final class ScheduledMethod implements JobOrigin {
 	@Override
 	public boolean isExpected() {
 		// A bean that is lazy, or whose scope was refreshed, has no slot
-		return slot() != null || (this.successor.slot() == null && BootLine.isScheduling(this.host.beans()));
+		return handle() != null || (this.successor.handle() == null && BootVersion.isScheduling(this.host.beans()));
 	}
 
 	@Override
 	public Optional<Instant> plannedByTrigger() {
-		return (slot() == null) ? this.successor.plannedByTrigger() : Optional.empty();
+		return (handle() == null) ? this.successor.plannedByTrigger() : Optional.empty();
 	}
 
 	@Override
@@ -120,7 +120,7 @@ final class ScheduledMethod implements JobOrigin {
 
 	@Override
 	public CompletableFuture<?> reassert() {
-		return (slot() != null) ? this.schedule.register().reassert() : CompletableFuture.completedFuture(null);
+		return (handle() != null) ? this.schedule.register().reassert() : CompletableFuture.completedFuture(null);
 	}
 
 	@Override
@@ -140,17 +140,17 @@ final class ScheduledMethod implements JobOrigin {
 	 */
 	@Override
 	public void warnIfUnscheduled(JobType type) {
-		if (this.host.tap().beansWithTasks().noneMatch(this.method.bean()::equals)) {
+		if (this.host.decorator().beansWithTasks().noneMatch(this.method.bean()::equals)) {
 			return;
 		}
-		if (type.isAnnotated() && !this.host.tap().isScheduledThroughProxy(this.method.bean())) {
+		if (type.isAnnotated() && !this.host.decorator().isScheduledThroughProxy(this.method.bean())) {
 			logger.atWarn()
 				.addKeyValue("job", definition().name())
 				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
 						+ "to a bean in a circular reference. Break the cycle, or move the method to another bean",
 						this.method);
 		}
-		if (slot() == null) {
+		if (handle() == null) {
 			logger.atWarn()
 				.addKeyValue("job", definition().name())
 				.log("No task of Spring's scheduler was found for {}, so its missed runs are not caught up, and it "
@@ -163,8 +163,8 @@ final class ScheduledMethod implements JobOrigin {
 	 * Returns a slot that calls a method on a new thread. It is used for an operator's
 	 * run if Spring does not schedule the method on this instance.
 	 */
-	private TaskSlot withoutScheduler() {
-		return this.host.tap()
+	private TaskHandle withoutScheduler() {
+		return this.host.decorator()
 			.withoutScheduler(new TaskOwner(this.method.bean(), this.method, this.method.method()), () -> {
 				try {
 					this.method.call(this.host.beans());

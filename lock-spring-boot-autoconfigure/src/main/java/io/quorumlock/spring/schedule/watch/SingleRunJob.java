@@ -56,7 +56,7 @@ abstract sealed class SingleRunJob implements JobType permits LockedJob, LeaderJ
 
 	@Override
 	public Duration idleInterval() {
-		return LookPlan.IDLE;
+		return PollSchedule.IDLE;
 	}
 
 	@Override
@@ -65,9 +65,9 @@ abstract sealed class SingleRunJob implements JobType permits LockedJob, LeaderJ
 	}
 
 	@Override
-	public CompletableFuture<?> observe(JobObserver observer, long version) {
+	public CompletableFuture<?> observe(JobStateReader stateReader, long version) {
 		LockName known = this.lock;
-		return (known != null) ? observer.readRuns(known, version) : CompletableFuture.completedFuture(null);
+		return (known != null) ? stateReader.readRuns(known, version) : CompletableFuture.completedFuture(null);
 	}
 
 	@Override

@@ -9,7 +9,7 @@ import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 record StatusReport(JobState job, JobHost host) {
 
 	JobStatus status() {
-		TaskSlot slot = this.job.origin().slot();
+		TaskHandle handle = this.job.origin().handle();
 		JobView view = this.job.view();
 		JobTiming timing = this.job.timing(view);
 		JobPause pause = this.job.pauses().current();
 		Duration overdue = (pause == null && this.job.origin().isExpected() && this.host.store().canBeQueried())
-				? timing.overdue((slot != null) ? slot.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
+				? timing.overdue((handle != null) ? handle.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
 				: null;
 		SavedRun.Last last = view.last();
 		Instant next = (last != null || this.job.definition().zone() != null) ? timing.nextAfterRunning() : null;
@@ -36,7 +36,7 @@ record StatusReport(JobState job, JobHost host) {
 			// No instance has reported on the latest round yet
 			progress = null;
 		}
-		return new JobStatus(this.job.name(), this.job.ledger().id(), this.job.type().role(),
+		return new JobStatus(this.job.name(), this.job.repository().id(), this.job.type().role(),
 				this.job.definition().describe(), this.job.definition().zone(), state(view, pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.tap.TaskSlot;
+import io.quorumlock.spring.schedule.tap.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ final class TaskFromCode implements JobOrigin {
 
 	private final Ticker time;
 
-	private volatile @Nullable TaskSlot caller;
+	private volatile @Nullable TaskHandle caller;
 
 	TaskFromCode(JobDefinition job, Ticker time) {
 		this.job = job;
@@ -35,28 +35,28 @@ final class TaskFromCode implements JobOrigin {
 
 	@Override
 	public Instant now() {
-		TaskSlot latest = this.caller;
+		TaskHandle latest = this.caller;
 		return (latest != null) ? latest.timing().now(this.time) : this.time.now();
 	}
 
 	@Override
-	public @Nullable TaskSlot slot() {
-		TaskSlot latest = this.caller;
+	public @Nullable TaskHandle handle() {
+		TaskHandle latest = this.caller;
 		return (latest != null && latest.isRepeating()) ? latest : null;
 	}
 
 	@Override
-	public @Nullable TaskSlot slotForOperator() {
-		return slot();
+	public @Nullable TaskHandle handleForOperator() {
+		return handle();
 	}
 
 	@Override
-	public void calledFrom(@Nullable TaskSlot slot) {
-		this.caller = slot;
+	public void calledFrom(@Nullable TaskHandle handle) {
+		this.caller = handle;
 	}
 
 	@Override
-	public @Nullable JobDefinition claim(TaskSlot slot) {
+	public @Nullable JobDefinition claim(TaskHandle handle) {
 		return null;
 	}
 
@@ -67,12 +67,12 @@ final class TaskFromCode implements JobOrigin {
 
 	@Override
 	public boolean isExpected() {
-		return slot() != null;
+		return handle() != null;
 	}
 
 	@Override
 	public Optional<Instant> plannedByTrigger() {
-		return Optional.ofNullable(slot()).map(TaskSlot::planned);
+		return Optional.ofNullable(handle()).map(TaskHandle::planned);
 	}
 
 	@Override

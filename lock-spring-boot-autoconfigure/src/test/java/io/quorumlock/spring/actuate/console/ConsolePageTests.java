@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-import io.quorumlock.Claim;
 import io.quorumlock.FencingToken;
 import io.quorumlock.HeldLock;
 import io.quorumlock.HeldLocks;
+import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
@@ -35,13 +35,13 @@ class ConsolePageTests {
 	private static final Pattern BAR = Pattern
 		.compile("<svg x=\"([\\d.]+)%\" width=\"([\\d.]+)%\" class=\"([a-z0-9 -]+)\">");
 
-	private final List<Note> waits = new ArrayList<>();
+	private final List<HistoryEvent> waits = new ArrayList<>();
 
-	private final List<Note> holds = new ArrayList<>();
+	private final List<HistoryEvent> holds = new ArrayList<>();
 
-	private final List<Note> losses = new ArrayList<>();
+	private final List<HistoryEvent> losses = new ArrayList<>();
 
-	private final List<Note> terms = new ArrayList<>();
+	private final List<HistoryEvent> terms = new ArrayList<>();
 
 	private final List<HeldLock> locks = new ArrayList<>();
 
@@ -58,9 +58,9 @@ class ConsolePageTests {
 
 	@Test
 	void lostLeaseEndsWhenTheNextOneBegins() {
-		this.waits.add(note(Note.Kind.WAITED, "a", 10, 1, ""));
-		this.holds.add(note(Note.Kind.HELD, "a", 24, 15, Note.UNTIL_THE_NEXT));
-		this.holds.add(note(Note.Kind.HELD, "b", 15, 3, ""));
+		this.waits.add(event(HistoryEvent.Kind.WAITED, "a", 10, 1, ""));
+		this.holds.add(event(HistoryEvent.Kind.HELD, "a", 24, 15, HistoryEvent.UNTIL_THE_NEXT));
+		this.holds.add(event(HistoryEvent.Kind.HELD, "b", 15, 3, ""));
 		assertThat(BAR.matcher(html()).results().map(MatchResult::group)).containsExactly(
 				"<svg x=\"20.00%\" width=\"30.00%\" class=\"color-0\">",
 				"<svg x=\"50.00%\" width=\"10.00%\" class=\"color-1\">");
@@ -68,8 +68,8 @@ class ConsolePageTests {
 
 	@Test
 	void lostLeaseEndsWhenThePresentHolderAsked() {
-		this.waits.add(note(Note.Kind.WAITED, "a", 10, 1, ""));
-		this.holds.add(note(Note.Kind.HELD, "b", 18, 18, Note.UNTIL_THE_NEXT));
+		this.waits.add(event(HistoryEvent.Kind.WAITED, "a", 10, 1, ""));
+		this.holds.add(event(HistoryEvent.Kind.HELD, "b", 18, 18, HistoryEvent.UNTIL_THE_NEXT));
 		this.locks.add(held(LockName.of("orders"), "a", NOW.minusSeconds(12)));
 		assertThat(BAR.matcher(html()).results().map(MatchResult::group)).containsExactly(
 				"<svg x=\"40.00%\" width=\"20.00%\" class=\"color-1\">",
@@ -78,8 +78,8 @@ class ConsolePageTests {
 
 	@Test
 	void presentHolderIsShownFromTheEndOfTheLastOne() {
-		this.waits.add(note(Note.Kind.WAITED, "a", 10, 1, ""));
-		this.holds.add(note(Note.Kind.HELD, "b", 18, 6, ""));
+		this.waits.add(event(HistoryEvent.Kind.WAITED, "a", 10, 1, ""));
+		this.holds.add(event(HistoryEvent.Kind.HELD, "b", 18, 6, ""));
 		// It has asked while the other one held the lock
 		this.locks.add(held(LockName.of("orders"), "a", NOW.minusSeconds(15)));
 		assertThat(BAR.matcher(html()).results().map(MatchResult::group)).containsExactly(
@@ -95,27 +95,27 @@ class ConsolePageTests {
 		assertThat(BAR.matcher(html()).results().map(MatchResult::group))
 			.containsExactly("<svg x=\"0.00%\" width=\"100.00%\" class=\"color-1\">");
 		this.roles.set(0, new Overview.Role("reports", null, List.of("a")));
-		this.terms.add(Note.term("reports", "b", TimeUnit.SECONDS.toMicros(NOW.getEpochSecond() - 30)));
+		this.terms.add(HistoryEvent.term("reports", "b", TimeUnit.SECONDS.toMicros(NOW.getEpochSecond() - 30)));
 		assertThat(html()).contains("width=\"50.00%\" class=\"color-1 former\"", "<b>No leader</b>");
 	}
 
 	@Test
 	void onlyTheLongestWaitForALockIsShown() {
-		this.waits.add(note(Note.Kind.WAITED, "a", 10, 9, ""));
-		this.waits.add(note(Note.Kind.WAITED, "b", 10, 8, ""));
+		this.waits.add(event(HistoryEvent.Kind.WAITED, "a", 10, 9, ""));
+		this.waits.add(event(HistoryEvent.Kind.WAITED, "b", 10, 8, ""));
 		assertThat(html()).contains(">9 s</td>").doesNotContain(">8 s</td>");
 	}
 
 	@Test
 	void instanceThatStandsByForAJobIsNoBlockedCaller() {
 		this.locks.add(new HeldLock(LockName.of("nightly"), "a", new FencingToken(1), Duration.ofSeconds(20), 3,
-				List.of(new Claim("b", 2))));
+				List.of(new LockClaim("b", 2))));
 		assertThat(html()).contains("b</span> stands by", "nobody waits");
 	}
 
 	@Test
 	void whatComesFromOutsideIsEscaped() {
-		this.losses.add(new Note(Note.Kind.LOST, "<i>", NOW, Duration.ZERO, "orders/<b>", "\"&'"));
+		this.losses.add(new HistoryEvent(HistoryEvent.Kind.LOST, "<i>", NOW, Duration.ZERO, "orders/<b>", "\"&'"));
 		assertThat(html()).contains("&lt;i&gt;", "orders/&lt;b&gt;", "&quot;&amp;&#39;").doesNotContain("<i>", "/<b>");
 	}
 
@@ -186,8 +186,10 @@ class ConsolePageTests {
 				Duration.ofSeconds(20), 3, List.of());
 	}
 
-	private static Note note(Note.Kind kind, String instance, int secondsAgo, int seconds, String detail) {
-		return new Note(kind, instance, NOW.minusSeconds(secondsAgo), Duration.ofSeconds(seconds), "orders", detail);
+	private static HistoryEvent event(HistoryEvent.Kind kind, String instance, int secondsAgo, int seconds,
+			String detail) {
+		return new HistoryEvent(kind, instance, NOW.minusSeconds(secondsAgo), Duration.ofSeconds(seconds), "orders",
+				detail);
 	}
 
 	private String text() {

@@ -22,9 +22,9 @@ import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -182,7 +182,7 @@ class OperationsWalkTests {
 			answer = answer.replace(nodes.get(node), "redis-" + (node + 1) + ":6379");
 		}
 		answer = answer.replace(OrderService.class.getName(), "com.example.OrderService")
-			.replace("\"" + Patience.LEASE_TIME + "\"", "\"PT30S\"")
+			.replace("\"" + TestTimeouts.LEASE_TIME + "\"", "\"PT30S\"")
 			.replaceAll("\\d{16}", "1795316400123456")
 			.replaceAll("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z", "2026-11-22T03:00:00.123Z")
 			.replaceAll("\"held\" : \"PT[0-9.HMS]+\"", "\"held\" : \"PT0.25S\"")

@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.testkit.FreePorts;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +75,7 @@ class EtcdNodesTests {
 			.bindOrCreate("lock.etcd", EtcdLockProperties.class);
 		assertThat(properties.toString()).doesNotContain("p1anted");
 		return EtcdNodes.settings(StoreTypes.load(null).entries(List.of(nodes.split(",")), EtcdStoreType.class),
-				properties, this.bundles, Patience.LIMIT);
+				properties, this.bundles, TestTimeouts.LIMIT);
 	}
 
 }

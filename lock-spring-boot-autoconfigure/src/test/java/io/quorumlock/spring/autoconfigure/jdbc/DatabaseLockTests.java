@@ -16,9 +16,9 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.transaction.TransactionFence;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class DatabaseLockTests {
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop", "lock.instance-id=shop-1")
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	private final ApplicationContextRunner postgres = this.runner.withPropertyValues(
 			"spring.datasource.url=jdbc:postgresql://127.0.0.1:${port}/" + database.name() + "?ApplicationName=shop",

@@ -15,10 +15,10 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;
 import io.quorumlock.testkit.SharedDatabases;
+import io.quorumlock.testkit.TestTimeouts;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.junit.jupiter.api.AfterAll;
@@ -57,7 +57,7 @@ class MigrationTests {
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcTemplateAutoConfiguration.class,
 				FlywayAutoConfiguration.class, LockFlywayAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	@BeforeAll
 	static void start() {

@@ -24,13 +24,13 @@ import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfi
 import io.quorumlock.spring.autoconfigure.redis.OtherRedisAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.store.StoreWatch;
+import io.quorumlock.spring.autoconfigure.store.OtherStoreDetector;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +67,7 @@ class OtherStoreTests {
 
 	private static final String IN_REDIS = "lock.nodes=redis://127.0.0.1:${spring.data.redis.port}";
 
-	private static final Pattern LOOKS = Pattern.compile("cmdstat_hgetall:calls=(\\d+)");
+	private static final Pattern POLLS = Pattern.compile("cmdstat_hgetall:calls=(\\d+)");
 
 	/** When the entries of other instances expire, in milliseconds. */
 	private static final long FAR_FUTURE = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
@@ -81,7 +81,7 @@ class OtherStoreTests {
 				OtherDatabaseAutoConfiguration.class, OtherRedisAutoConfiguration.class,
 				RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop", "spring.datasource.url=" + postgres.url())
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	private final ApplicationContextRunner both = this.database
 		.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
@@ -143,7 +143,7 @@ class OtherStoreTests {
 			redis.execute("DEL lock:{0}:node " + MEMBERS);
 			redis.execute("CONFIG RESETSTAT");
 			// The instance has acted on its first look before it takes the second one
-			awaitLooksAtRedis(2);
+			awaitPollsOfRedis(2);
 			assertThatExceptionOfType(QuorumUnavailableException.class)
 				.isThrownBy(() -> context.getBean(LockManager.class).tryAcquire(LeaseRequest.of("report")))
 				.withMessageContaining("not used until instance shop-7 is gone");
@@ -260,7 +260,7 @@ class OtherStoreTests {
 
 	@Test
 	void databaseWithoutLocksIsLeftAsItIs() {
-		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName())) {
+		try (RecordedLog log = new RecordedLog(OtherStoreDetector.class.getName())) {
 			this.both.withPropertyValues("lock.jdbc.table-prefix=none_").run(OtherStoreTests::requireLock);
 			assertThat(log.lines()).isEmpty();
 		}
@@ -298,7 +298,7 @@ class OtherStoreTests {
 
 	@Test
 	void storeThatCannotBeReadIsLeftOutWithOneLine() {
-		try (RecordedLog log = new RecordedLog(StoreWatch.class.getName());
+		try (RecordedLog log = new RecordedLog(OtherStoreDetector.class.getName());
 				RedisServer closed = RedisServer.start("--requirepass", "p1anted-secret")) {
 			this.both.withPropertyValues("spring.datasource.url=" + postgres.url().replace(postgres.name(), "none"))
 				.run(OtherStoreTests::requireLock);
@@ -320,11 +320,11 @@ class OtherStoreTests {
 		requireLock(context);
 	}
 
-	private static void awaitLooksAtRedis(int looks) {
+	private static void awaitPollsOfRedis(int looks) {
 		try (RedisClient client = RedisClient.create(redis.uri());
 				StatefulRedisConnection<String, String> connection = client.connect()) {
 			Await.until("the instance has looked " + looks + " times", () -> {
-				Matcher calls = LOOKS.matcher(connection.sync().info("commandstats"));
+				Matcher calls = POLLS.matcher(connection.sync().info("commandstats"));
 				return calls.find() && Integer.parseInt(calls.group(1)) >= looks;
 			});
 		}

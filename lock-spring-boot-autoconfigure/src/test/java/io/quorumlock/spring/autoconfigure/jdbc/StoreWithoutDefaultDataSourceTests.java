@@ -17,9 +17,9 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import io.quorumlock.spring.transaction.TransactionFence;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +52,7 @@ class StoreWithoutDefaultDataSourceTests {
 				OtherDatabaseAutoConfiguration.class, TransactionFenceAutoConfiguration.class,
 				MissingFenceAutoConfiguration.class, LockAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop")
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.quorumlock");
 
@@ -118,7 +118,8 @@ class StoreWithoutDefaultDataSourceTests {
 				addOtherInstance("moved");
 				Member self = context.getBean(LockSettings.class).member(context.getBean(LeaseNodes.class).settings());
 				OtherStore other = context.getBean("lockOtherDatabasesByUrl", OtherStore.Finder.class).stores().get(0);
-				assertThat(other.look(self, null).others()).extracting(PeerNodeSet::instance).containsExactly("shop-7");
+				assertThat(other.readPeers(self, null).others()).extracting(PeerNodeSet::instance)
+					.containsExactly("shop-7");
 			}));
 		}
 	}

@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,7 +50,7 @@ class TenantApplicationTests {
 			.withConfiguration(AutoConfigurations.of(JdbcLockAutoConfiguration.class, LockAutoConfiguration.class,
 					TransactionFenceAutoConfiguration.class))
 			.withPropertyValues("spring.application.name=shop", setting)
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withBean(DataSource.class, () -> this.dataSource)
 			.withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(this.dataSource))
 			.run((context) -> {

@@ -11,8 +11,8 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.transaction.MissingFence;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +47,7 @@ class UnfencedMethodsTests {
 				TransactionFenceAutoConfiguration.class, MissingFenceAutoConfiguration.class,
 				LockAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=shop")
-		.withPropertyValues(Patience.properties())
+		.withPropertyValues(TestTimeouts.properties())
 		.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:unfenced;DB_CLOSE_DELAY=-1"));
 
 	private final ApplicationContextRunner runner = this.empty.withBean(Accounts.class);

@@ -12,7 +12,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +38,7 @@ class UnsupportedStoreTests {
 		.withInitializer((context) -> this.beans.set(context.getBeanFactory()))
 		.withConfiguration(AutoConfigurations.of(JdbcLockAutoConfiguration.class, LockAutoConfiguration.class,
 				LockHealthContributorAutoConfiguration.class))
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	private final ApplicationContextRunner hsql = this.withoutRedis
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, RedisLockAutoConfiguration.class))

@@ -1,9 +1,9 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -22,7 +22,7 @@ class SentinelNameTests {
 			ApplicationContextRunner runner = new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class,
 						RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
-				.withPropertyValues(Patience.properties())
+				.withPropertyValues(TestTimeouts.properties())
 				.withPropertyValues("spring.application.name=shop", "lock.allow-failover=true",
 						"lock.startup-check=fail", "spring.data.redis.sentinel.nodes=" + sentinel.address());
 			runner.withPropertyValues("spring.data.redis.sentinel.master=shpo")

@@ -23,7 +23,7 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +67,7 @@ class MadeUpStoreTests {
 	@Test
 	void storeVotesBesideRedisAndTheDatabase() {
 		this.runner.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
-			.withPropertyValues(Patience.properties())
+			.withPropertyValues(TestTimeouts.properties())
 			.withPropertyValues("lock.nodes=abacus://one,datasource,redis://127.0.0.1:" + FreePorts.next())
 			.run((context) -> {
 				context.getBean(LockManager.class).acquire(LeaseRequest.of("report")).close();

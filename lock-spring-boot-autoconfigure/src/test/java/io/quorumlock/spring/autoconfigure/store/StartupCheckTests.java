@@ -29,8 +29,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
@@ -216,7 +216,7 @@ class StartupCheckTests {
 	private static String problem(String uri) {
 		try (QuorumLockManager locks = RedisLocks.builder()
 			.nodes(uri)
-			.nodeSettings(RedisNodeSettings.defaults().withPatience(Patience.LIMIT, Patience.LIMIT))
+			.nodeSettings(RedisNodeSettings.defaults().withPatience(TestTimeouts.LIMIT, TestTimeouts.LIMIT))
 			.connect()) {
 			return locks.health().toCompletableFuture().join().nodes().get(0).detail();
 		}
@@ -318,8 +318,8 @@ class StartupCheckTests {
 	private static Map<String, NodeProblem> problems(Duration ahead) {
 
 		RedisNodeSettings settings = RedisNodeSettings.defaults()
-			.withNodeTimeout(Patience.NODE_TIMEOUT)
-			.withPatience(Patience.LIMIT, Patience.LIMIT);
+			.withNodeTimeout(TestTimeouts.NODE_TIMEOUT)
+			.withPatience(TestTimeouts.LIMIT, TestTimeouts.LIMIT);
 		NodeSetGuardSettings guard = NodeSetGuardSettings.of(Member.madeByHand("clocks", "one", Duration.ofSeconds(30)),
 				"1", 1, true);
 		try (RedisNodes nodes = RedisNodes.connect(List.of(RedisAddress.of("a", RedisURI.create(server.uri()))),

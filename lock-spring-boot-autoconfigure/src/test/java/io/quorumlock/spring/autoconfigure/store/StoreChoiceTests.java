@@ -9,8 +9,8 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.mongodb.MongoLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class StoreChoiceTests {
 	private final ApplicationContextRunner withoutJdbc = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class, RedisLockAutoConfiguration.class,
 				MongoLockAutoConfiguration.class, EtcdLockAutoConfiguration.class))
-		.withPropertyValues(Patience.properties());
+		.withPropertyValues(TestTimeouts.properties());
 
 	@AfterEach
 	void giveServerBack() {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +80,7 @@ class WarTests {
 				"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.io=ALL-UNNAMED",
 				"--add-opens=java.base/java.util.concurrent=ALL-UNNAMED", "-Dspring.application.name=shop",
 				"-Dspring.datasource.jndi-name=java:comp/env/jdbc/shop"));
-		Stream.of(Patience.properties()).forEach((property) -> options.add("-D" + property));
+		Stream.of(TestTimeouts.properties()).forEach((property) -> options.add("-D" + property));
 		ProcessBuilder command = ChildJvm.command(TomcatServer.class, options);
 		command.command().addAll(List.of(this.directory.toString(), database.url(), pool, String.valueOf(isGlobal)));
 		command.environment()

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 import io.quorumlock.testkit.ActiveMqBroker;
 import io.quorumlock.testkit.KafkaBroker;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RabbitBroker;
+import io.quorumlock.testkit.TestTimeouts;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -60,15 +60,15 @@ final class Producer implements AutoCloseable {
 	Producer() throws ExecutionException, InterruptedException {
 		CompletableFuture<RabbitBroker> rabbitBroker = CompletableFuture.supplyAsync(RabbitBroker::shared);
 		String servers = KafkaBroker.shared().bootstrapServers();
-		this.kafkaAdmin = Admin.create(Map.of("bootstrap.servers", servers, "request.timeout.ms", Patience.MILLIS,
-				"default.api.timeout.ms", Patience.MILLIS));
+		this.kafkaAdmin = Admin.create(Map.of("bootstrap.servers", servers, "request.timeout.ms", TestTimeouts.MILLIS,
+				"default.api.timeout.ms", TestTimeouts.MILLIS));
 		this.kafkaAdmin.createTopics(List.of(new NewTopic(ORDERS, PARTITIONS, (short) 1))).all().get();
-		this.kafka = new KafkaProducer<>(Map.of("bootstrap.servers", servers, "max.block.ms", Patience.MILLIS,
+		this.kafka = new KafkaProducer<>(Map.of("bootstrap.servers", servers, "max.block.ms", TestTimeouts.MILLIS,
 				"max.in.flight.requests.per.connection", 1), new StringSerializer(), new StringSerializer());
 		this.jms = new SingleConnectionFactory(new ActiveMQConnectionFactory(ActiveMqBroker.shared().url()));
 		this.rabbit = new CachingConnectionFactory(rabbitBroker.get().host(), rabbitBroker.get().port());
 		this.rabbit.setPublisherConfirmType(CachingConnectionFactory.ConfirmType.CORRELATED);
-		this.rabbit.getRabbitConnectionFactory().setHandshakeTimeout(Patience.MILLIS);
+		this.rabbit.getRabbitConnectionFactory().setHandshakeTimeout(TestTimeouts.MILLIS);
 		new RabbitAdmin(this.rabbit).declareQueue(new Queue(ORDERS));
 		QUORUM_QUEUES.forEach((name) -> new RabbitAdmin(this.rabbit)
 			.declareQueue(QueueBuilder.durable(name).quorum().deliveryLimit(2).build()));

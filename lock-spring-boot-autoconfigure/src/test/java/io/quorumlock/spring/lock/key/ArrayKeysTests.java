@@ -60,9 +60,9 @@ class ArrayKeysTests {
 	}
 
 	@Test
-	void everyFormerKeyIsOneThatEarlierVersionsLock() {
+	void everyLegacyKeyIsOneThatEarlierVersionsLock() {
 		arrays().forEach((array) -> {
-			List<String> former = keys(array).formerKeys();
+			List<String> former = keys(array).legacyKeys();
 			earlierLock(array).ifPresentOrElse((lock) -> assertThat(former).isNotEmpty().isSubsetOf(lock.keys()),
 					() -> assertThat(former).isEmpty());
 		});
@@ -71,7 +71,7 @@ class ArrayKeysTests {
 	@Test
 	void keyThatHoldsTheCheckpointsDoesNotDependOnTheChoice() {
 		arrays().map(ArrayKeysTests::keys).forEach((keys) -> {
-			Stream<String> first = keys.formerKeys()
+			Stream<String> first = keys.legacyKeys()
 				.stream()
 				.map((former) -> LockName.of("files", List.of(former, keys.lock().keys().get(0))).keys().get(0));
 			assertThat(first.distinct()).hasSizeLessThan(2);
@@ -79,14 +79,14 @@ class ArrayKeysTests {
 	}
 
 	@Test
-	void formerKeysEndWhereEarlierVersionsRefusedTheArray() {
+	void legacyKeysEndWhereEarlierVersionsRefusedTheArray() {
 		byte[] different = new byte[LockName.MAX_KEYS + 1];
 		for (int i = 0; i < different.length; i++) {
 			different[i] = (byte) i;
 		}
-		assertThat(keys(different).formerKeys()).isEmpty();
-		assertThat(keys(Arrays.copyOf(different, LockName.MAX_KEYS)).formerKeys()).hasSize(LockName.MAX_KEYS);
-		assertThat(keys(new byte[100_000]).formerKeys()).containsExactly("0");
+		assertThat(keys(different).legacyKeys()).isEmpty();
+		assertThat(keys(Arrays.copyOf(different, LockName.MAX_KEYS)).legacyKeys()).hasSize(LockName.MAX_KEYS);
+		assertThat(keys(new byte[100_000]).legacyKeys()).containsExactly("0");
 	}
 
 	@Test

@@ -61,7 +61,7 @@ class KeyTextTests {
 
 	@Test
 	@SuppressWarnings("JavaUtilDate")
-	void datesMeetInEveryZoneAndKeepTheirFormerKey() {
+	void datesMeetInEveryZoneAndKeepTheirLegacyKey() {
 		TimeZone before = TimeZone.getDefault();
 		try {
 			new Random(1).longs(200, 0, 4_000_000_000_000L).forEach((millis) -> {

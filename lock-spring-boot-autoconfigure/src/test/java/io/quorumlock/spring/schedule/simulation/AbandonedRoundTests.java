@@ -45,7 +45,7 @@ class AbandonedRoundTests extends AbstractScenarioTests {
 			this.deployment.runTo(time);
 			Instance instance = this.deployment.create(List.of(Tenants.class));
 			this.deployment.store().observe((name, operation) -> {
-				if (name.equals(instance.name()) && operation instanceof Operation.SaveText save
+				if (name.equals(instance.name()) && operation instanceof Operation.SaveValue save
 						&& save.key().endsWith(".sync") && !save.key().startsWith(RunHistory.key(""))) {
 					this.deployment.after(Duration.ZERO, instance::kill);
 				}

@@ -26,7 +26,7 @@ final class Chronicle {
 	static final Duration TIME_TO_SAVE = Duration.ofSeconds(3);
 
 	/** An instance that is left in peace for this long has looked at each of its jobs. */
-	static final Duration TIME_TO_LOOK = Duration.ofSeconds(18);
+	static final Duration TIME_TO_POLL = Duration.ofSeconds(18);
 
 	/** The versions of each instance, by the time of its start or of a refresh. */
 	private final Map<Instance, NavigableMap<Instant, Version>> versions = new LinkedHashMap<>();

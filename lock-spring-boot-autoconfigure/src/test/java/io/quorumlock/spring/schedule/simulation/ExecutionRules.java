@@ -80,7 +80,7 @@ final class ExecutionRules {
 		}
 		return !time.isAfter(phase.to()) || this.chronicle.phasesBetween(phase.to(), time)
 			.filter((other) -> !other.version().cron().equals(phase.version().cron()))
-			.noneMatch((other) -> this.chronicle.hadPeace(other, phase.to(), time, Chronicle.TIME_TO_LOOK));
+			.noneMatch((other) -> this.chronicle.hadPeace(other, phase.to(), time, Chronicle.TIME_TO_POLL));
 	}
 
 	private void requireNoRepetition(Execution earlier, Execution later) {

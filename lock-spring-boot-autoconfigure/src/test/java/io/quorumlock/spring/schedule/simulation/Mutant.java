@@ -41,7 +41,7 @@ enum Mutant {
 	SCHEDULE_APPLIES_TO_THE_PAST("ledger.ScheduleRegister#inForceSince", FixedValue.nullValue(), "Past",
 			JobKind.INVOICES, Fault.RESCHEDULE),
 
-	JOB_IS_KNOWN_BY_ITS_CLASS("ledger.JobLedger#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+	JOB_IS_KNOWN_BY_ITS_CLASS("ledger.JobRepository#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
 			Fault.RENAME),
 
 	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
@@ -55,7 +55,7 @@ enum Mutant {
 	REFRESH_APPLIES_TO_THE_PAST("watch.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
-	REFRESH_KEEPS_THE_FORMER_KEYS("ledger.JobLedger#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+	REFRESH_KEEPS_THE_LEGACY_KEYS("ledger.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
 			Fault.REFRESH, Fault.RENAME),
 
 	RUNS_ARE_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsRuns", FixedValue.value(false), "Forgotten",

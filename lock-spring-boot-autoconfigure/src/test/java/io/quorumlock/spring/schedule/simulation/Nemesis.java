@@ -58,7 +58,7 @@ final class Nemesis {
 		this.deployment.note("faults: " + this.faults);
 		this.deployment.store().observe((name, operation) -> {
 			Consumer<Instance> strike = this.atNextSave;
-			if (strike != null && operation instanceof Operation.SaveText) {
+			if (strike != null && operation instanceof Operation.SaveValue) {
 				this.atNextSave = null;
 				alive().filter((instance) -> instance.name().equals(name))
 					.forEach((instance) -> soon(Duration.ofMillis(3), () -> strike.accept(instance)));

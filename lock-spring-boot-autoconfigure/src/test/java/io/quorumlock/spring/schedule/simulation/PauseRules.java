@@ -73,14 +73,14 @@ final class PauseRules {
 
 			.anyMatch((other) -> other == instance
 					|| this.chronicle.hadPeace(other, lastCrash, Collections.min(List.of(from, other.stoppingSince())),
-							Chronicle.TIME_TO_LOOK.plus(Chronicle.TIME_TO_SAVE)));
+							Chronicle.TIME_TO_POLL.plus(Chronicle.TIME_TO_SAVE)));
 	}
 
 	/** An instance on which the job is disabled need not read its commands. */
 	private boolean hasRead(Instance instance, Chronicle.Command command, Instant until) {
 		return this.chronicle.phases()
 			.filter((phase) -> phase.instance() == instance && phase.version().has(this.job))
-			.anyMatch((phase) -> this.chronicle.hadPeace(phase, command.confirmedAt, until, Chronicle.TIME_TO_LOOK));
+			.anyMatch((phase) -> this.chronicle.hadPeace(phase, command.confirmedAt, until, Chronicle.TIME_TO_POLL));
 	}
 
 }

@@ -45,7 +45,7 @@ class PauseScopeTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void regionsRestoreTheirOwnCommandsAndThenLeaveTheSharedTextsAlone() {
+	void regionsRestoreTheirOwnCommandsAndThenLeaveTheSharedValuesAlone() {
 		start(Named.class, "east").pause("sync");
 		start(Named.class, "west").resume("sync");
 		this.deployment.store().crash(seconds(2));
@@ -56,7 +56,7 @@ class PauseScopeTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:01:35");
 		sent.clear();
 		this.deployment.runTo("08:02:10");
-		assertThat(sent).isNotEmpty().noneMatch(Operation.SaveText.class::isInstance);
+		assertThat(sent).isNotEmpty().noneMatch(Operation.SaveValue.class::isInstance);
 		assertThat(this.deployment.executions()).extracting(Execution::what).containsOnly("west");
 	}
 

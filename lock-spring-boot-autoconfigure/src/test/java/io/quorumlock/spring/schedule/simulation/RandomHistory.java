@@ -64,7 +64,7 @@ final class RandomHistory implements AutoCloseable {
 			this.nemesis.workBegins();
 		});
 		this.nemesis.begin();
-		this.deployment.after(SIGHTING_INTERVAL, this::look);
+		this.deployment.after(SIGHTING_INTERVAL, this::poll);
 		this.deployment.runFor(STORM);
 		this.calm = true;
 		this.nemesis.end();
@@ -93,7 +93,7 @@ final class RandomHistory implements AutoCloseable {
 
 	/** Does what an operator does who keeps an eye on the console. */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void look() {
+	private void poll() {
 		Instant askedAt = this.deployment.now();
 		this.nemesis.anyServing().ifPresent((instance) -> instance.process().start("console", () -> {
 			for (JobKind job : this.jobs) {
@@ -109,7 +109,7 @@ final class RandomHistory implements AutoCloseable {
 				}
 			}
 		}));
-		this.deployment.after(SIGHTING_INTERVAL, this::look);
+		this.deployment.after(SIGHTING_INTERVAL, this::poll);
 	}
 
 	private static String describe(JobStatus status) {

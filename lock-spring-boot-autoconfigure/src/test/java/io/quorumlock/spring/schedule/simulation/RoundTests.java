@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
@@ -219,8 +219,8 @@ class RoundTests extends AbstractScenarioTests {
 		this.deployment.instances().get(0).stop();
 		this.deployment.runTo("08:34");
 		this.deployment.store().observe((name, operation) -> {
-			if (name.equals("pod-1") && operation instanceof Operation.SaveText save
-					&& save.key().startsWith(SavedText.RUNS)) {
+			if (name.equals("pod-1") && operation instanceof Operation.SaveValue save
+					&& save.key().startsWith(SavedValue.RUNS)) {
 				this.deployment.instances().get(1).kill();
 			}
 		});

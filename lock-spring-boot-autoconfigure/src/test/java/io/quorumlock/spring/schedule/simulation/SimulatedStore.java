@@ -68,8 +68,8 @@ final class SimulatedStore {
 		return this.roundTrips.getOrDefault(instance.name(), 0);
 	}
 
-	private static boolean isUpkeep(Operation operation) {
-		return operation instanceof Operation.Renew || operation instanceof Operation.Beat
+	private static boolean isCleanup(Operation operation) {
+		return operation instanceof Operation.Renew || operation instanceof Operation.Heartbeat
 				|| operation instanceof Operation.QueryStatus || operation instanceof Operation.Close;
 	}
 
@@ -106,7 +106,7 @@ final class SimulatedStore {
 	void loseLocks(Duration time) {
 		goDown(time);
 		this.nodes.forEach((node) -> {
-			node.wipeExceptTexts(
+			node.wipeExceptValues(
 					(key) -> (key.startsWith("command") || key.startsWith("pause")) ? keepsPauses() : keepsRuns());
 			node.restart();
 		});
@@ -198,7 +198,7 @@ final class SimulatedStore {
 		@Override
 		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 			operations.forEach((operation) -> SimulatedStore.this.observer.accept(this.process.name(), operation));
-			if (!operations.stream().allMatch(SimulatedStore::isUpkeep)) {
+			if (!operations.stream().allMatch(SimulatedStore::isCleanup)) {
 				SimulatedStore.this.roundTrips.merge(this.process.name(), 1, Integer::sum);
 			}
 			if (!connected()) {
@@ -220,8 +220,8 @@ final class SimulatedStore {
 				return this.node.run(operations, sentOn);
 			}
 			return operations.stream()
-				.map((operation) -> (operation instanceof Operation.SaveText) ? new Answer.Failed("the table is locked")
-						: this.node.run(List.of(operation), sentOn).get(0))
+				.map((operation) -> (operation instanceof Operation.SaveValue)
+						? new Answer.Failed("the table is locked") : this.node.run(List.of(operation), sentOn).get(0))
 				.toList();
 		}
 

@@ -162,7 +162,8 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		this.deployment.start(LongHolder.class);
 		this.deployment.start(WithHeartbeat.class);
 		this.deployment.runTo("08:13");
-		assertThat(this.deployment.executions("beat")).filteredOn((beat) -> beat.startedAt().isAfter(at("08:11")))
+		assertThat(this.deployment.executions("beat"))
+			.filteredOn((heartbeat) -> heartbeat.startedAt().isAfter(at("08:11")))
 			.hasSizeBetween(239, 241);
 		this.deployment.runTo("08:14:05");
 		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"));
@@ -224,7 +225,7 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 	static class WithHeartbeat extends Reports {
 
 		@Scheduled(fixedDelay = 500)
-		void beat() {
+		void heartbeat() {
 			this.work.perform("beat");
 		}
 

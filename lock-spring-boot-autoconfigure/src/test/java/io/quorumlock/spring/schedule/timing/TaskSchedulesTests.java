@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.schedule.tap.SchedulerTap;
 import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,11 +51,11 @@ class TaskSchedulesTests {
 
 	private static List<Schedule> schedulesOf(Method method) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-			context.register(TaskOwners.class, SchedulerTap.class);
+			context.register(TaskOwners.class, TaskSchedulerDecorator.class);
 			context.registerBean("reports", Reports.class);
 			context.refresh();
-			return context.getBean(SchedulerTap.class)
-				.slots("reports", method)
+			return context.getBean(TaskSchedulerDecorator.class)
+				.handles("reports", method)
 				.stream()
 				.map(TaskSchedules::of)
 				.toList();

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-import io.quorumlock.node.worker.Bookmark;
+import io.quorumlock.node.worker.CleanupBookmark;
 
 /**
- * The row of {@code lock_session} that holds the {@link Bookmark} of the cleanup. It
- * never expires, so no version removes it. Its column {@code holder} has the format
+ * The row of {@code lock_session} that holds the {@link CleanupBookmark} of the cleanup.
+ * It never expires, so no version removes it. Its column {@code holder} has the format
  * number and the name, and {@code connection_number} has the end of the claim.
  */
 public final class BookmarkRow {
@@ -45,14 +45,14 @@ public final class BookmarkRow {
 
 	/** See {@link io.quorumlock.node.worker.WorkerConnection#claimBookmark}. */
 	public Optional<String> claim(Duration claim) throws SQLException {
-		Bookmark found;
+		CleanupBookmark found;
 		long now;
 		try (ResultSet row = this.runner.prepare(this.read).executeQuery()) {
 			if (!row.next()) {
 				return this.runner.change(this.add, FORMAT, claim.toMillis()) ? Optional.of("") : Optional.empty();
 			}
 			String text = row.getString(1);
-			found = new Bookmark(text.startsWith(FORMAT) ? text.substring(FORMAT.length()) : "", row.getLong(2));
+			found = new CleanupBookmark(text.startsWith(FORMAT) ? text.substring(FORMAT.length()) : "", row.getLong(2));
 			now = row.getLong(3);
 		}
 		boolean isTaken = !found.isClaimed(now, claim) && this.runner.change(this.write + " and connection_number = ?",

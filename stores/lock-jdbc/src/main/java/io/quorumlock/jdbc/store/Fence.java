@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@link FenceSweep} deletes the row, at least a week after its token was raised.
  * <p>
  * A read-write lock has a further row for each seat. A reader enters the row of its seat
- * with a {@link SeatToken}, and a writer enters all {@link WriterRows}.
+ * with a {@link ReaderSlotToken}, and a writer enters all {@link WriterRows}.
  * <p>
  * The statements for entering run on the application's thread, in the application's
  * transaction. The class is thread-safe. Its state only chooses which statement to try
@@ -84,7 +84,7 @@ public final class Fence {
 				throw ex;
 			}
 			// On PostgreSQL, a failed statement aborts the transaction
-			Commits.rollBack(connection);
+			FenceSetupCommits.rollBack(connection);
 			if (!Schema.isMissing(ex)
 					&& Schema.missingTables(connection, Dialect.of(connection), this.prefix, List.of("fence"))
 						.isEmpty()) {
@@ -92,10 +92,10 @@ public final class Fence {
 			}
 			try {
 				Schema.run(connection, Schema.fenceScript(Dialect.of(connection), this.prefix));
-				Commits.commit(connection);
+				FenceSetupCommits.commit(connection);
 			}
 			catch (SQLException refused) {
-				Commits.rollBack(connection);
+				FenceSetupCommits.rollBack(connection);
 				// Succeeds only if another instance has created the table at the same
 				// moment
 				requireTable(connection, 0);
@@ -273,14 +273,16 @@ public final class Fence {
 	 */
 	@SuppressWarnings("try")
 	public static void rollBackTheRest(Connection connection) throws SQLException {
-		try (Autosave ignored = Autosave.suspend(connection, Dialect.of(connection));
+		try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.of(connection));
 				Statement statement = connection.createStatement()) {
 			statement.execute("rollback to savepoint " + FenceEntry.BEGINNING);
 		}
 		connection.commit();
 	}
 
-	/** Returns the counter that numbers the publications of all {@link SeatToken}s. */
+	/**
+	 * Returns the counter that numbers the publications of all {@link ReaderSlotToken}s.
+	 */
 	AtomicLong publications() {
 		return this.publications;
 	}

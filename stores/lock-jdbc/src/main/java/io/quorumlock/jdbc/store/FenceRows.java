@@ -7,7 +7,7 @@ import java.util.Optional;
 import io.quorumlock.jdbc.store.Fence.Outcome;
 
 /**
- * The rows that a transaction enters in one step. A {@link FencePassage} chooses the
+ * The rows that a transaction enters in one step. A {@link FenceCheck} chooses the
  * tables, and an object of this type runs the statements on each of them.
  */
 interface FenceRows {

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  * <p>
  * This class remembers whether the shared table alone has been enough for all connections
- * so far. If so, a {@link FencePassage} tries that table without looking it up first.
- * Once a connection has needed other tables, every transaction looks them up. This memory
- * only saves round trips, and never decides which tables are used.
+ * so far. If so, a {@link FenceCheck} tries that table without looking it up first. Once
+ * a connection has needed other tables, every transaction looks them up. This memory only
+ * saves round trips, and never decides which tables are used.
  */
 public final class FenceTables {
 
@@ -56,8 +56,8 @@ public final class FenceTables {
 	 * @param first whether the transaction has not yet entered with any lock
 	 * @param seconds supplies how long the next statement may take, which is at least 1
 	 */
-	public FencePassage open(Connection connection, boolean first, IntSupplier seconds) throws SQLException {
-		return new FencePassage(this.fence, this, connection, first, seconds);
+	public FenceCheck open(Connection connection, boolean first, IntSupplier seconds) throws SQLException {
+		return new FenceCheck(this.fence, this, connection, first, seconds);
 	}
 
 	@Nullable String sharedSchema() {

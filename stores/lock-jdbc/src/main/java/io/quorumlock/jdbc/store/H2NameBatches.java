@@ -17,7 +17,7 @@ final class H2NameBatches extends NameBatches {
 
 	private final String read;
 
-	H2NameBatches(SqlRunner runner, Statements sql) {
+	H2NameBatches(SqlRunner runner, LeaseStatements sql) {
 		super(runner, sql);
 		this.read = sql.readAll("unnest(cast(? as varchar array)) with ordinality q(name, place)");
 	}

@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <b>Batches.</b> The number of statements does not grow with the number of names. A
  * <em>merged statement</em> first grants the free names and releases the names that
  * nobody waits for, without reading them. Texts are saved in the same way. The operations
- * that these statements refuse are then decided together, in a {@link NameRound}. A
+ * that these statements refuse are then decided together, in a {@link NameWriteBatch}. A
  * request is open until its answer is final, so after a failed statement the caller runs
  * only the open requests again.
  * <p>
@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * session, it removes that session, so that a late renewal finds nothing to renew.
  * <li>Nothing is granted on tables that may have lost data. The store first begins a new
  * incarnation, which ends all sessions and starts the quarantine.
- * <li>A connection that does not take part in the roll call treats a {@link Seal} in the
- * same way.
+ * <li>A connection that does not take part in the roll call treats a {@link ProtocolFlag}
+ * in the same way.
  * </ul>
  * <p>
  * <b>Threads.</b> A store belongs to one connection, and to the thread that uses that
@@ -94,7 +94,7 @@ public class LeaseStore {
 	/** The names that other callers are known to wait for. */
 	private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-	final OftenTaken oftenTaken = new OftenTaken();
+	final ContendedNames oftenTaken = new ContendedNames();
 
 	public LeaseStore(LeaseTables tables, NodeRules rules) {
 		this.tables = tables;
@@ -117,9 +117,9 @@ public class LeaseStore {
 	 * @throws SQLException if a statement failed; any operation may have had an effect
 	 */
 	public final List<Answer> run(List<Operation> operations, long connection) throws SQLException {
-		List<Request> requests = Request.of(operations);
+		List<PendingOperation> requests = PendingOperation.of(operations);
 		answer(requests, connection);
-		return Request.answers(requests);
+		return PendingOperation.answers(requests);
 	}
 
 	/**
@@ -127,13 +127,13 @@ public class LeaseStore {
 	 * another order.
 	 * @throws SQLException if a statement failed; an open request may have had an effect
 	 */
-	public final void answer(List<Request> requests, long connection) throws SQLException {
+	public final void answer(List<PendingOperation> requests, long connection) throws SQLException {
 		Map<String, NameRequests> byName = new LinkedHashMap<>();
 		StatusRequests statuses = new StatusRequests(this, this.tables, this.rules);
 		Map<Operation, Answer> listings = new HashMap<>();
-		List<Request> announcements = new ArrayList<>();
+		List<PendingOperation> announcements = new ArrayList<>();
 		try {
-			for (Request request : requests) {
+			for (PendingOperation request : requests) {
 				if (!request.isOpen()) {
 					continue;
 				}
@@ -167,7 +167,7 @@ public class LeaseStore {
 			runOnNames(new ArrayList<>(byName.values()), connection);
 			announce(announcements);
 		}
-		catch (Snapshot.ReadFailedException ex) {
+		catch (RowSnapshot.ReadFailedException ex) {
 			throw ex.failure();
 		}
 	}
@@ -187,11 +187,11 @@ public class LeaseStore {
 	}
 
 	/** Sends messages last, as they may announce what the batch has done. */
-	private void announce(List<Request> requests) throws SQLException {
+	private void announce(List<PendingOperation> requests) throws SQLException {
 		if (!requests.isEmpty()) {
 			this.tables.publish(requests.stream()
 				.map((request) -> (Operation.Announce) request.operation())
-				.map((announce) -> new Decision.Message(announce.channel(), announce.text()))
+				.map((announce) -> new NodeDecision.Message(announce.channel(), announce.text()))
 				.toList());
 			requests.forEach((request) -> request.answer(new Answer.Ok()));
 		}
@@ -202,7 +202,7 @@ public class LeaseStore {
 		for (int pass = 0; pass < MERGED_PASSES && !candidates.isEmpty(); pass++) {
 			List<NameRequests> saving = new ArrayList<>();
 			for (NameRequests each : candidates) {
-				if (each.first() instanceof Operation.SaveText) {
+				if (each.first() instanceof Operation.SaveValue) {
 					saving.add(each);
 				}
 			}
@@ -213,7 +213,7 @@ public class LeaseStore {
 		}
 		names.removeIf(NameRequests::isDone);
 		while (!names.isEmpty()) {
-			runRound(names, connection);
+			runWriteBatch(names, connection);
 			names.removeIf(NameRequests::isDone);
 		}
 	}
@@ -242,8 +242,8 @@ public class LeaseStore {
 			if (this.oftenTaken.expects(operations)) {
 				List<StoredState> states = this.tables.acquireOrRead(operations, connection);
 				if (!states.isEmpty()) {
-					new NameRound(this, this.tables, this.rules, operations.get(0).session(), connection).run(merged,
-							states);
+					new NameWriteBatch(this, this.tables, this.rules, operations.get(0).session(), connection)
+						.run(merged, states);
 					continue;
 				}
 			}
@@ -273,7 +273,10 @@ public class LeaseStore {
 		names.forEach((each) -> bySession.computeIfAbsent(each.session(), (session) -> new ArrayList<>()).add(each));
 		List<NameRequests> further = new ArrayList<>();
 		for (Map.Entry<SessionId, List<NameRequests>> ofSession : bySession.entrySet()) {
-			List<Saves> saves = ofSession.getValue().stream().map((each) -> Saves.of(each.nextStep())).toList();
+			List<ValueSaves> saves = ofSession.getValue()
+				.stream()
+				.map((each) -> ValueSaves.of(each.nextStep()))
+				.toList();
 			Set<String> saved = this.tables.save(saves, new LeaseTables.Asker(ofSession.getKey(), connection));
 			for (NameRequests each : ofSession.getValue()) {
 				if (saved.contains(each.name())) {
@@ -287,7 +290,7 @@ public class LeaseStore {
 	}
 
 	/** Runs a round for the first session that has something left to do. */
-	private void runRound(List<NameRequests> names, long connection) throws SQLException {
+	private void runWriteBatch(List<NameRequests> names, long connection) throws SQLException {
 		SessionId session = null;
 		List<NameRequests> due = new ArrayList<>();
 		for (NameRequests each : names) {
@@ -298,7 +301,7 @@ public class LeaseStore {
 			}
 		}
 		if (!due.isEmpty()) {
-			new NameRound(this, this.tables, this.rules, session, connection).run(due);
+			new NameWriteBatch(this, this.tables, this.rules, session, connection).run(due);
 		}
 	}
 
@@ -307,8 +310,8 @@ public class LeaseStore {
 		for (int i = 0; i < MAX_TRIES; i++) {
 			StoredState state = this.tables.read(null, operation.session());
 			if (requireIncarnation(state)) {
-				Snapshot node = new Snapshot(new Lookups(this.tables), state, operation.session());
-				Decision decision = this.rules.decide(operation, connection, node);
+				RowSnapshot node = new RowSnapshot(new SessionLookups(this.tables), state, operation.session());
+				NodeDecision decision = this.rules.decide(operation, connection, node);
 				SessionId asking = operation.session();
 				if (decision.session() == null || asking == null || store(asking, decision.session(), node)) {
 					return decision.answer();
@@ -329,7 +332,7 @@ public class LeaseStore {
 		this.tables.requireKeys();
 		Incarnation former = state.incarnation();
 		QuarantineCause cause = (former == null) ? emptied(state.nowMicros()) : Objects
-			.requireNonNullElse(this.rules.forgotten(state.mark(), state.genuineMark()), QuarantineCause.RESTARTED);
+			.requireNonNullElse(this.rules.forgotten(state.marker(), state.genuineMarker()), QuarantineCause.RESTARTED);
 		if (isShutOut(former)) {
 			// The quarantine must outlast all rolls, so it counts from now
 			if (begin(former, cause, state.nowMicros())) {
@@ -357,7 +360,8 @@ public class LeaseStore {
 
 	/** Returns whether this connection has to take the seal for a loss. */
 	private boolean isShutOut(@Nullable Incarnation incarnation) {
-		return incarnation != null && incarnation.seal() != Seal.NONE && !this.tables.status().callsRoll();
+		return incarnation != null && incarnation.protocolFlag() != ProtocolFlag.NONE
+				&& !this.tables.status().usesRollCall();
 	}
 
 	/**
@@ -368,7 +372,7 @@ public class LeaseStore {
 	 */
 	public final boolean remembersAll(StoredState state) throws SQLException {
 		if (state.incarnation() != null && !isShutOut(state.incarnation())
-				&& this.rules.forgotten(state.mark(), state.genuineMark()) == null) {
+				&& this.rules.forgotten(state.marker(), state.genuineMarker()) == null) {
 			return true;
 		}
 		this.tables.requireWriter(state.process());
@@ -422,18 +426,18 @@ public class LeaseStore {
 		Incarnation next = unused ? new Incarnation(since, 0, Math.max(0, longest), QuarantineCause.NEW)
 				: this.rules.next(cause, longest, since);
 		StoredStatus status = this.tables.status().read();
-		NodeNotes notes = this.rules.statusRules()
-			.firstNotes(status.notes(), former != null, this.tables.status().callsRoll(),
+		NodeMetadata metadata = this.rules.statusRules()
+			.firstMetadata(status.metadata(), former != null, this.tables.status().usesRollCall(),
 					status.state().nowMicros() / 1000);
-		boolean hasBegun = this.tables.begin(former, (former != null) ? next.above(former) : next, longest, notes);
+		boolean hasBegun = this.tables.begin(former, (former != null) ? next.above(former) : next, longest, metadata);
 		if (hasBegun) {
-			this.tables.publish(List.of(new Decision.Message(Incarnation.CHANNEL, Incarnation.BORN)));
+			this.tables.publish(List.of(new NodeDecision.Message(Incarnation.CHANNEL, Incarnation.BORN)));
 		}
 		return hasBegun;
 	}
 
 	/** Removes the sessions that have expired, so that no renewal brings them back. */
-	boolean removeExpiredSessions(Snapshot node) throws SQLException {
+	boolean removeExpiredSessions(RowSnapshot node) throws SQLException {
 		for (Map.Entry<SessionId, @Nullable SessionRecord> each : node.sessions().entrySet()) {
 			if (each.getValue() != null && this.rules.living(each.getKey(), node) == null
 					&& !node.lookups().removeExpired(each.getKey(), node.incarnation())) {
@@ -444,7 +448,7 @@ public class LeaseStore {
 	}
 
 	/** Stores a session, and returns whether it was still as it had been read. */
-	final boolean store(SessionId id, SessionRecord next, Snapshot node) throws SQLException {
+	final boolean store(SessionId id, SessionRecord next, RowSnapshot node) throws SQLException {
 		if (!removeExpiredSessions(node)) {
 			return false;
 		}

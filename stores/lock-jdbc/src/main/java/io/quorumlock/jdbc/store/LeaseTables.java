@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -46,7 +46,7 @@ public interface LeaseTables {
 	 * Reads like {@link #readAll}, and adds the texts that only a durable copy has.
 	 * Operations that concern no text do not pay for that.
 	 */
-	default List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
+	default List<StoredState> readWithValues(List<String> names, @Nullable SessionId session) throws SQLException {
 		return readAll(names, session);
 	}
 
@@ -70,11 +70,11 @@ public interface LeaseTables {
 	/**
 	 * Begins an incarnation, and writes its marks into the tables with grants and
 	 * sessions, unless another instance has just done so.
-	 * @param notes its first notes, or {@code null} if an older version has begun it
+	 * @param metadata its first notes, or {@code null} if an older version has begun it
 	 * @return whether it began
 	 */
-	boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis, @Nullable NodeNotes notes)
-			throws SQLException;
+	boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis,
+			@Nullable NodeMetadata metadata) throws SQLException;
 
 	/**
 	 * Writes the marks for an incarnation that version 0.2 has begun without marks.
@@ -168,7 +168,7 @@ public interface LeaseTables {
 	 * @param asker the session that must be alive, or {@code null} if none has to be
 	 * @return {@code false} if the row has changed, or the asker is not alive
 	 */
-	boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages) throws SQLException;
+	boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages) throws SQLException;
 
 	/**
 	 * Changes the records of many names, each under its own conditions.
@@ -212,12 +212,12 @@ public interface LeaseTables {
 	 * @return the names whose texts were saved. The others are left for the rules to
 	 * decide
 	 */
-	default Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+	default Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
 		return Set.of();
 	}
 
 	/** Publishes messages in their order. They are only hints, and may be lost. */
-	void publish(List<Decision.Message> messages) throws SQLException;
+	void publish(List<NodeDecision.Message> messages) throws SQLException;
 
 	/** A session that must be alive, and must not have used a later connection. */
 	record Asker(SessionId session, long connection) {

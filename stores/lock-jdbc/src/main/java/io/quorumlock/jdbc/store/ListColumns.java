@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import org.jspecify.annotations.Nullable;
 
@@ -42,24 +42,25 @@ final class ListColumns {
 	/**
 	 * One saved text a line: key, token, revision, end of its retention, and the text.
 	 */
-	static @Nullable String texts(Map<String, NameRecord.Text> texts) {
-		return orNull(texts.entrySet().stream().map((entry) -> {
-			SavedText saved = entry.getValue().saved();
+	static @Nullable String savedValues(Map<String, NameRecord.Value> savedValues) {
+		return orNull(savedValues.entrySet().stream().map((entry) -> {
+			SavedValue saved = entry.getValue().saved();
 			return String.join(BLANK, escape(entry.getKey()), "" + saved.token(), "" + saved.revision(),
-					"" + entry.getValue().keptUntil(), escape(saved.text()));
+					"" + entry.getValue().keptUntil(), escape(saved.value()));
 		}).collect(Collectors.joining("\n")));
 	}
 
-	static Map<String, NameRecord.Text> readTexts(@Nullable String text) {
-		Map<String, NameRecord.Text> texts = new HashMap<>();
+	static Map<String, NameRecord.Value> readValues(@Nullable String text) {
+		Map<String, NameRecord.Value> savedValues = new HashMap<>();
 		if (text != null) {
 			for (String line : text.split("\n", 0)) {
 				String[] parts = line.split(BLANK, 5);
-				texts.put(NameColumn.unescape(parts[0]), new NameRecord.Text(new SavedText(Long.parseLong(parts[1]),
-						Long.parseLong(parts[2]), NameColumn.unescape(parts[4])), Long.parseLong(parts[3])));
+				savedValues.put(NameColumn.unescape(parts[0]),
+						new NameRecord.Value(new SavedValue(Long.parseLong(parts[1]), Long.parseLong(parts[2]),
+								NameColumn.unescape(parts[4])), Long.parseLong(parts[3])));
 			}
 		}
-		return texts;
+		return savedValues;
 	}
 
 	/** Returns a key or a text as it stands in a line of the column. */

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ public final class LockedRows {
 	}
 
 	/** Refuses the requests on names that were locked before, and still are. */
-	public void refuseKnown(List<Request> requests) throws SQLException {
+	public void refuseKnown(List<PendingOperation> requests) throws SQLException {
 		if (!this.inGaps.isEmpty()) {
 			long now = this.nanos.getAsLong();
 			this.inGaps.values().removeIf((foundAt) -> now - foundAt > GAP_NANOS);
@@ -111,7 +111,7 @@ public final class LockedRows {
 	/**
 	 * Finds the locked rows after a statement has timed out, and refuses their requests.
 	 */
-	public void refuseLocked(List<Request> requests) throws SQLException {
+	public void refuseLocked(List<PendingOperation> requests) throws SQLException {
 		List<String> names = names(requests);
 		// Check twice: a statement of another instance also locks a row, but hardly both
 		// times
@@ -134,8 +134,8 @@ public final class LockedRows {
 		return this.inGaps.keySet();
 	}
 
-	private void refuse(List<Request> requests, Set<String> locked) throws SQLException {
-		for (Request request : requests) {
+	private void refuse(List<PendingOperation> requests, Set<String> locked) throws SQLException {
+		for (PendingOperation request : requests) {
 			String name = nameToWrite(request);
 			if (name != null && locked.contains(name)) {
 				request.answer(REFUSAL);
@@ -143,9 +143,9 @@ public final class LockedRows {
 		}
 	}
 
-	private List<String> names(List<Request> requests) throws SQLException {
+	private List<String> names(List<PendingOperation> requests) throws SQLException {
 		SortedSet<String> names = new TreeSet<>();
-		for (Request request : requests) {
+		for (PendingOperation request : requests) {
 			String name = nameToWrite(request);
 			if (name != null) {
 				names.add(name);
@@ -155,10 +155,10 @@ public final class LockedRows {
 	}
 
 	/** Returns the stored name whose row an open request may write, if there is one. */
-	private @Nullable String nameToWrite(Request request) throws SQLException {
+	private @Nullable String nameToWrite(PendingOperation request) throws SQLException {
 		Operation operation = request.operation();
 		String name = operation.name();
-		boolean onlyReads = operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText;
+		boolean onlyReads = operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryValue;
 		return (name != null && request.isOpen() && !onlyReads) ? this.tables.runner.column(name) : null;
 	}
 

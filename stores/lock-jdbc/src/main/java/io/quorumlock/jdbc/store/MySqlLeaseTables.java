@@ -94,7 +94,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final NamedStatements named;
 
-	private final MySqlTexts texts;
+	private final MySqlValueWriter savedValues;
 
 	private @Nullable MySqlWaits usualWaits;
 
@@ -103,7 +103,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
 			this.runner.bindToSession();
 		}
-		this.texts = new MySqlTexts(this.runner, this.sql, dialect);
+		this.savedValues = new MySqlValueWriter(this.runner, this.sql, dialect);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
 		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);
@@ -139,10 +139,10 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
+	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
 		Set<String> saved = new HashSet<>();
-		for (Saves each : saves) {
-			if (this.texts.save(each, asker)) {
+		for (ValueSaves each : saves) {
+			if (this.savedValues.save(each, asker)) {
 				saved.add(each.name());
 			}
 		}
@@ -178,8 +178,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	void mark(Incarnation incarnation, long place) throws SQLException {
-		super.mark(incarnation, place);
+	void marker(Incarnation incarnation, long place) throws SQLException {
+		super.marker(incarnation, place);
 		this.runner
 			.prepare("update lock_name set lease = " + this.started + ", token = " + DURABLE + " where name = ''")
 			.executeUpdate();
@@ -256,7 +256,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public StoredState readForRelease(String name, SessionId session) throws SQLException {
-		StoredState state = readUnmarked(name, session);
+		StoredState state = readWithoutMarker(name, session);
 		return state.name().record().queue().isEmpty() ? state : read(name, session);
 	}
 

@@ -23,7 +23,7 @@ final class MySqlNameBatches extends NameBatches {
 
 	private final Dialect dialect;
 
-	MySqlNameBatches(SqlRunner runner, Statements sql, Dialect dialect) {
+	MySqlNameBatches(SqlRunner runner, LeaseStatements sql, Dialect dialect) {
 		super(runner, sql);
 		this.dialect = dialect;
 	}

@@ -27,14 +27,14 @@ abstract class NameBatches {
 
 	final SqlRunner runner;
 
-	final Statements sql;
+	final LeaseStatements sql;
 
-	NameBatches(SqlRunner runner, Statements sql) {
+	NameBatches(SqlRunner runner, LeaseStatements sql) {
 		this.runner = runner;
 		this.sql = sql;
 	}
 
-	static NameBatches of(SqlRunner runner, Dialect dialect, Statements sql) {
+	static NameBatches of(SqlRunner runner, Dialect dialect, LeaseStatements sql) {
 		return switch (dialect) {
 			case POSTGRESQL -> new PostgresNameBatches(runner, sql);
 			case MYSQL, MARIADB -> new MySqlNameBatches(runner, sql, dialect);
@@ -54,7 +54,7 @@ abstract class NameBatches {
 		return List.of(states);
 	}
 
-	/** Prepares a statement of {@link Statements#readAll}. */
+	/** Prepares a statement of {@link LeaseStatements#readAll}. */
 	abstract SqlCall prepareRead(List<String> names, @Nullable String session) throws SQLException;
 
 	/** See {@link LeaseTables#addAll}. */
@@ -126,18 +126,20 @@ abstract class NameBatches {
 		return "(q.needs_asker = 0" + ((asker != null) ? " or " + this.sql.isAlive : "") + ")";
 	}
 
-	/** Returns the values for the statement of {@link Statements#change}. */
+	/** Returns the values for the statement of {@link LeaseStatements#change}. */
 	final List<@Nullable Object> values(NameChange change, LeaseTables.@Nullable Asker asker) throws SQLException {
-		String texts = ListColumns.texts(change.next().texts());
+		String savedValues = ListColumns.savedValues(change.next().savedValues());
 		List<@Nullable Object> values = StoredRows.values(change);
-		values.add((texts != null) ? NameColumn.escapeForeign(texts, this.runner.connection) : null);
+		values.add((savedValues != null) ? NameColumn.escapeForeign(savedValues, this.runner.connection) : null);
 		values.add(this.runner.column(change.name()));
 		values.add(change.former().version());
 		values.addAll(valuesOf(asker));
 		return values;
 	}
 
-	/** Returns the values for {@link Statements#isAlive}, none if there is no asker. */
+	/**
+	 * Returns the values for {@link LeaseStatements#isAlive}, none if there is no asker.
+	 */
 	static List<Object> valuesOf(LeaseTables.@Nullable Asker asker) {
 		return (asker != null) ? List.of(asker.session().reveal(), asker.connection()) : List.of();
 	}

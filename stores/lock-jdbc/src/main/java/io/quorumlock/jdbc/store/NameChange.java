@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param holder the public id of the next owner's instance, {@code null} if there is none
  * @param needsAsker whether the change applies only while the asking session is alive
  */
-public record NameChange(String name, StoredName former, NameRecord next, @Nullable String holder, boolean needsAsker) {
+public record NameChange(String name, NameRow former, NameRecord next, @Nullable String holder, boolean needsAsker) {
 
 	boolean changesOwner() {
 		return !Objects.equals(this.next.grant(), this.former.record().grant());
 	}
 
-	boolean changesTexts() {
-		return !this.next.texts().equals(this.former.record().texts());
+	boolean changesValues() {
+		return !this.next.savedValues().equals(this.former.record().savedValues());
 	}
 
 	/** Whether a row is exactly what this change leaves behind. */
-	boolean hasLedTo(StoredName row) {
+	boolean hasLedTo(NameRow row) {
 		return row.version() == this.former.version() + 1 && row.record().equals(this.next);
 	}
 

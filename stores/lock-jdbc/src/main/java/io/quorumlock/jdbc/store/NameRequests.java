@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Objects;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Decision;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of a batch that concern one name and have no answer yet, in order. */
@@ -19,7 +19,7 @@ final class NameRequests {
 
 	private final String name;
 
-	private final Deque<Request> open = new ArrayDeque<>(2);
+	private final Deque<PendingOperation> open = new ArrayDeque<>(2);
 
 	private int tries;
 
@@ -33,7 +33,7 @@ final class NameRequests {
 		return this.name;
 	}
 
-	void add(Request request) {
+	void add(PendingOperation request) {
 		this.open.add(request);
 	}
 
@@ -54,7 +54,7 @@ final class NameRequests {
 	List<Operation> nextStep() {
 		SessionId session = session();
 		List<Operation> step = new ArrayList<>(2);
-		for (Request request : this.open) {
+		for (PendingOperation request : this.open) {
 			Operation operation = request.operation();
 			SessionId asking = operation.session();
 			if (!joinsFirst(operation) || (asking != null && !Objects.equals(asking, session))) {
@@ -67,7 +67,7 @@ final class NameRequests {
 
 	/** Returns the session of the next step, or {@code null} if it has only queries. */
 	@Nullable SessionId session() {
-		for (Request request : this.open) {
+		for (PendingOperation request : this.open) {
 			Operation operation = request.operation();
 			if (operation.session() != null) {
 				return joinsFirst(operation) ? operation.session() : first().session();
@@ -77,31 +77,31 @@ final class NameRequests {
 	}
 
 	/** Returns whether an open request reads or saves a text. */
-	boolean concernsTexts() {
-		for (Request request : this.open) {
-			if (concernsTexts(request.operation())) {
+	boolean concernsValues() {
+		for (PendingOperation request : this.open) {
+			if (concernsValues(request.operation())) {
 				return true;
 			}
 		}
 		return false;
 	}
 
-	static boolean concernsTexts(Operation operation) {
-		return operation instanceof Operation.SaveText || operation instanceof Operation.ReadText
-				|| operation instanceof Operation.QueryText;
+	static boolean concernsValues(Operation operation) {
+		return operation instanceof Operation.SaveValue || operation instanceof Operation.ReadValue
+				|| operation instanceof Operation.QueryValue;
 	}
 
 	private boolean joinsFirst(Operation operation) {
-		if (first() instanceof Operation.SaveText first) {
-			return operation instanceof Operation.SaveText save && save.lease() == first.lease();
+		if (first() instanceof Operation.SaveValue first) {
+			return operation instanceof Operation.SaveValue save && save.lease() == first.lease();
 		}
 		return isRead(first()) ? isRead(operation)
 				: operation instanceof Operation.Acquire || operation instanceof Operation.Release;
 	}
 
 	private static boolean isRead(Operation operation) {
-		return operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryText
-				|| operation instanceof Operation.ReadText;
+		return operation instanceof Operation.QueryOwner || operation instanceof Operation.QueryValue
+				|| operation instanceof Operation.ReadValue;
 	}
 
 	/** Gives the first requests their final answers. */
@@ -130,7 +130,7 @@ final class NameRequests {
 	/**
 	 * Returns the outcome of the unconfirmed change if the row shows that it was stored.
 	 */
-	@Nullable Outcome confirmedBy(StoredName row) {
+	@Nullable Outcome confirmedBy(NameRow row) {
 		Outcome sent = this.unconfirmed;
 		return (sent != null && sent.change() != null && sent.change().hasLedTo(row)) ? sent : null;
 	}
@@ -140,7 +140,7 @@ final class NameRequests {
 	 *
 	 * @param change what must be stored before the answers count, {@code null} if nothing
 	 */
-	record Outcome(List<Answer> answers, @Nullable NameChange change, List<Decision.Message> messages) {
+	record Outcome(List<Answer> answers, @Nullable NameChange change, List<NodeDecision.Message> messages) {
 	}
 
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 import io.quorumlock.QuarantineCause;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -88,7 +88,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				where extract(epoch from pg_postmaster_start_time() - c.checkpoint_time)
 						between 0 and least(longest_lease / 1000, 10)
 					and c.redo_lsn = c.checkpoint_lsn and lpad(upper(to_hex(c.timeline_id)), 8, '0') = %s)
-			""".formatted(SealColumn.KEPT, Dialect.TIMELINE);
+			""".formatted(ProtocolFlagColumn.KEPT, Dialect.TIMELINE);
 
 	/**
 	 * Shows without the table of logged texts that no text has a token above the next
@@ -103,11 +103,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final List<String> acquireAndRead;
 
-	private final PostgresTexts texts;
+	private final PostgresValueWriter savedValues;
 
-	private final LoggedTexts logged;
+	private final LoggedValues logged;
 
-	private final LockedTexts lockedTexts;
+	private final ValueTableLock lockedValues;
 
 	private final long maxSkewMicros;
 
@@ -116,11 +116,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	private final boolean pooled;
 
 	PostgresLeaseTables(Connection connection, String prefix, NodeRules rules, boolean pooled,
-			@Nullable Participant participant) throws SQLException {
+			@Nullable RollCallParticipant participant) throws SQLException {
 		super(connection, Dialect.POSTGRESQL, prefix, participant);
 		String statement = ACQUIRE_OR_RELEASE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
-			.replace("IS_GENUINE", (participant != null) ? SealColumn.IS_GENUINE : "n.written_by = n.xmin")
-			.replace("IS_LIFTED", SealColumn.IS_LIFTED)
+			.replace("IS_GENUINE", (participant != null) ? ProtocolFlagColumn.IS_GENUINE : "n.written_by = n.xmin")
+			.replace("IS_LIFTED", ProtocolFlagColumn.HAS_ENDED_EARLY)
 			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
@@ -132,10 +132,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		this.acquireAndRead = IntStream.range(0, ROWS.size())
 			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
 			.toList();
-		TextTable table = new TextTable(this.runner, prefix);
-		this.texts = new PostgresTexts(this.runner, this.sql, table);
-		this.logged = new LoggedTexts(this.runner, this.batches, table, keys(), rules);
-		this.lockedTexts = new LockedTexts(this.runner, table);
+		ValueTableCheck table = new ValueTableCheck(this.runner, prefix);
+		this.savedValues = new PostgresValueWriter(this.runner, this.sql, table);
+		this.logged = new LoggedValues(this.runner, this.batches, table, keys(), rules);
+		this.lockedValues = new ValueTableLock(this.runner, table);
 		this.maxSkewMicros = rules.maxSkewMicros();
 		this.readWithCopies = readAll.replace("l.texts,",
 				"l.texts, (select d.texts from lock_text d where d.name = q.name) as logged_texts,");
@@ -250,7 +250,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages) throws SQLException {
+	boolean changeAndPublish(SqlCall statement, int parameter, List<NodeDecision.Message> messages)
+			throws SQLException {
 		setMessages(statement, parameter, messages);
 		try (ResultSet published = statement.executeQuery()) {
 			return published.next();
@@ -258,22 +259,22 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public void publish(List<Decision.Message> messages) throws SQLException {
+	public void publish(List<NodeDecision.Message> messages) throws SQLException {
 		SqlCall statement = this.runner
 			.prepare("select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
 		setMessages(statement, 1, messages);
 		statement.execute();
 	}
 
-	private void setMessages(SqlCall call, int parameter, List<Decision.Message> messages) throws SQLException {
+	private void setMessages(SqlCall call, int parameter, List<NodeDecision.Message> messages) throws SQLException {
 		PreparedStatement statement = call.statement();
 		statement.setObject(parameter,
 				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
-		String[] texts = new String[messages.size()];
-		for (int i = 0; i < texts.length; i++) {
-			texts[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
+		String[] savedValues = new String[messages.size()];
+		for (int i = 0; i < savedValues.length; i++) {
+			savedValues[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
 		}
-		statement.setObject(parameter + 1, texts);
+		statement.setObject(parameter + 1, savedValues);
 	}
 
 	@Override
@@ -330,16 +331,16 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	public Set<String> save(List<Saves> saves, Asker asker) throws SQLException {
-		return this.texts.save(saves, asker);
+	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
+		return this.savedValues.save(saves, asker);
 	}
 
-	public LoggedTexts loggedTexts() {
+	public LoggedValues loggedValues() {
 		return this.logged;
 	}
 
-	public LockedTexts lockedTexts() {
-		return this.lockedTexts;
+	public ValueTableLock lockedValues() {
+		return this.lockedValues;
 	}
 
 	/**
@@ -347,11 +348,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * wait behind it.
 	 */
 	public void limitCommits(Duration limit) {
-		this.texts.limitCommits(limit);
+		this.savedValues.limitCommits(limit);
 	}
 
 	@Override
-	public List<StoredState> readWithTexts(List<String> names, @Nullable SessionId session) throws SQLException {
+	public List<StoredState> readWithValues(List<String> names, @Nullable SessionId session) throws SQLException {
 		if (!this.logged.table().isUsable()) {
 			return readAll(names, session);
 		}
@@ -362,7 +363,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 					(session != null) ? session.reveal() : null)
 			.executeQuery()) {
 			while (rows.next()) {
-				states.add(state(rows).withCopy(ListColumns.readTexts(rows.getString("logged_texts"))));
+				states.add(state(rows).withCopy(ListColumns.readValues(rows.getString("logged_texts"))));
 			}
 		}
 		return states;
@@ -370,9 +371,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	/** A save has no messages. */
 	@Override
-	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
-		return (this.logged.table().isUsable() && change.changesTexts()) ? this.texts
+		return (this.logged.table().isUsable() && change.changesValues()) ? this.savedValues
 			.changeBoth(this.sql.change(change, asker != null), this.batches.values(change, asker).toArray())
 				: super.change(change, asker, messages);
 	}

@@ -44,7 +44,7 @@ final class PostgresNameBatches extends NameBatches {
 
 	private final String read;
 
-	PostgresNameBatches(SqlRunner runner, Statements sql) {
+	PostgresNameBatches(SqlRunner runner, LeaseStatements sql) {
 		super(runner, sql);
 		this.read = sql.readAll(NAMES);
 	}

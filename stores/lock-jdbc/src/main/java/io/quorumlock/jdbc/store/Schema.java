@@ -25,8 +25,8 @@ public final class Schema {
 	 */
 	public static final List<String> TABLES = List.of("name", "session", "node", "usage", "fence", "instance", "text");
 
-	/** The name of the file in the jar that creates the table of {@link LoggedTexts}. */
-	public static final String TEXTS_FILE = "schema-0.5-postgresql.sql";
+	/** The name of the file in the jar that creates the table of {@link LoggedValues}. */
+	public static final String VALUES_FILE = "schema-0.5-postgresql.sql";
 
 	/** The SQL states for a table that does not exist. */
 	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
@@ -51,8 +51,8 @@ public final class Schema {
 		return scriptWithout(List.of(), dialect, prefix);
 	}
 
-	/** Returns the part of the script that is in {@link #TEXTS_FILE}. */
-	public static String textsScript(String prefix) {
+	/** Returns the part of the script that is in {@link #VALUES_FILE}. */
+	public static String valuesScript(String prefix) {
 		return read("schema-0.5", Dialect.POSTGRESQL, prefix);
 	}
 
@@ -162,7 +162,7 @@ public final class Schema {
 	public static String scriptWithout(List<String> foreign, Dialect dialect, String prefix) {
 		return read("schema", dialect, prefix) + (foreign.contains("fence") ? "" : "\n" + fenceScript(dialect, prefix))
 				+ (foreign.contains("instance") ? "" : "\n" + upgradeScript(dialect, prefix))
-				+ ((dialect != Dialect.POSTGRESQL || foreign.contains("text")) ? "" : "\n" + textsScript(prefix));
+				+ ((dialect != Dialect.POSTGRESQL || foreign.contains("text")) ? "" : "\n" + valuesScript(prefix));
 	}
 
 	public static void run(Connection connection, String script) throws SQLException {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.Mark;
+import io.quorumlock.node.IncarnationMarker;
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.NodeState;
 import io.quorumlock.node.Operation;
@@ -35,13 +35,13 @@ public class SqlLeaseTables implements LeaseTables {
 
 	private final SqlStatusTables status;
 
-	final Statements sql;
+	final LeaseStatements sql;
 
 	private final TableKeys keys;
 
-	private final Instances instances;
+	private final InstanceRows instances;
 
-	private final Presence presence;
+	private final PresenceLock presence;
 
 	private @Nullable Incarnation lastIncarnation;
 
@@ -53,13 +53,13 @@ public class SqlLeaseTables implements LeaseTables {
 		this(connection, dialect, prefix, null);
 	}
 
-	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable Participant participant) {
+	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable RollCallParticipant participant) {
 		this.runner = new SqlRunner(connection, dialect, prefix);
 		this.keys = new TableKeys(this.runner, dialect, prefix);
-		this.instances = new Instances(this.runner, dialect, prefix);
-		this.presence = new Presence(this.runner, dialect, prefix);
-		this.sql = new Statements(dialect, prefix, participant != null);
-		this.status = (participant != null) ? new PostgresRollTables(this, this.sql, participant)
+		this.instances = new InstanceRows(this.runner, dialect, prefix);
+		this.presence = new PresenceLock(this.runner, dialect, prefix);
+		this.sql = new LeaseStatements(dialect, prefix, participant != null);
+		this.status = (participant != null) ? new PostgresMembershipTables(this, this.sql, participant)
 				: new SqlStatusTables(this, dialect, this.sql);
 		this.batches = NameBatches.of(this.runner, dialect, this.sql);
 		this.server = new ServerIdentity(this.runner, dialect);
@@ -76,14 +76,14 @@ public class SqlLeaseTables implements LeaseTables {
 	 * part.
 	 */
 	public static SqlLeaseTables on(Connection connection, Dialect dialect, String prefix, NodeRules rules,
-			@Nullable Participant participant) throws SQLException {
+			@Nullable RollCallParticipant participant) throws SQLException {
 		boolean pooled = dialect == Dialect.POSTGRESQL && PostgresLeaseTables.isPooled(connection);
 		if (participant != null && (pooled || dialect != Dialect.POSTGRESQL)) {
 			participant.exclude();
 		}
 		return switch (dialect) {
 			case POSTGRESQL -> new PostgresLeaseTables(connection, prefix, rules, pooled,
-					(participant != null && participant.callsRoll()) ? participant : null);
+					(participant != null && participant.usesRollCall()) ? participant : null);
 			case MYSQL, MARIADB -> new MySqlLeaseTables(connection, dialect, prefix, rules);
 			case H2 -> new H2LeaseTables(connection, prefix);
 		};
@@ -94,7 +94,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return this.status;
 	}
 
-	public final Instances instances() {
+	public final InstanceRows instances() {
 		return this.instances;
 	}
 
@@ -170,8 +170,8 @@ public class SqlLeaseTables implements LeaseTables {
 	/**
 	 * Reads the state without checking the marks, which is slow in some databases.
 	 */
-	final StoredState readUnmarked(String name, SessionId session) throws SQLException {
-		return read(this.sql.readUnmarked, name, session);
+	final StoredState readWithoutMarker(String name, SessionId session) throws SQLException {
+		return read(this.sql.readWithoutMarker, name, session);
 	}
 
 	private StoredState read(String sql, @Nullable String name, @Nullable SessionId session) throws SQLException {
@@ -217,7 +217,7 @@ public class SqlLeaseTables implements LeaseTables {
 				names.put(last, StoredRows.readName(rows).record());
 			}
 		}
-		if (names.size() == Statements.PAGE) {
+		if (names.size() == LeaseStatements.PAGE) {
 			return new NodeState.Page(names, last);
 		}
 		return new NodeState.Page(names, (until != null) ? until : Operation.ListHeld.BEGINNING);
@@ -271,8 +271,8 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis,
-			@Nullable NodeNotes notes) throws SQLException {
-		return markIf(next, notes, () -> {
+			@Nullable NodeMetadata metadata) throws SQLException {
+		return writeMarkerIf(next, metadata, () -> {
 			if (former != null) {
 				this.runner.change(this.sql.endIncarnation, former.startedAt());
 			}
@@ -280,7 +280,7 @@ public class SqlLeaseTables implements LeaseTables {
 					next.longestLeaseMillis(), longestLeaseMillis);
 			if (hasBegun
 					&& !this.runner.isTrue("count(*) > 0 from lock_node n where n.id = 1 and " + this.sql.isPresent)) {
-				throw new UnkeptMarksException();
+				throw new UnstableMarkerException();
 			}
 			return hasBegun;
 		});
@@ -288,28 +288,28 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public boolean adopt(Incarnation incarnation) throws SQLException {
-		return markIf(incarnation, null, () -> true);
+		return writeMarkerIf(incarnation, null, () -> true);
 	}
 
 	/**
 	 * Begins an incarnation and writes its marks in one transaction. Does nothing if the
 	 * incarnation has had marks before.
 	 */
-	private boolean markIf(Incarnation incarnation, @Nullable NodeNotes notes, SqlRunner.Steps beginning)
+	private boolean writeMarkerIf(Incarnation incarnation, @Nullable NodeMetadata metadata, SqlRunner.Steps beginning)
 			throws SQLException {
 		long place = this.server.place();
 		return this.runner.inTransaction(() -> {
 			if (!beginning.succeed()) {
 				return false;
 			}
-			this.runner.change(this.sql.forgetMarks, -incarnation.startedAt());
-			if (!this.runner.change(this.sql.noteMarks, incarnation.startedAt())) {
+			this.runner.change(this.sql.forgetMarkers, -incarnation.startedAt());
+			if (!this.runner.change(this.sql.recordMarkers, incarnation.startedAt())) {
 				return false;
 			}
-			mark(incarnation, place);
-			requireGenuineMarks();
-			if (notes != null) {
-				this.status.replaceNotes(StoredNotes.of(incarnation, notes));
+			marker(incarnation, place);
+			requireGenuineMarkers();
+			if (metadata != null) {
+				this.status.replaceMetadata(StoredNodeMetadata.of(incarnation, metadata));
 			}
 			return true;
 		});
@@ -318,14 +318,14 @@ public class SqlLeaseTables implements LeaseTables {
 	/**
 	 * Reads the marks before their commit, so that other instances never see bad ones.
 	 */
-	private void requireGenuineMarks() throws SQLException {
+	private void requireGenuineMarkers() throws SQLException {
 		try (ResultSet row = this.runner.prepare(this.sql.read, null, null).executeQuery()) {
 			row.next();
 			StoredState state = StoredRows.state(row);
-			Mark mark = state.mark();
-			if (mark == null || !mark.data().equals(state.genuineMark().data())
-					|| !mark.run().equals(state.genuineMark().run())) {
-				throw new UnkeptMarksException();
+			IncarnationMarker marker = state.marker();
+			if (marker == null || !marker.data().equals(state.genuineMarker().data())
+					|| !marker.run().equals(state.genuineMarker().run())) {
+				throw new UnstableMarkerException();
 			}
 		}
 	}
@@ -338,14 +338,14 @@ public class SqlLeaseTables implements LeaseTables {
 		StoredState state = read(null, null);
 		Incarnation known = state.incarnation();
 		Long longestLease = longestLeaseMillis();
-		if (known != null && state.mark() == null && longestLease != null
+		if (known != null && state.marker() == null && longestLease != null
 				&& this.runner.change(this.sql.raiseFloor, known.votesFrom() + 1, known.votesFrom() + 1)) {
 			begin(known, known, longestLease, null);
 		}
 	}
 
-	void mark(Incarnation incarnation, long place) throws SQLException {
-		for (String each : this.sql.removeMarks) {
+	void marker(Incarnation incarnation, long place) throws SQLException {
+		for (String each : this.sql.removeMarkers) {
 			this.runner.prepare(each).executeUpdate();
 		}
 		// Write the origins as values: a replica that replays SQL must not compute its
@@ -353,9 +353,10 @@ public class SqlLeaseTables implements LeaseTables {
 		try (ResultSet origins = this.runner.prepare(this.sql.origins).executeQuery()) {
 			origins.next();
 			String cause = incarnation.cause().code();
-			this.runner.prepare(this.sql.markNames, incarnation.startedAt(), cause, origins.getString(1))
+			this.runner.prepare(this.sql.writeNameMarker, incarnation.startedAt(), cause, origins.getString(1))
 				.executeUpdate();
-			this.runner.prepare(this.sql.markSessions, incarnation.startedAt(), cause, origins.getString(2), place)
+			this.runner
+				.prepare(this.sql.writeSessionMarker, incarnation.startedAt(), cause, origins.getString(2), place)
 				.executeUpdate();
 		}
 	}
@@ -394,7 +395,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	@Override
-	public boolean change(NameChange change, @Nullable Asker asker, List<Decision.Message> messages)
+	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
 		String statement = this.sql.change(change, asker != null);
 		List<@Nullable Object> values = this.batches.values(change, asker);
@@ -415,7 +416,8 @@ public class SqlLeaseTables implements LeaseTables {
 		return statement;
 	}
 
-	boolean changeAndPublish(SqlCall statement, int parameter, List<Decision.Message> messages) throws SQLException {
+	boolean changeAndPublish(SqlCall statement, int parameter, List<NodeDecision.Message> messages)
+			throws SQLException {
 		boolean changed = statement.executeUpdate() > 0;
 		if (changed) {
 			publish(messages);
@@ -424,7 +426,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	@Override
-	public void publish(List<Decision.Message> messages) throws SQLException {
+	public void publish(List<NodeDecision.Message> messages) throws SQLException {
 		// No notifications here: waiting callers poll
 	}
 

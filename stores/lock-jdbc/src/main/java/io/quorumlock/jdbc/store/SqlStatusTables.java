@@ -19,26 +19,27 @@ import org.jspecify.annotations.Nullable;
  */
 class SqlStatusTables implements StatusTables {
 
-	static final String NOTES = "'@notes'";
+	static final String METADATA = "'@notes'";
 
 	/** The condition that the row {@code s} is a session, and no mark, note or entry. */
-	static final String IS_SESSION = "s.id <> '' and s.id not like '@%' and s.id not like '" + RollRows.ENTRY + "%'";
+	static final String IS_SESSION = "s.id <> '' and s.id not like '@%' and s.id not like '" + MembershipRows.ENTRY
+			+ "%'";
 
 	/** The condition that the row {@code i} is an instance that has its locks here. */
-	static final String IS_MEMBER = "i.namespace <> '' and i.format not like '" + Instances.ELSEWHERE + "%'";
+	static final String IS_MEMBER = "i.namespace <> '' and i.format not like '" + InstanceRows.ELSEWHERE + "%'";
 
-	static final String NOTES_COLUMNS = ", t.incarnation as notes_incarnation, t.holder as notes_guards, "
+	static final String METADATA_COLUMNS = ", t.incarnation as notes_incarnation, t.holder as notes_guards, "
 			+ "t.connection_number as notes_held_until, t.reply_channel as notes_sealable_from";
 
-	static final String NOTES_JOIN = " left join lock_session t on t.id = " + NOTES;
+	static final String METADATA_JOIN = " left join lock_session t on t.id = " + METADATA;
 
-	private static final String ADD_NOTES = "insert into lock_session (incarnation, holder, connection_number, "
-			+ "reply_channel, id, expires_at) values (?, ?, ?, ?, " + NOTES + ", " + Long.MAX_VALUE + ")";
+	private static final String ADD_METADATA = "insert into lock_session (incarnation, holder, connection_number, "
+			+ "reply_channel, id, expires_at) values (?, ?, ?, ?, " + METADATA + ", " + Long.MAX_VALUE + ")";
 
-	private static final String WRITE_NOTES = "update lock_session set incarnation = ?, holder = ?, "
-			+ "connection_number = ?, reply_channel = ? where id = " + NOTES;
+	private static final String WRITE_METADATA = "update lock_session set incarnation = ?, holder = ?, "
+			+ "connection_number = ?, reply_channel = ? where id = " + METADATA;
 
-	private static final String CHANGE_NOTES = WRITE_NOTES
+	private static final String CHANGE_METADATA = WRITE_METADATA
 			+ " and incarnation = ? and holder = ? and connection_number = ? and reply_channel = ?";
 
 	/**
@@ -65,12 +66,12 @@ class SqlStatusTables implements StatusTables {
 	/** Whether the connection can use the table of instances. */
 	boolean hasInstances;
 
-	SqlStatusTables(SqlLeaseTables tables, Dialect dialect, Statements sql) {
+	SqlStatusTables(SqlLeaseTables tables, Dialect dialect, LeaseStatements sql) {
 		this.tables = tables;
 		this.runner = tables.runner;
 		this.dialect = dialect;
 		this.nowMillis = "(" + dialect.clockMicros() + ") / 1000";
-		this.read = sql.readWith(NOTES_COLUMNS, NOTES_JOIN);
+		this.read = sql.readWith(METADATA_COLUMNS, METADATA_JOIN);
 		this.changeIncarnation = sql.changeIncarnation;
 	}
 
@@ -79,26 +80,26 @@ class SqlStatusTables implements StatusTables {
 		this.tables.showUseOnce();
 		try (ResultSet row = this.runner.prepare(this.read, null, null).executeQuery()) {
 			row.next();
-			return new StoredStatus(this.tables.state(row), readNotes(row));
+			return new StoredStatus(this.tables.state(row), readMetadata(row));
 		}
 	}
 
-	static @Nullable StoredNotes readNotes(ResultSet row) throws SQLException {
+	static @Nullable StoredNodeMetadata readMetadata(ResultSet row) throws SQLException {
 		String guards = row.getString("notes_guards");
-		return (guards != null) ? new StoredNotes(row.getLong("notes_incarnation"), guards,
+		return (guards != null) ? new StoredNodeMetadata(row.getLong("notes_incarnation"), guards,
 				row.getLong("notes_held_until"), row.getString("notes_sealable_from")) : null;
 	}
 
 	/** Writes the first notes, within the transaction that begins their incarnation. */
-	final void replaceNotes(StoredNotes notes) throws SQLException {
-		if (!write(WRITE_NOTES, notes)) {
-			write(ADD_NOTES + this.dialect.unlessPresent(), notes);
+	final void replaceMetadata(StoredNodeMetadata metadata) throws SQLException {
+		if (!write(WRITE_METADATA, metadata)) {
+			write(ADD_METADATA + this.dialect.unlessPresent(), metadata);
 		}
 	}
 
-	private boolean write(String statement, StoredNotes notes) throws SQLException {
-		return this.runner.change(statement, notes.incarnation(), notes.guards(), notes.guardHeldUntil(),
-				notes.sealableFrom());
+	private boolean write(String statement, StoredNodeMetadata metadata) throws SQLException {
+		return this.runner.change(statement, metadata.incarnation(), metadata.guards(), metadata.guardHeldUntil(),
+				metadata.flaggableFrom());
 	}
 
 	/**
@@ -109,25 +110,25 @@ class SqlStatusTables implements StatusTables {
 	 */
 	@Override
 	public final boolean change(StatusChange change) throws SQLException {
-		StoredNotes notes = change.nextNotes();
-		if (notes == null) {
+		StoredNodeMetadata metadata = change.nextMetadata();
+		if (metadata == null) {
 			return changeIncarnation(change.former(), change.next());
 		}
 		if (change.next().equals(change.former())) {
-			return changeNotes(change.formerNotes(), notes);
+			return changeMetadata(change.formerMetadata(), metadata);
 		}
-		return this.runner.inTransaction(
-				() -> changeNotes(change.formerNotes(), notes) && (!change.isFall() || lowerLongestLease(change))
-						&& changeIncarnation(change.former(), change.next()));
+		return this.runner.inTransaction(() -> changeMetadata(change.formerMetadata(), metadata)
+				&& (!change.isFall() || lowerLongestLease(change))
+				&& changeIncarnation(change.former(), change.next()));
 	}
 
-	private boolean changeNotes(@Nullable StoredNotes former, StoredNotes next) throws SQLException {
+	private boolean changeMetadata(@Nullable StoredNodeMetadata former, StoredNodeMetadata next) throws SQLException {
 		if (former == null) {
-			return write(ADD_NOTES + this.dialect.unlessPresent(), next);
+			return write(ADD_METADATA + this.dialect.unlessPresent(), next);
 		}
-		return this.runner.change(CHANGE_NOTES, next.incarnation(), next.guards(), next.guardHeldUntil(),
-				next.sealableFrom(), former.incarnation(), former.guards(), former.guardHeldUntil(),
-				former.sealableFrom());
+		return this.runner.change(CHANGE_METADATA, next.incarnation(), next.guards(), next.guardHeldUntil(),
+				next.flaggableFrom(), former.incarnation(), former.guards(), former.guardHeldUntil(),
+				former.flaggableFrom());
 	}
 
 	/** Looks at the sessions again, because older versions do not wait for the notes. */

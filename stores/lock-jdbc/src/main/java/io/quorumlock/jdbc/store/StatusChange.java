@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A change of the incarnation, of the notes, or of both.
  *
- * @param formerNotes the row of the notes as it was read, or {@code null} if there was
+ * @param formerMetadata the row of the notes as it was read, or {@code null} if there was
  * none
- * @param nextNotes the new row of the notes, or {@code null} if it stays as it is
+ * @param nextMetadata the new row of the notes, or {@code null} if it stays as it is
  * @param nowMillis the clock of the database when the rows were read
  */
-public record StatusChange(Incarnation former, Incarnation next, @Nullable StoredNotes formerNotes,
-		@Nullable StoredNotes nextNotes, long nowMillis) {
+public record StatusChange(Incarnation former, Incarnation next, @Nullable StoredNodeMetadata formerMetadata,
+		@Nullable StoredNodeMetadata nextMetadata, long nowMillis) {
 
 	/** Returns whether the longest lease time falls. */
 	public boolean isFall() {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Objects;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.node.Decision;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.MembershipChange;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.NodeDecision;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollChange;
-import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Runs the status queries and beats of one batch through the {@link StatusRules}.
  * <p>
  * A beat first stores its entry, if it has none, and reads again. It then stores the roll
- * and the entry in one {@link RollWrite}, and only afterwards changes the incarnation. A
- * lift is thus never visible without the roll that caused it. If a write meets a
- * conflict, the beat starts again. What it has stored by then is like a beat whose answer
- * was lost.
+ * and the entry in one {@link MembershipWrite}, and only afterwards changes the
+ * incarnation. A lift is thus never visible without the roll that caused it. If a write
+ * meets a conflict, the beat starts again. What it has stored by then is like a beat
+ * whose answer was lost.
  * <p>
  * The slower a database is, the more requests pile up in one batch. If each took a
  * statement, every batch would take longer than the one before. Requests that say the
@@ -50,12 +50,12 @@ final class StatusRequests {
 	}
 
 	static boolean includes(Operation operation) {
-		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Beat;
+		return operation instanceof Operation.QueryStatus || operation instanceof Operation.Heartbeat;
 	}
 
 	Answer answer(Operation asked, long connection) throws SQLException {
-		Operation operation = (asked instanceof Operation.Beat beat && !this.status.callsRoll()) ? beat.status()
-				: asked;
+		Operation operation = (asked instanceof Operation.Heartbeat heartbeat && !this.status.usesRollCall())
+				? heartbeat.status() : asked;
 		if (this.lastAnswer == null || !repeatsLast(operation)) {
 			this.lastAnswer = run(operation, connection);
 			this.lastOperation = operation;
@@ -65,16 +65,18 @@ final class StatusRequests {
 
 	/** A beat may differ in the time until the seal, which runs down between beats. */
 	private boolean repeatsLast(Operation operation) {
-		if (operation instanceof Operation.Beat beat && this.lastOperation instanceof Operation.Beat last) {
-			return last.equals(new Operation.Beat(beat.status(), beat.id(), beat.intent(), beat.givenUp(),
-					beat.report(), Math.max(beat.unsealedMillis(), last.unsealedMillis())));
+		if (operation instanceof Operation.Heartbeat heartbeat
+				&& this.lastOperation instanceof Operation.Heartbeat last) {
+			return last.equals(
+					new Operation.Heartbeat(heartbeat.status(), heartbeat.id(), heartbeat.intent(), heartbeat.givenUp(),
+							heartbeat.report(), Math.max(heartbeat.unflaggedMillis(), last.unflaggedMillis())));
 		}
 		return operation.equals(this.lastOperation);
 	}
 
 	private Answer run(Operation operation, long connection) throws SQLException {
 		for (int i = 0; i < LeaseStore.MAX_TRIES; i++) {
-			StoredStatus read = (operation instanceof Operation.Beat beat) ? this.status.beat(beat)
+			StoredStatus read = (operation instanceof Operation.Heartbeat heartbeat) ? this.status.heartbeat(heartbeat)
 					: this.status.read();
 			Answer answer = this.store.requireIncarnation(read.state()) ? decide(operation, connection, read) : null;
 			if (answer != null) {
@@ -87,42 +89,43 @@ final class StatusRequests {
 	/** Returns the answer, or {@code null} if the rows have to be read again. */
 	private @Nullable Answer decide(Operation operation, long connection, StoredStatus read) throws SQLException {
 		StatusSnapshot node = new StatusSnapshot(this.status, read);
-		if (operation instanceof Operation.Beat beat) {
-			Decision entering = this.rules.statusRules().rollRules().enter(beat, node);
+		if (operation instanceof Operation.Heartbeat heartbeat) {
+			NodeDecision entering = this.rules.statusRules().membershipRules().enter(heartbeat, node);
 			if (entering != null) {
-				storeRoll(beat, entering, true, read);
+				storeView(heartbeat, entering, true, read);
 				return null;
 			}
 		}
-		Decision decision = this.rules.decide(operation, connection, node);
-		if (operation instanceof Operation.Beat beat && !storeRoll(beat, decision, false, read)) {
+		NodeDecision decision = this.rules.decide(operation, connection, node);
+		if (operation instanceof Operation.Heartbeat heartbeat && !storeView(heartbeat, decision, false, read)) {
 			return null;
 		}
 		return storeStatus(decision, read, node) ? decision.answer() : null;
 	}
 
 	/** Stores the roll and the entry, and returns whether there was no conflict. */
-	private boolean storeRoll(Operation.Beat beat, Decision decision, boolean enters, StoredStatus read)
+	private boolean storeView(Operation.Heartbeat heartbeat, NodeDecision decision, boolean enters, StoredStatus read)
 			throws SQLException {
-		RollChange change = Objects.requireNonNull(decision.roll());
-		RollWrite write = new RollWrite(beat.id(), read.roll(), change.record(), read.entry(), change.entry(), enters,
-				messages(decision, RollRules.CHANNEL));
+		MembershipChange change = Objects.requireNonNull(decision.view());
+		MembershipWrite write = new MembershipWrite(heartbeat.id(), read.view(), change.record(), read.entry(),
+				change.entry(), enters, messages(decision, MembershipRules.CHANNEL));
 		return write.changesNothing() || this.status.change(write);
 	}
 
 	/**
 	 * Stores the incarnation and the notes, and returns whether there was no conflict.
 	 */
-	private boolean storeStatus(Decision decision, StoredStatus read, StatusSnapshot node) throws SQLException {
+	private boolean storeStatus(NodeDecision decision, StoredStatus read, StatusSnapshot node) throws SQLException {
 		Incarnation former = node.incarnation();
 		Incarnation next = (decision.incarnation() != null) ? decision.incarnation() : former;
-		if (!former.seal().isPresent() && next.seal().isPresent() && this.status.hasMembersOffTheRoll()) {
+		if (!former.protocolFlag().isPresent() && next.protocolFlag().isPresent()
+				&& this.status.hasMembersOutsideRollCall()) {
 			// The notes stay as they are, so the first beat of the last member seals
 			next = new Incarnation(next.startedAt(), next.votesFrom(), next.longestLeaseMillis(), next.cause(),
-					former.seal());
+					former.protocolFlag());
 		}
-		NodeNotes notes = (decision.notes() != null) ? decision.notes() : node.notes();
-		StoredNotes row = (notes != null) ? StoredNotes.of(next, notes) : null;
+		NodeMetadata metadata = (decision.metadata() != null) ? decision.metadata() : node.metadata();
+		StoredNodeMetadata row = (metadata != null) ? StoredNodeMetadata.of(next, metadata) : null;
 		boolean keepsRow = row == null || row.equals(read.row());
 		if (keepsRow && next.equals(former)) {
 			return true;
@@ -133,13 +136,13 @@ final class StatusRequests {
 		if (!this.status.change(new StatusChange(former, next, read.row(), keepsRow ? null : row, node.nowMillis()))) {
 			return false;
 		}
-		if (next.seal() != former.seal()) {
+		if (next.protocolFlag() != former.protocolFlag()) {
 			this.tables.publish(messages(decision, Incarnation.CHANNEL));
 		}
 		return true;
 	}
 
-	private static List<Decision.Message> messages(Decision decision, String channel) {
+	private static List<NodeDecision.Message> messages(NodeDecision decision, String channel) {
 		return decision.messages().stream().filter((message) -> message.channel().equals(channel)).toList();
 	}
 

@@ -3,13 +3,13 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.Objects;
 
-import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.MemberCount;
+import io.quorumlock.node.MembershipEntry;
+import io.quorumlock.node.MembershipViewRecord;
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.NodeNotes;
+import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeState;
-import io.quorumlock.node.RollEntry;
-import io.quorumlock.node.RollRecord;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
@@ -40,42 +40,42 @@ final class StatusSnapshot implements NodeState {
 	}
 
 	@Override
-	public @Nullable NodeNotes notes() {
-		return this.status.notes();
+	public @Nullable NodeMetadata metadata() {
+		return this.status.metadata();
 	}
 
 	@Override
-	public @Nullable RollRecord roll() {
-		StoredRoll row = this.status.roll();
+	public @Nullable MembershipViewRecord view() {
+		StoredMembershipView row = this.status.view();
 		return (row != null) ? row.record() : null;
 	}
 
 	@Override
-	public @Nullable RollEntry entry(String id) {
+	public @Nullable MembershipEntry entry(String id) {
 		return this.status.entry();
 	}
 
 	/**
 	 * Takes a round trip. The count is later than the other rows, which the conditions of
-	 * the {@link RollWrite} make up for.
+	 * the {@link MembershipWrite} make up for.
 	 */
 	@Override
-	public Attendance attendance() {
+	public MemberCount attendance() {
 		try {
 			return this.tables.attendance(incarnation());
 		}
 		catch (SQLException ex) {
-			throw new Snapshot.ReadFailedException(ex);
+			throw new RowSnapshot.ReadFailedException(ex);
 		}
 	}
 
 	@Override
-	public boolean hasFormerEntries() {
-		return this.status.hasFormerEntries();
+	public boolean hasLegacyEntries() {
+		return this.status.hasLegacyEntries();
 	}
 
 	@Override
-	public boolean hasSessionsOffTheRoll() {
+	public boolean hasSessionsOutsideRollCall() {
 		return this.status.hasStrangers();
 	}
 
@@ -86,7 +86,7 @@ final class StatusSnapshot implements NodeState {
 			return this.tables.hasSessionBeyond(incarnation(), millis);
 		}
 		catch (SQLException ex) {
-			throw new Snapshot.ReadFailedException(ex);
+			throw new RowSnapshot.ReadFailedException(ex);
 		}
 	}
 

@@ -2,8 +2,8 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 
-import io.quorumlock.node.Attendance;
 import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.MemberCount;
 import io.quorumlock.node.Operation;
 
 /**
@@ -33,7 +33,7 @@ public interface StatusTables {
 	 * Returns whether this connection takes part in the roll call. The remaining methods
 	 * are only called if it does.
 	 */
-	default boolean callsRoll() {
+	default boolean usesRollCall() {
 		return false;
 	}
 
@@ -41,12 +41,12 @@ public interface StatusTables {
 	 * Reads the state with the roll and the entry of a beat. The tables may first prolong
 	 * what the beat would prolong, which saves an ordinary beat its write.
 	 */
-	default StoredStatus beat(Operation.Beat beat) throws SQLException {
+	default StoredStatus heartbeat(Operation.Heartbeat heartbeat) throws SQLException {
 		throw new UnsupportedOperationException();
 	}
 
 	/** Removes the entries that have expired, and then counts those of an incarnation. */
-	default Attendance attendance(Incarnation incarnation) throws SQLException {
+	default MemberCount attendance(Incarnation incarnation) throws SQLException {
 		throw new UnsupportedOperationException();
 	}
 
@@ -54,7 +54,7 @@ public interface StatusTables {
 	 * Stores the roll together with an entry.
 	 * @return {@code false} if the conditions of the write are no longer met
 	 */
-	default boolean change(RollWrite write) throws SQLException {
+	default boolean change(MembershipWrite write) throws SQLException {
 		throw new UnsupportedOperationException();
 	}
 
@@ -62,7 +62,7 @@ public interface StatusTables {
 	 * Returns whether a registered instance would take a seal for a loss. An idle
 	 * instance has no session by which it could be recognized.
 	 */
-	default boolean hasMembersOffTheRoll() throws SQLException {
+	default boolean hasMembersOutsideRollCall() throws SQLException {
 		return false;
 	}
 

@@ -9,9 +9,9 @@ import java.util.Map;
 
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.Mark;
+import io.quorumlock.node.IncarnationMarker;
 import io.quorumlock.node.NameRecord;
-import io.quorumlock.node.Seal;
+import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class StoredRows {
 	private StoredRows() {
 	}
 
-	/** Reads a row of {@link Statements#read}. */
+	/** Reads a row of {@link LeaseStatements#read}. */
 	static StoredState state(ResultSet row) throws SQLException {
 		if (row.getString("process") == null) {
 			// See SqlRunner.bindToSession
@@ -35,14 +35,16 @@ final class StoredRows {
 		readSession(row, "asking", sessions);
 		readSession(row, "owning", sessions);
 		readSession(row, "waiting", sessions);
-		Seal seal = SealColumn.read(row.getString("node_origin"), row.getString("genuine_node_origin"));
+		ProtocolFlag protocolFlag = ProtocolFlagColumn.read(row.getString("node_origin"),
+				row.getString("genuine_node_origin"));
 		long startedAt = row.getLong("started_at");
 		Incarnation incarnation = row.wasNull() ? null
-				: new Incarnation(startedAt, row.getLong("votes_from") - SealColumn.offset(seal),
-						row.getLong("longest_lease"), QuarantineCause.of(String.valueOf(row.getString("cause"))), seal);
+				: new Incarnation(startedAt, row.getLong("votes_from") - ProtocolFlagColumn.offset(protocolFlag),
+						row.getLong("longest_lease"), QuarantineCause.of(String.valueOf(row.getString("cause"))),
+						protocolFlag);
 		long now = row.getLong("now_micros");
-		return new StoredState(now, row.getString("process"), incarnation, readMark(row, startedAt, seal),
-				genuineMark(row, now), readName(row), sessions, row.getBoolean("waiter_listens"));
+		return new StoredState(now, row.getString("process"), incarnation, readMarker(row, startedAt, protocolFlag),
+				genuineMarker(row, now), readName(row), sessions, row.getBoolean("waiter_listens"));
 	}
 
 	/**
@@ -51,32 +53,34 @@ final class StoredRows {
 	 * version 0.2 writes no marks. A seal is reported with the incarnation, and is not
 	 * part of the mark.
 	 */
-	private static @Nullable Mark readMark(ResultSet row, long startedAt, Seal seal) throws SQLException {
-		String nodeOrigin = row.getString((seal != Seal.NONE) ? "genuine_node_origin" : "node_origin");
+	private static @Nullable IncarnationMarker readMarker(ResultSet row, long startedAt, ProtocolFlag protocolFlag)
+			throws SQLException {
+		String nodeOrigin = row.getString((protocolFlag != ProtocolFlag.NONE) ? "genuine_node_origin" : "node_origin");
 		boolean complete = row.getString("names_origin") != null && row.getString("sessions_origin") != null
 				&& row.getLong("names_marked") <= startedAt && row.getLong("sessions_marked") <= startedAt;
 		return complete
-				? new Mark(startedAt, row.getString("run"),
+				? new IncarnationMarker(startedAt, row.getString("run"),
 						String.join(" ", row.getString("names_origin"), row.getString("sessions_origin"), nodeOrigin))
 				: null;
 	}
 
-	private static Mark genuineMark(ResultSet row, long now) throws SQLException {
-		return new Mark(now, row.getString("genuine_run"), String.join(" ", row.getString("genuine_names_origin"),
-				row.getString("genuine_sessions_origin"), row.getString("genuine_node_origin")));
+	private static IncarnationMarker genuineMarker(ResultSet row, long now) throws SQLException {
+		return new IncarnationMarker(now, row.getString("genuine_run"),
+				String.join(" ", row.getString("genuine_names_origin"), row.getString("genuine_sessions_origin"),
+						row.getString("genuine_node_origin")));
 	}
 
-	static StoredName readName(ResultSet row) throws SQLException {
+	static NameRow readName(ResultSet row) throws SQLException {
 		long version = row.getLong("version");
 		if (row.wasNull()) {
-			return StoredName.UNKNOWN;
+			return NameRow.UNKNOWN;
 		}
 		String owner = row.getString("session_id");
 		NameRecord.Grant grant = (owner != null) ? new NameRecord.Grant(new SessionId(owner), row.getLong("lease"),
 				row.getLong("token"), row.getString("successor")) : null;
-		return new StoredName(new NameRecord(row.getLong("fence"), grant, row.getLong("fence_kept_until"),
+		return new NameRow(new NameRecord(row.getLong("fence"), grant, row.getLong("fence_kept_until"),
 				ListColumns.readQueue(row.getString("queue")), row.getLong("queue_kept_until"),
-				ListColumns.readTexts(row.getString("texts"))), version);
+				ListColumns.readValues(row.getString("texts"))), version);
 	}
 
 	static void readSession(ResultSet row, String role, Map<SessionId, SessionRecord> sessions) throws SQLException {
@@ -97,8 +101,8 @@ final class StoredRows {
 		NameRecord next = change.next();
 		NameRecord.Grant grant = next.grant();
 		long keptUntil = Math.max(next.keptUntil(), next.queueKeptUntil());
-		for (NameRecord.Text text : next.texts().values()) {
-			keptUntil = Math.max(keptUntil, text.keptUntil());
+		for (NameRecord.Value value : next.savedValues().values()) {
+			keptUntil = Math.max(keptUntil, value.keptUntil());
 		}
 		List<@Nullable Object> values = new ArrayList<>();
 		values.add(change.holder());

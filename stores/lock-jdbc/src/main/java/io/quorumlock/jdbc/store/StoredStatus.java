@@ -1,24 +1,24 @@
 package io.quorumlock.jdbc.store;
 
 import io.quorumlock.node.Incarnation;
-import io.quorumlock.node.NodeNotes;
-import io.quorumlock.node.RollEntry;
+import io.quorumlock.node.MembershipEntry;
+import io.quorumlock.node.NodeMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one statement has read about the node as a whole.
  *
  * @param row the row of the notes, if there is one
- * @param roll the row of the roll, if there is one
+ * @param view the row of the roll, if there is one
  * @param entry the entry of the beating instance, which may no longer count
  * @param hasStrangers whether a living session is not on the roll
- * @param hasFormerEntries whether an instance of version 0.4 has an entry
+ * @param hasLegacyEntries whether an instance of version 0.4 has an entry
  */
-public record StoredStatus(StoredState state, @Nullable StoredNotes row, @Nullable StoredRoll roll,
-		@Nullable RollEntry entry, boolean hasStrangers, boolean hasFormerEntries) {
+public record StoredStatus(StoredState state, @Nullable StoredNodeMetadata row, @Nullable StoredMembershipView view,
+		@Nullable MembershipEntry entry, boolean hasStrangers, boolean hasLegacyEntries) {
 
 	/** Creates the result of a status query, which reads nothing about the roll call. */
-	public StoredStatus(StoredState state, @Nullable StoredNotes row) {
+	public StoredStatus(StoredState state, @Nullable StoredNodeMetadata row) {
 		this(state, row, null, null, true, true);
 	}
 
@@ -26,12 +26,12 @@ public record StoredStatus(StoredState state, @Nullable StoredNotes row, @Nullab
 	 * Returns the notes that count. If the row of the node is lost, these are the last
 	 * notes that were written.
 	 */
-	@Nullable NodeNotes notes() {
+	@Nullable NodeMetadata metadata() {
 		if (this.row == null) {
 			return null;
 		}
 		Incarnation incarnation = this.state.incarnation();
-		return (incarnation != null) ? this.row.in(incarnation) : this.row.notes();
+		return (incarnation != null) ? this.row.in(incarnation) : this.row.metadata();
 	}
 
 }

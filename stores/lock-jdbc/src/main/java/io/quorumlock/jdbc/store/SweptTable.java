@@ -51,7 +51,7 @@ final class SweptTable implements AutoCloseable {
 	/** Prepares the connection. Close this object even if that fails. */
 	void open() throws SQLException {
 		// A rollback must not undo the statements that have set the connection up
-		Commits.commit(this.connection);
+		FenceSetupCommits.commit(this.connection);
 		this.connection.setAutoCommit(this.dialect != Dialect.POSTGRESQL);
 		if (this.dialect == Dialect.H2) {
 			this.h2Timeout.lowerTo(SECONDS);
@@ -151,7 +151,7 @@ final class SweptTable implements AutoCloseable {
 		for (int i = 0; i < values.size(); i++) {
 			statement.setObject(i + 1, values.get(i));
 		}
-		try (Autosave ignored = Autosave.suspend(this.connection, this.dialect)) {
+		try (PostgresAutosave ignored = PostgresAutosave.suspend(this.connection, this.dialect)) {
 			if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
 				ClientTimeout.execute(statement, SECONDS);
 			}
@@ -183,7 +183,7 @@ final class SweptTable implements AutoCloseable {
 
 	private void restore() throws SQLException {
 		this.h2Timeout.close();
-		Commits.rollBack(this.connection);
+		FenceSetupCommits.rollBack(this.connection);
 		this.connection.setAutoCommit(this.hadAutoCommit);
 	}
 

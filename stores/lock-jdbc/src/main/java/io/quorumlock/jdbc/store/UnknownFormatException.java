@@ -11,7 +11,7 @@ public final class UnknownFormatException extends SQLException {
 
 	UnknownFormatException(String namespace, String instance, String format) {
 		super((namespace.isEmpty() ? "the tables for locks are" : "instance " + instance + " keeps locks")
-				+ " in format " + format + ", and this version knows only format " + Instances.FORMAT + "; "
+				+ " in format " + format + ", and this version knows only format " + InstanceRows.FORMAT + "; "
 				+ (namespace.isEmpty() ? "use the version that has upgraded them"
 						: "stop all instances of one version before you start the other"));
 	}

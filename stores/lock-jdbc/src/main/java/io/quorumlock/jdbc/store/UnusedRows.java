@@ -12,9 +12,9 @@ public final class UnusedRows {
 
 	private final SqlRunner runner;
 
-	private final Statements sql;
+	private final LeaseStatements sql;
 
-	UnusedRows(SqlRunner runner, Statements sql) {
+	UnusedRows(SqlRunner runner, LeaseStatements sql) {
 		this.runner = runner;
 		this.sql = sql;
 	}
@@ -57,7 +57,7 @@ public final class UnusedRows {
 			this.runner.change(this.sql.raiseFloor, highestToken, highestToken);
 			this.runner.change(this.sql.removeUnusedNames, after, last, highestToken);
 		}
-		return new Purged((seen < Statements.PAGE) ? "" : last, unused > Statements.PAGE / 4);
+		return new Purged((seen < LeaseStatements.PAGE) ? "" : last, unused > LeaseStatements.PAGE / 4);
 	}
 
 }

@@ -15,9 +15,9 @@
  * start of the incarnation.
  * <p>
  * The rows of {@code lock_session} whose ids begin with {@code @} or {@code e.} are no
- * sessions. They hold the node's notes ({@link StoredNotes}), the bookmark of the cleanup
- * ({@link BookmarkRow}), and the roll with its entries ({@link RollRows}).
- * {@link SealColumn} describes how row 1 of {@code lock_node} stores the seal.
+ * sessions. They hold the node's notes ({@link StoredNodeMetadata}), the bookmark of the
+ * cleanup ({@link BookmarkRow}), and the roll with its entries ({@link MembershipRows}).
+ * {@link ProtocolFlagColumn} describes how row 1 of {@code lock_node} stores the seal.
  */
 @NullMarked
 package io.quorumlock.jdbc.store;

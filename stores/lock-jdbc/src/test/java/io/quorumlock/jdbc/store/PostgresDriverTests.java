@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
 
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresDatabase;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -41,13 +41,13 @@ class PostgresDriverTests {
 			}
 			assertThat(NameColumn.of("größe", connection)).isEqualTo("größe");
 			driver.setAutosave(AutoSave.ALWAYS);
-			try (Autosave ignored = Autosave.suspend(connection, Dialect.POSTGRESQL)) {
+			try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.POSTGRESQL)) {
 				assertThat(driver.getAutosave()).isEqualTo(AutoSave.NEVER);
 			}
 			assertThat(driver.getAutosave()).isEqualTo(AutoSave.ALWAYS);
 			statement.execute("listen news");
 			database.execute("notify news, 'free'");
-			assertThat(driver.getNotifications(Patience.MILLIS)).extracting(PGNotification::getParameter)
+			assertThat(driver.getNotifications(TestTimeouts.MILLIS)).extracting(PGNotification::getParameter)
 				.containsExactly("free");
 			statement.execute("do $$ begin raise warning 'late'; end $$");
 			assertThat(PostgresDriver.routineOf(statement.getWarnings())).isEqualTo("exec_stmt_raise");

@@ -19,7 +19,7 @@ public final class StoreMutants {
 		return new LeaseStore(tables, new NodeRules()) {
 
 			@Override
-			boolean removeExpiredSessions(Snapshot node) {
+			boolean removeExpiredSessions(RowSnapshot node) {
 				return true;
 			}
 

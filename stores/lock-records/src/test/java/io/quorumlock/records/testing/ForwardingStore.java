@@ -35,7 +35,7 @@ public class ForwardingStore implements RecordStore {
 
 	/** Deletes all records of a store, beginning with the mark. */
 	public static void empty(RecordStore store) {
-		for (String prefix : List.of(MARK, "d", "i", "n", "q", "s", "t")) {
+		for (String prefix : List.of(MARKER, "d", "i", "n", "q", "s", "t")) {
 			List<Write> writes = new ArrayList<>();
 			all(store, prefix).forEach((key, stored) -> writes.add(new Write(key, stored.version(), null)));
 			for (int from = 0; from < writes.size(); from += store.maxKeys()) {

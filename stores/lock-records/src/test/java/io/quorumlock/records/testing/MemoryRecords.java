@@ -95,7 +95,7 @@ public final class MemoryRecords {
 
 	private final class Client implements RecordStore {
 
-		private final BlockingQueue<Optional<String>> texts = new LinkedBlockingQueue<>();
+		private final BlockingQueue<Optional<String>> savedValues = new LinkedBlockingQueue<>();
 
 		@Override
 		public void open() {
@@ -136,10 +136,11 @@ public final class MemoryRecords {
 
 		@Override
 		public void listen(Runnable started, Consumer<String> listener) {
-			MemoryRecords.this.listeners.add(this.texts);
+			MemoryRecords.this.listeners.add(this.savedValues);
 			try {
 				started.run();
-				for (Optional<String> text = this.texts.take(); text.isPresent(); text = this.texts.take()) {
+				for (Optional<String> text = this.savedValues.take(); text
+					.isPresent(); text = this.savedValues.take()) {
 					listener.accept(text.get());
 				}
 			}
@@ -147,13 +148,13 @@ public final class MemoryRecords {
 				Thread.currentThread().interrupt();
 			}
 			finally {
-				MemoryRecords.this.listeners.remove(this.texts);
+				MemoryRecords.this.listeners.remove(this.savedValues);
 			}
 		}
 
 		@Override
 		public void close() {
-			this.texts.add(Optional.empty());
+			this.savedValues.add(Optional.empty());
 		}
 
 	}

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The contract of a node on a store of records, in virtual time. It adds what the
  * contract of all nodes leaves out: another instance that acts between two requests, or
  * that has another clock. A store also extends {@link RecordStoreContract}, and
- * {@code MarkContract} with what can happen to its servers.
+ * {@code MarkerContract} with what can happen to its servers.
  */
 public abstract class RecordNodeContract extends RecordNodeFixture {
 
@@ -135,7 +135,7 @@ public abstract class RecordNodeContract extends RecordNodeFixture {
 	}
 
 	@Test
-	void renewalDoesNotContendForTheNotesOfTheMark() {
+	void renewalDoesNotContendForTheMetadataOfTheMarker() {
 		VirtualInstance a = holder();
 		VirtualInstance b = instance(0);
 		a.status(LEASE);

@@ -36,7 +36,7 @@ public abstract class RecordNodeFixture extends LeaseNodeContract {
 		this.store = connect();
 		this.store.open();
 		this.instance = instance(new NodeRules(maxClockSkew(), fenceRetention()), Duration.ZERO);
-		this.instance.voter().checkMark();
+		this.instance.voter().checkMarker();
 	}
 
 	@AfterAll

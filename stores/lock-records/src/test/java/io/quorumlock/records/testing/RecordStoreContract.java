@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What a {@link RecordStore} promises, and that lock managers work on it. */
 public abstract class RecordStoreContract {
 
-	private static final String MARK = RecordStore.MARK;
+	private static final String MARKER = RecordStore.MARKER;
 
 	private RecordStore store;
 
@@ -76,29 +76,29 @@ public abstract class RecordStoreContract {
 
 	@Test
 	void eachWriteOfARequestSucceedsOrFailsAlone() {
-		write(MARK, null, "mark");
+		write(MARKER, null, "mark");
 		String kept = write("nkept", null, "old");
 		String taken = write("ntaken", null, "theirs");
 		Written written = this.store.write(List.of(new Write("ntaken", null, "ours"), new Write("nkept", kept, "new"),
-				new Write("nmissing", kept, "x"), new Write("nnew", null, "y")), List.of("nabsent", MARK));
+				new Write("nmissing", kept, "x"), new Write("nnew", null, "y")), List.of("nabsent", MARKER));
 		assertThat(written.versions()).containsOnlyKeys("nkept", "nnew");
 		assertThat(read("nkept")).isEqualTo(new Stored(written.versions().get("nkept"), "new"));
 		if (written.after() != null) {
 			assertThat(written.after().records()).containsEntry("ntaken", new Stored(taken, "theirs"))
-				.containsKey(MARK)
+				.containsKey(MARKER)
 				.doesNotContainKeys("nmissing", "nabsent");
-			assertThat(written.after().origin()).isEqualTo(this.store.read(List.of(MARK)).origin());
+			assertThat(written.after().origin()).isEqualTo(this.store.read(List.of(MARKER)).origin());
 		}
 	}
 
 	@Test
-	void originStaysWhileTheMarkIsRewrittenAndIsTheSameForAllClients() {
-		String version = write(MARK, null, "first");
-		String origin = this.store.read(List.of(MARK)).origin();
-		write(MARK, version, "second");
+	void originStaysWhileTheMarkerIsRewrittenAndIsTheSameForAllClients() {
+		String version = write(MARKER, null, "first");
+		String origin = this.store.read(List.of(MARKER)).origin();
+		write(MARKER, version, "second");
 		try (RecordStore other = connect()) {
 			other.open();
-			assertThat(other.read(List.of(MARK)).origin()).isNotEmpty().isEqualTo(origin);
+			assertThat(other.read(List.of(MARKER)).origin()).isNotEmpty().isEqualTo(origin);
 		}
 	}
 
@@ -116,8 +116,8 @@ public abstract class RecordStoreContract {
 		List<Write> writes = IntStream.range(0, count)
 			.mapToObj((i) -> new Write("n" + "日".repeat(297) + i, null, text))
 			.toList();
-		assertThat(this.store.write(writes, List.of(MARK)).versions()).hasSize(count);
-		List<String> keys = Stream.concat(writes.stream().map(Write::key), Stream.of(MARK)).toList();
+		assertThat(this.store.write(writes, List.of(MARKER)).versions()).hasSize(count);
+		List<String> keys = Stream.concat(writes.stream().map(Write::key), Stream.of(MARKER)).toList();
 		assertThat(this.store.read(keys).records()).hasSize(count);
 	}
 
@@ -131,7 +131,7 @@ public abstract class RecordStoreContract {
 
 	@Test
 	void listenerHearsWhatIsPublishedUntilItsStoreIsClosed() {
-		write(MARK, null, "mark");
+		write(MARKER, null, "mark");
 		this.store.publish("too early");
 		List<String> heard = new CopyOnWriteArrayList<>();
 		AtomicBoolean hasStarted = new AtomicBoolean();
@@ -184,7 +184,7 @@ public abstract class RecordStoreContract {
 	}
 
 	private Stored read(String key) {
-		return this.store.read(key.equals(MARK) ? List.of(MARK) : List.of(key, MARK)).records().get(key);
+		return this.store.read(key.equals(MARKER) ? List.of(MARKER) : List.of(key, MARKER)).records().get(key);
 	}
 
 }

@@ -9,7 +9,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.worker.Request;
+import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.records.RecordStore;
 import io.quorumlock.records.RecordStore.Page;
 import io.quorumlock.records.RecordStore.Reading;
@@ -76,9 +76,9 @@ public final class VirtualInstance {
 	}
 
 	public List<Answer> run(long connection, List<Operation> operations) {
-		List<Request> all = Request.of(operations);
+		List<PendingOperation> all = PendingOperation.of(operations);
 		this.voter.run(all, connection);
-		return Request.answers(all);
+		return PendingOperation.answers(all);
 	}
 
 	public Answer run(Operation operation) {
@@ -149,11 +149,12 @@ public final class VirtualInstance {
 		}
 
 		@Override
-		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMark mark) {
+		public Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
 			stepIn(writes);
-			String origin = mark.origin().substring(0, mark.origin().lastIndexOf('#'));
-			Written written = this.store.writeAndConfirm(writes, thenRead, new ExpectedMark(mark.version(), origin));
-			return inVirtualTime(written, written.isMarkConfirmed() && mark.origin().endsWith(copy()));
+			String origin = marker.origin().substring(0, marker.origin().lastIndexOf('#'));
+			Written written = this.store.writeAndConfirm(writes, thenRead,
+					new ExpectedMarker(marker.version(), origin));
+			return inVirtualTime(written, written.isMarkerConfirmed() && marker.origin().endsWith(copy()));
 		}
 
 		private void stepIn(List<Write> writes) {
@@ -165,9 +166,9 @@ public final class VirtualInstance {
 			}
 		}
 
-		private Written inVirtualTime(Written written, boolean isMarkConfirmed) {
+		private Written inVirtualTime(Written written, boolean isMarkerConfirmed) {
 			return new Written(written.versions(), (written.after() != null) ? inVirtualTime(written.after()) : null,
-					isMarkConfirmed);
+					isMarkerConfirmed);
 		}
 
 	}

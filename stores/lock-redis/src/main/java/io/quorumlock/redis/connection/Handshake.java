@@ -49,7 +49,7 @@ final class Handshake {
 				throw new UnfitServerException(NodeProblem.Kind.REFUSED,
 						"its key " + key + " contains other data than locks; " + ServerError.FOREIGN_KEY_REMEDY);
 			}
-			return Login.isMoved(failure) ? rights.thenApply((answer) -> "") : fit;
+			return LoginResolver.isMoved(failure) ? rights.thenApply((answer) -> "") : fit;
 		}).thenCompose((result) -> result);
 	}
 

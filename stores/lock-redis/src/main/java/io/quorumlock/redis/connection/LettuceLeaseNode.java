@@ -37,8 +37,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Until it is closed, the node is in one of these states:
  * <ul>
- * <li><em>Connecting.</em> {@code Login} supplies the address and the credentials, and
- * the new connection is the {@code candidate} during its {@code Handshake}.</li>
+ * <li><em>Connecting.</em> {@code LoginResolver} supplies the address and the
+ * credentials, and the new connection is the {@code candidate} during its
+ * {@code Handshake}.</li>
  * <li><em>Connected.</em> Batches go to {@code connection}.</li>
  * <li><em>Doubting.</em> The connection is slow to answer, so a replacement is opened
  * beside it. If the old connection answers before the replacement is open, the
@@ -66,7 +67,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final RedisClient client;
 
-	private final Login login;
+	private final LoginResolver login;
 
 	private final RedisNodeSettings settings;
 
@@ -82,7 +83,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final Subscriptions subscriptions;
 
-	private final SentinelWatch sentinels;
+	private final SentinelFailoverListener sentinels;
 
 	/** The connection that carries the batches, or {@code null} if there is none. */
 	private @Nullable NodeConnection connection;
@@ -113,13 +114,13 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 		this.settings = settings;
 		this.servers = servers;
 		this.thread = timers;
-		this.login = new Login(uris, settings, this.thread);
+		this.login = new LoginResolver(uris, settings, this.thread);
 		this.failures = new FailureLog(this.name, logger);
 		this.codec = new BatchCodec(settings, servers.membersKey());
 		this.lifecycle = new NodeLifecycle(name, logger, timers, settings.reconnectPauses(), this::connect);
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
-		this.sentinels = new SentinelWatch(uris.get(0), client, settings, timers, new Failovers());
+		this.sentinels = new SentinelFailoverListener(uris.get(0), client, settings, timers, new Failovers());
 	}
 
 	/**
@@ -156,12 +157,12 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	@Override
-	public Optional<String> losesTextsIn() {
+	public Optional<String> losesValuesIn() {
 		return this.servers.isPersistent(this.name) ? Optional.empty() : Optional.of("a restart, as appendonly is off");
 	}
 
 	@Override
-	public boolean callsRoll() {
+	public boolean usesRollCall() {
 		return this.settings.callsRoll();
 	}
 
@@ -373,7 +374,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	}
 
 	/** Moves this node to the primary that the Sentinels name. */
-	private final class Failovers implements SentinelWatch.Follower {
+	private final class Failovers implements SentinelFailoverListener.Follower {
 
 		@Override
 		public boolean isConnected() {

@@ -76,7 +76,7 @@ final class NodeConnection implements ServerConnection {
 
 	private final BiConsumer<NodeConnection, NodeProblem> onLost;
 
-	private final AnswerWatch watch;
+	private final DeadConnectionDetector detector;
 
 	private final FailureLog failures;
 
@@ -100,7 +100,7 @@ final class NodeConnection implements ServerConnection {
 	/** Whether a Sentinel has announced another primary. */
 	private boolean superseded;
 
-	private final Stay stay = new Stay();
+	private final ConnectionTenure tenure = new ConnectionTenure();
 
 	private String run = "";
 
@@ -124,8 +124,8 @@ final class NodeConnection implements ServerConnection {
 		this.settings = settings;
 		this.failures = failures;
 		this.onLost = onLost;
-		this.watch = new AnswerWatch(thread, settings.nodeTimeout(), () -> onDoubt.accept(this), settings.silence(),
-				() -> end("no answer for too long"));
+		this.detector = new DeadConnectionDetector(thread, settings.nodeTimeout(), () -> onDoubt.accept(this),
+				settings.silence(), () -> end("no answer for too long"));
 	}
 
 	/**
@@ -164,11 +164,11 @@ final class NodeConnection implements ServerConnection {
 	 * Tells the server where this instance comes from, if that bears on its quarantine.
 	 */
 	private CompletionStage<Void> arrive(@Nullable NodeConnection former, boolean hasSentinels) {
-		Stay left = (former != null && !former.run.equals(this.run)) ? former.stay : null;
+		ConnectionTenure left = (former != null && !former.run.equals(this.run)) ? former.tenure : null;
 		if (this.ended || (left == null && !hasSentinels)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		List<String> arguments = new ArrayList<>((left != null) ? left.arguments() : Stay.NONE);
+		List<String> arguments = new ArrayList<>((left != null) ? left.arguments() : ConnectionTenure.NONE);
 		arguments.add(hasSentinels ? "1" : "0");
 		return tell("w", arguments).thenAccept((answers) -> {
 			if (!answers.equals(List.of("O"))) {
@@ -201,7 +201,7 @@ final class NodeConnection implements ServerConnection {
 		}
 		CompletableFuture<?> told = tell("z", List.of()).toCompletableFuture();
 		// Pending batches have no result until the connection is closed
-		this.thread.schedule(this.watch.hasAnswered() ? PING_LIMIT.toNanos() : 0, () -> told.cancel(false));
+		this.thread.schedule(this.detector.hasAnswered() ? PING_LIMIT.toNanos() : 0, () -> told.cancel(false));
 		close(told);
 	}
 
@@ -220,7 +220,7 @@ final class NodeConnection implements ServerConnection {
 		this.thread.schedule(PING_LIMIT.toNanos(), once);
 		this.thread.bring(this.connection.async().ping()).whenComplete((pong, failure) -> {
 			if (!this.ended) {
-				this.stay.outlivedSwitch();
+				this.tenure.outlivedSwitch();
 			}
 			once.run();
 		});
@@ -230,8 +230,8 @@ final class NodeConnection implements ServerConnection {
 	public CompletionStage<List<Object>> evaluate(String script, String[] keys, String... arguments) {
 		CompletionStage<List<Object>> answer = this.connection.async()
 			.eval(script, ScriptOutputType.MULTI, keys, arguments);
-		this.watch.sent();
-		return this.thread.bring(answer).whenComplete((ignored, failure) -> this.watch.answered());
+		this.detector.sent();
+		return this.thread.bring(answer).whenComplete((ignored, failure) -> this.detector.answered());
 	}
 
 	@Override
@@ -247,7 +247,7 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	@Override
-	public boolean callsRoll() {
+	public boolean usesRollCall() {
 		return this.settings.callsRoll();
 	}
 
@@ -268,8 +268,8 @@ final class NodeConnection implements ServerConnection {
 		}
 		this.confirming = this.settings.replicas() > 0;
 		batch.sentAs(++this.sequence);
-		batch.sentAt = this.stay.now();
-		this.watch.sent();
+		batch.sentAt = this.tenure.now();
+		this.detector.sent();
 		// If Lettuce rejects a command, it completes the future within this call
 		this.sending = true;
 		try {
@@ -362,7 +362,7 @@ final class NodeConnection implements ServerConnection {
 	private void judge(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {
 		if (failure == null || failure instanceof RedisCommandExecutionException
 				|| failure instanceof UnconfirmedException) {
-			this.watch.answered();
+			this.detector.answered();
 		}
 		else {
 			// Lettuce may have lost count of which reply belongs to which command
@@ -373,7 +373,7 @@ final class NodeConnection implements ServerConnection {
 		}
 		else if (failure != null) {
 			batch.complete(new Answer.Unanswered(ConnectionFailure.reason(failure)));
-			if (Login.isMoved(failure)) {
+			if (LoginResolver.isMoved(failure)) {
 				end(ConnectionFailure.problem(failure));
 			}
 		}
@@ -389,7 +389,7 @@ final class NodeConnection implements ServerConnection {
 				end(ServerError.REPLICA);
 			}
 			else {
-				this.stay.served(batch.sentAt);
+				this.tenure.served(batch.sentAt);
 			}
 		}
 	}
@@ -441,7 +441,7 @@ final class NodeConnection implements ServerConnection {
 	 * server that is still the primary.
 	 */
 	boolean isAnswering() {
-		return this.watch.hasAnswered() && !this.superseded;
+		return this.detector.hasAnswered() && !this.superseded;
 	}
 
 	/** Ends the connection. Pending batches are reported as unanswered. */
@@ -453,8 +453,8 @@ final class NodeConnection implements ServerConnection {
 	private void close(CompletableFuture<?> lastRequest) {
 		if (!this.ended) {
 			this.ended = true;
-			this.stay.ended();
-			this.watch.stop();
+			this.tenure.ended();
+			this.detector.stop();
 			if (this.onEnd != null) {
 				this.onEnd.run();
 			}

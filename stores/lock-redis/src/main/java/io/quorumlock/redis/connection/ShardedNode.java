@@ -37,8 +37,8 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 	}
 
 	@Override
-	public Optional<String> losesTextsIn() {
-		return this.parts.stream().flatMap((part) -> part.losesTextsIn().stream()).findFirst();
+	public Optional<String> losesValuesIn() {
+		return this.parts.stream().flatMap((part) -> part.losesValuesIn().stream()).findFirst();
 	}
 
 	/**
@@ -56,7 +56,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 	 * do not take part either, so they never use a sealed part.
 	 */
 	@Override
-	public boolean callsRoll() {
+	public boolean usesRollCall() {
 		return false;
 	}
 
@@ -81,7 +81,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-		List<Share> shares = new ArrayList<>();
+		List<PartBatch> partBatches = new ArrayList<>();
 		for (int i = 0; i < this.parts.size(); i++) {
 			int part = i;
 			List<Integer> positions = IntStream.range(0, operations.size())
@@ -89,15 +89,18 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 				.boxed()
 				.toList();
 			if (operations.isEmpty() || !positions.isEmpty()) {
-				shares.add(new Share(this.parts.get(part), positions));
+				partBatches.add(new PartBatch(this.parts.get(part), positions));
 			}
 		}
-		for (Share share : shares) {
-			List<Operation> own = share.positions.stream().map(operations::get).map(ShardedNode::withinPart).toList();
-			share.part.submit(own, (answer) -> {
-				share.result = answer;
-				if (shares.stream().allMatch((each) -> each.result != null)) {
-					result.accept(combine(operations, shares));
+		for (PartBatch partBatch : partBatches) {
+			List<Operation> own = partBatch.positions.stream()
+				.map(operations::get)
+				.map(ShardedNode::withinPart)
+				.toList();
+			partBatch.part.submit(own, (answer) -> {
+				partBatch.result = answer;
+				if (partBatches.stream().allMatch((each) -> each.result != null)) {
+					result.accept(combine(operations, partBatches));
 				}
 			});
 		}
@@ -140,22 +143,22 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 				? new Answer.Held(held.names(), (part + 1) + ":" + Operation.ListHeld.BEGINNING) : held;
 	}
 
-	private BatchResult combine(List<Operation> operations, List<Share> shares) {
+	private BatchResult combine(List<Operation> operations, List<PartBatch> partBatches) {
 		Map<Integer, Answer> answers = new HashMap<>();
-		for (Share share : shares) {
-			if (share.result instanceof BatchResult.Answered answered) {
-				for (int i = 0; i < share.positions.size(); i++) {
-					int position = share.positions.get(i);
+		for (PartBatch partBatch : partBatches) {
+			if (partBatch.result instanceof BatchResult.Answered answered) {
+				for (int i = 0; i < partBatch.positions.size(); i++) {
+					int position = partBatch.positions.get(i);
 					answers.merge(position, overall(operations.get(position), answered.answers().get(i)),
 							ShardedNode::both);
 				}
 			}
-			else if (share.result instanceof Answer.Unanswered unanswered) {
+			else if (partBatch.result instanceof Answer.Unanswered unanswered) {
 				return unanswered;
 			}
-			else if (share.result instanceof Answer.NotSent notSent) {
+			else if (partBatch.result instanceof Answer.NotSent notSent) {
 				// Another part may have run its share
-				boolean alone = shares.stream().allMatch((each) -> each.result instanceof Answer.NotSent);
+				boolean alone = partBatches.stream().allMatch((each) -> each.result instanceof Answer.NotSent);
 				return alone ? notSent : new Answer.Unanswered(notSent.reason());
 			}
 		}
@@ -175,7 +178,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 	}
 
 	/** The operations of a batch that go to one part, and the result of that part. */
-	private static final class Share {
+	private static final class PartBatch {
 
 		private final LeaseNode part;
 
@@ -183,7 +186,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 
 		private @Nullable BatchResult result;
 
-		private Share(LeaseNode part, List<Integer> positions) {
+		private PartBatch(LeaseNode part, List<Integer> positions) {
 			this.part = part;
 			this.positions = positions;
 		}

@@ -15,7 +15,7 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.redis.server.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
@@ -47,13 +47,13 @@ final class Subscriptions {
 
 	private final RedisClient client;
 
-	private final Login login;
+	private final LoginResolver login;
 
 	private final Timers thread;
 
-	private final Reconnect reconnect;
+	private final ReconnectScheduler reconnect;
 
-	private final AnswerWatch watch;
+	private final DeadConnectionDetector detector;
 
 	private final FailureLog failures;
 
@@ -82,16 +82,16 @@ final class Subscriptions {
 
 	private boolean closed;
 
-	Subscriptions(String node, String key, RedisClient client, Login login, RedisNodeSettings settings, Timers thread,
-			FailureLog failures) {
+	Subscriptions(String node, String key, RedisClient client, LoginResolver login, RedisNodeSettings settings,
+			Timers thread, FailureLog failures) {
 		this.node = node;
 		this.failures = failures;
 		this.prefix = LeaseScript.channels(key);
 		this.client = client;
 		this.login = login;
 		this.thread = thread;
-		this.reconnect = new Reconnect(thread, settings.reconnectPauses(), this::connect);
-		this.watch = new AnswerWatch(thread, settings.silence(), this::silent);
+		this.reconnect = new ReconnectScheduler(thread, settings.reconnectPauses(), this::connect);
+		this.detector = new DeadConnectionDetector(thread, settings.silence(), this::silent);
 		this.pingNanos = SILENCES_PER_PING * settings.silence().toNanos();
 	}
 
@@ -249,7 +249,7 @@ final class Subscriptions {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void send(StatefulRedisPubSubConnection<String, String> connected,
 			Function<RedisPubSubAsyncCommands<String, String>, RedisFuture<?>> command) {
-		this.watch.sent();
+		this.detector.sent();
 		try {
 			command.apply(connected.async())
 				.whenComplete((ignored, failure) -> this.thread.later(() -> answered(connected, failure)));
@@ -264,7 +264,7 @@ final class Subscriptions {
 			return;
 		}
 		if (failure == null) {
-			this.watch.answered();
+			this.detector.answered();
 			this.reconnect.succeeded();
 			this.refused = false;
 			return;
@@ -299,7 +299,7 @@ final class Subscriptions {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void drop() {
-		this.watch.stop();
+		this.detector.stop();
 		if (this.ping != null) {
 			this.ping.cancel();
 			this.ping = null;

@@ -41,7 +41,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	 * The prefix that version 0.1 uses for its node sets. That version keeps its locks in
 	 * other keys.
 	 */
-	static final String FORMER_PEERS_KEY = "lock:members:";
+	static final String LEGACY_PEERS_KEY = "lock:members:";
 
 	static final String SOURCE = LeaseScript.read("node-sets.lua");
 
@@ -82,7 +82,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 			return this.connection
 				.evaluate(SOURCE, new String[] { IDENTITY_KEY, PEERS_KEY + this.member.namespace() }, identity,
 						this.member.id(), text, Long.toString(this.member.lifetime().toMillis()),
-						FORMER_PEERS_KEY + this.member.namespace(), this.connection.callsRoll() ? "1" : "0")
+						LEGACY_PEERS_KEY + this.member.namespace(), this.connection.usesRollCall() ? "1" : "0")
 				.thenApply(this::read);
 		}
 		catch (RuntimeException ex) {
@@ -144,7 +144,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	public void withdraw() {
 		try {
 			this.connection.remove(PEERS_KEY + this.member.namespace(), this.member.id());
-			this.connection.remove(FORMER_PEERS_KEY + this.member.namespace(), this.member.id());
+			this.connection.remove(LEGACY_PEERS_KEY + this.member.namespace(), this.member.id());
 		}
 		catch (RuntimeException ex) {
 			// The entry then expires with its lifetime

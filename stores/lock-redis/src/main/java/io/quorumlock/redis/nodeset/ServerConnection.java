@@ -18,7 +18,7 @@ public interface ServerConnection {
 	void remove(String key, String field);
 
 	/** Returns whether this connection takes part in the roll call. */
-	boolean callsRoll();
+	boolean usesRollCall();
 
 	/** Ends the connection, because the server must not be used. */
 	void end(String reason);

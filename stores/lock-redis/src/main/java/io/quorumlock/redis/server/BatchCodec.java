@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.HeldName;
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import org.jspecify.annotations.Nullable;
 
 /** Translates operations into the arguments of the script, and its reply into answers. */
@@ -40,7 +40,7 @@ public final class BatchCodec {
 
 	private final String skewMicros;
 
-	private final boolean callsRoll;
+	private final boolean usesRollCall;
 
 	private final String membersKey;
 
@@ -56,7 +56,7 @@ public final class BatchCodec {
 	 * roll call
 	 */
 	public BatchCodec(RedisNodeSettings settings, String membersKey) {
-		this.callsRoll = settings.callsRoll();
+		this.usesRollCall = settings.callsRoll();
 		this.membersKey = membersKey;
 		this.skewMicros = Long.toString(TimeUnit.MILLISECONDS.toMicros(settings.maxClockSkew().toMillis()));
 	}
@@ -68,7 +68,7 @@ public final class BatchCodec {
 		arguments.add(this.skewMicros);
 		arguments.add(SWEPT_AFTER_MICROS);
 		arguments.add(run);
-		arguments.add(this.callsRoll ? "1" : "0");
+		arguments.add(this.usesRollCall ? "1" : "0");
 		for (Operation operation : operations) {
 			encode(operation, arguments);
 		}
@@ -105,14 +105,14 @@ public final class BatchCodec {
 		else if (operation instanceof Operation.Yield yielded) {
 			add(arguments, "y", yielded.session().reveal(), yielded.lease(), yielded.name(), yielded.to());
 		}
-		else if (operation instanceof Operation.SaveText save) {
-			add(arguments, "s", save.session().reveal(), save.lease(), save.name(), save.key(), save.text().token(),
-					save.text().revision(), save.text().text(), save.retentionMillis());
+		else if (operation instanceof Operation.SaveValue save) {
+			add(arguments, "s", save.session().reveal(), save.lease(), save.name(), save.key(), save.value().token(),
+					save.value().revision(), save.value().value(), save.retentionMillis());
 		}
-		else if (operation instanceof Operation.ReadText read) {
+		else if (operation instanceof Operation.ReadValue read) {
 			add(arguments, "m", read.session().reveal(), read.lease(), read.name(), read.key());
 		}
-		else if (operation instanceof Operation.QueryText query) {
+		else if (operation instanceof Operation.QueryValue query) {
 			add(arguments, "t", query.name(), query.key());
 		}
 		else if (operation instanceof Operation.Announce announce) {
@@ -121,11 +121,11 @@ public final class BatchCodec {
 		else if (operation instanceof Operation.QueryStatus query) {
 			add(arguments, "h", query.guardMillis(), query.heardMillis());
 		}
-		else if (operation instanceof Operation.Beat beat) {
-			Operation.Report report = beat.report();
-			add(arguments, "b", beat.status().guardMillis(), beat.status().heardMillis(), beat.id(),
-					beat.intent().name().toLowerCase(Locale.ROOT), beat.givenUp(), report.roll().name(),
-					report.roll().members(), report.enteredAt(), beat.unsealedMillis(), this.membersKey);
+		else if (operation instanceof Operation.Heartbeat heartbeat) {
+			Operation.Report report = heartbeat.report();
+			add(arguments, "b", heartbeat.status().guardMillis(), heartbeat.status().heardMillis(), heartbeat.id(),
+					heartbeat.intent().name().toLowerCase(Locale.ROOT), heartbeat.givenUp(), report.view().name(),
+					report.view().members(), report.enteredAt(), heartbeat.unflaggedMillis(), this.membersKey);
 		}
 	}
 
@@ -167,8 +167,8 @@ public final class BatchCodec {
 		if (operation instanceof Operation.QueryStatus) {
 			return answer instanceof Answer.VotingStatus;
 		}
-		if (operation instanceof Operation.Beat) {
-			return this.callsRoll ? answer instanceof Answer.Called : answer instanceof Answer.VotingStatus;
+		if (operation instanceof Operation.Heartbeat) {
+			return this.usesRollCall ? answer instanceof Answer.RollCallStatus : answer instanceof Answer.VotingStatus;
 		}
 		if (operation instanceof Operation.Acquire) {
 			return isVote(answer) || answer instanceof Answer.Ahead;
@@ -183,14 +183,14 @@ public final class BatchCodec {
 		if (operation instanceof Operation.ListHeld) {
 			return answer instanceof Answer.Held;
 		}
-		if (operation instanceof Operation.QueryText) {
+		if (operation instanceof Operation.QueryValue) {
 			return answer instanceof Answer.Saved;
 		}
-		if (operation instanceof Operation.ReadText) {
+		if (operation instanceof Operation.ReadValue) {
 			return answer instanceof Answer.Saved || answer instanceof Answer.NotOwner;
 		}
 		return answer instanceof Answer.Ok
-				|| (operation instanceof Operation.SaveText && answer instanceof Answer.NotOwner);
+				|| (operation instanceof Operation.SaveValue && answer instanceof Answer.NotOwner);
 	}
 
 	private static boolean isVote(Answer answer) {
@@ -217,8 +217,8 @@ public final class BatchCodec {
 				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;
 				case "Q" -> (fields.length == 2) ? new Answer.Quarantined(number(fields[1])) : null;
 				case "T" -> new Answer.Taken(number(fields[1]), number(fields[2]), number(fields[3]), fields[4]);
-				case "M" ->
-					new Answer.Saved(new SavedText(number(fields[1]), number(fields[2]), fields[4]), number(fields[3]));
+				case "M" -> new Answer.Saved(new SavedValue(number(fields[1]), number(fields[2]), fields[4]),
+						number(fields[3]));
 				case "L" -> readHeld(text);
 				case "V" -> readVotingStatus(text.split(" ", -1));
 				case "R" -> readCalled(text.split(" ", -1));
@@ -243,9 +243,9 @@ public final class BatchCodec {
 		List<HeldName> names = new ArrayList<>();
 		for (int i = 1; i < lines.length; i++) {
 			String[] words = lines[i].split(" ", -1);
-			List<Claim> queue = new ArrayList<>();
+			List<LockClaim> queue = new ArrayList<>();
 			for (int j = 4; j < words.length; j += 2) {
-				queue.add(new Claim(unescape(words[j]), number(words[j + 1])));
+				queue.add(new LockClaim(unescape(words[j]), number(words[j + 1])));
 			}
 			names.add(new HeldName(unescape(words[0]), unescape(words[1]), number(words[2]), number(words[3]),
 					List.copyOf(queue)));
@@ -269,15 +269,15 @@ public final class BatchCodec {
 
 	/**
 	 * Parses the answer to a beat, which has the status and then the other components of
-	 * {@link Answer.Called} in their order.
+	 * {@link Answer.RollCallStatus} in their order.
 	 */
 	private static @Nullable Answer readCalled(String[] fields) {
 		if (fields.length != 14 || !fields[6].matches("[a-z_]+") || number(fields[12]) > 1) {
 			return null;
 		}
-		return new Answer.Called(votingStatus(fields), Answer.Offer.valueOf(fields[6].toUpperCase(Locale.ROOT)),
-				new Roll(number(fields[7]), count(fields[8])), count(fields[9]), number(fields[10]), number(fields[11]),
-				new Answer.Sealing(number(fields[12]) == 1, number(fields[13])));
+		return new Answer.RollCallStatus(votingStatus(fields), Answer.Offer.valueOf(fields[6].toUpperCase(Locale.ROOT)),
+				new MembershipView(number(fields[7]), count(fields[8])), count(fields[9]), number(fields[10]),
+				number(fields[11]), new Answer.FlagProgress(number(fields[12]) == 1, number(fields[13])));
 	}
 
 	private static int count(String text) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.github.resilience4j.core.IntervalFunction;
 import io.quorumlock.InvalidSettingException;
 import io.quorumlock.Require;
-import io.quorumlock.node.connection.Reconnect;
+import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.time.DefaultTimes;
 
 /**
@@ -179,7 +179,7 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	 * @return the pause for each attempt
 	 */
 	public IntervalFunction reconnectPauses() {
-		return Reconnect.pauses(this.reconnectInitial, this.reconnectMax);
+		return ReconnectScheduler.pauses(this.reconnectInitial, this.reconnectMax);
 	}
 
 }

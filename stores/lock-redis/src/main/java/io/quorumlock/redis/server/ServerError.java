@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.node.connection.ServerWords;
+import io.quorumlock.node.connection.ServerErrorSanitizer;
 
 /**
  * Translates the errors of a Redis server into short reasons for users. A message of the
@@ -81,7 +81,7 @@ public final class ServerError {
 		}
 		// Other codes, such as BUSY, may pass by themselves
 		return new NodeProblem(code.group(1).equals("ERR") ? Kind.REFUSED : Kind.OTHER,
-				"refused: " + ServerWords.of(message.split("['`\"]", 2)[0]));
+				"refused: " + ServerErrorSanitizer.of(message.split("['`\"]", 2)[0]));
 	}
 
 	/** Returns whether an error says that a key contains data that is not ours. */

@@ -1,4 +1,4 @@
--- A part of lease-node.lua: what the node notes about the instances that use it, as NodeNotes in Java.
+-- A part of lease-node.lua: what the node notes about the instances that use it, as NodeMetadata in Java.
 --
 -- The field 'notes' has these times, all in milliseconds:
 --

@@ -1,4 +1,4 @@
--- A part of lease-node.lua: the node's share in the roll call, as RollRules in Java. It has these fields:
+-- A part of lease-node.lua: the node's share in the roll call, as MembershipRules in Java. It has these fields:
 --
 -- call      the record of the roll: incarnation, time of the first beat, name, members, state, takers, until when the roll
 --           may be good, and when to count the entries again

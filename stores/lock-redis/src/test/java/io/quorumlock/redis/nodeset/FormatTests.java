@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Report;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.redis.server.BatchCodec;
@@ -75,7 +75,7 @@ class FormatTests {
 			speaker.run = "run-2";
 			speaker.say("After a restart", 3, new Operation.QueryStatus(3_600_000),
 					acquire(BOB, 9, "other", 5000, 1, false));
-			callRoll(speaker);
+			sendHeartbeat(speaker);
 			meet(recorder);
 			return recorder.text();
 		}
@@ -125,8 +125,8 @@ class FormatTests {
 
 	private static void save(Speaker speaker) {
 		speaker.say("A text is saved and read", 1,
-				new Operation.SaveText(ANN, 7, "again", "job", new SavedText(3000, 0, "page 17"), 3_600_000),
-				new Operation.ReadText(ANN, 7, "again", "job"), new Operation.ReadText(BOB, 7, "again", "job"));
+				new Operation.SaveValue(ANN, 7, "again", "job", new SavedValue(3000, 0, "page 17"), 3_600_000),
+				new Operation.ReadValue(ANN, 7, "again", "job"), new Operation.ReadValue(BOB, 7, "again", "job"));
 	}
 
 	private static void renew(Speaker speaker) {
@@ -136,27 +136,27 @@ class FormatTests {
 				new Operation.Renew(ANN, 3_600_000));
 	}
 
-	private static void callRoll(Speaker speaker) {
+	private static void sendHeartbeat(Speaker speaker) {
 		speaker.forget();
-		speaker.say("A beat seals a new node", 3, beat("ann", Report.NONE));
-		List<String> answers = speaker.say("Another instance beats", 3, beat("bob", Report.NONE));
+		speaker.say("A beat seals a new node", 3, heartbeat("ann", Report.NONE));
+		List<String> answers = speaker.say("Another instance beats", 3, heartbeat("bob", Report.NONE));
 		long enteredAt = Long.parseLong(answers.get(0).split(" ", -1)[10]);
-		speaker.say("It reports a roll", 3, beat("bob", new Report(new Roll(7, 2), enteredAt)));
+		speaker.say("It reports a roll", 3, heartbeat("bob", new Report(new MembershipView(7, 2), enteredAt)));
 		speaker.say("A session on the roll", 3,
-				new Operation.Open(new SessionId(SessionId.ON_ROLL + "dan"), 3_600_000, "host-d", "ear-d"));
+				new Operation.Open(new SessionId(SessionId.IN_ROLL_CALL + "dan"), 3_600_000, "host-d", "ear-d"));
 		speaker.codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(false));
-		speaker.say("A connection without the roll call", 3, beat("cat", Report.NONE));
+		speaker.say("A connection without the roll call", 3, heartbeat("cat", Report.NONE));
 	}
 
-	private static Operation beat(String id, Report report) {
-		return new Operation.Beat(new Operation.QueryStatus(3_600_000), id, Operation.Intent.STAYS, 0, report, 0);
+	private static Operation heartbeat(String id, Report report) {
+		return new Operation.Heartbeat(new Operation.QueryStatus(3_600_000), id, Operation.Intent.STAYS, 0, report, 0);
 	}
 
 	/** What instances of all formats tell each other. */
 	private static void meet(DialogueRecorder recorder) {
 		String script = LeaseScript.read("node-sets.lua");
 		String[] keys = { ScriptNodeSetRegistry.IDENTITY_KEY, ScriptNodeSetRegistry.PEERS_KEY + "shop" };
-		String former = ScriptNodeSetRegistry.FORMER_PEERS_KEY + "shop";
+		String former = ScriptNodeSetRegistry.LEGACY_PEERS_KEY + "shop";
 		String one = PeerNodeSet.of("shop-1", "1", 2, Map.of("a1", "redis-1:6379", "b2", "redis-2:6379")).text();
 		String two = PeerNodeSet.of("shop-2", "1", 1, Map.of("a1", "10.0.0.1:6379")).text();
 		recorder.step("An instance looks around", script, keys, "a1", "shop-1/01", "", "3600000", former);

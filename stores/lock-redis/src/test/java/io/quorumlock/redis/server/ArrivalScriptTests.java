@@ -113,7 +113,7 @@ class ArrivalScriptTests extends OnVotingServer {
 	}
 
 	private Answer.VotingStatus status() {
-		return roll().status();
+		return view().status();
 	}
 
 	private void arrive(long served, long ended, boolean hasSentinels) {

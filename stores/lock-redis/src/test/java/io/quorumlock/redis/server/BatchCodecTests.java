@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.Claim;
+import io.quorumlock.LockClaim;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.HeldName;
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +44,10 @@ class BatchCodecTests {
 
 	private static final Operation YIELD = new Operation.Yield(S, 7, "n", "host 2");
 
-	private static final Operation SAVE = new Operation.SaveText(S, 7, "n", "job", new SavedText(5, 2, "page 17"), 60);
+	private static final Operation SAVE = new Operation.SaveValue(S, 7, "n", "job", new SavedValue(5, 2, "page 17"),
+			60);
 
-	private static final Operation READ = new Operation.ReadText(S, 7, "n", "job");
+	private static final Operation READ = new Operation.ReadValue(S, 7, "n", "job");
 
 	private static final Operation LIST = new Operation.ListHeld("shop/", "17");
 
@@ -54,8 +55,8 @@ class BatchCodecTests {
 
 	private static final Operation.QueryStatus STATUS = new Operation.QueryStatus(3000, 9000);
 
-	private static final Operation BEAT = new Operation.Beat(STATUS, "ann", Operation.Intent.KEEPS_LOCKS, 4,
-			new Operation.Report(new Roll(8, 2), 9), 77);
+	private static final Operation HEARTBEAT = new Operation.Heartbeat(STATUS, "ann", Operation.Intent.KEEPS_LOCKS, 4,
+			new Operation.Report(new MembershipView(8, 2), 9), 77);
 
 	private static final Answer.VotingStatus VOTING = new Answer.VotingStatus(5, 6, 0, 3000, QuarantineCause.NEW);
 
@@ -68,7 +69,7 @@ class BatchCodecTests {
 				arguments(RELEASE, "x s3cret 7 n"), arguments(LOOK, "l n"), arguments(YIELD, "y s3cret 7 n host 2"),
 				arguments(SAVE, "s s3cret 7 n job 5 2 page 17 60"), arguments(READ, "m s3cret 7 n job"),
 				arguments(ANNOUNCE, "p leader host 2"), arguments(LIST, "n shop/ 17"), arguments(STATUS, "h 3000 9000"),
-				arguments(BEAT, "b 3000 9000 ann keeps_locks 4 8 2 9 77 members"));
+				arguments(HEARTBEAT, "b 3000 9000 ann keeps_locks 4 8 2 9 77 members"));
 	}
 
 	@ParameterizedTest
@@ -104,15 +105,15 @@ class BatchCodecTests {
 				arguments(LOOK, "Q 5", new Answer.Quarantined(5)), arguments(YIELD, "O", new Answer.Ok()),
 				arguments(SAVE, "O", new Answer.Ok()), arguments(SAVE, "X", new Answer.NotOwner()),
 				arguments(READ, "X", new Answer.NotOwner()),
-				arguments(READ, "M 0 0 0 ", new Answer.Saved(SavedText.NONE, 0)),
-				arguments(READ, "M 5 2 60 page 17 ", new Answer.Saved(new SavedText(5, 2, "page 17 "), 60)),
+				arguments(READ, "M 0 0 0 ", new Answer.Saved(SavedValue.NONE, 0)),
+				arguments(READ, "M 5 2 60 page 17 ", new Answer.Saved(new SavedValue(5, 2, "page 17 "), 60)),
 				arguments(LIST, "L 0", new Answer.Held(List.of(), "0")),
 				arguments(LIST, "L 18446744073709551615\na%20b%0A+ h 5 60 i 7",
-						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new Claim("i", 7)))),
+						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new LockClaim("i", 7)))),
 								"18446744073709551615")),
-				arguments(BEAT, "R 5 6 0 3000 new give_up 8 2 1 9 40 0 77",
-						new Answer.Called(VOTING, Answer.Offer.GIVE_UP, new Roll(8, 2), 1, 9, 40,
-								new Answer.Sealing(false, 77))),
+				arguments(HEARTBEAT, "R 5 6 0 3000 new give_up 8 2 1 9 40 0 77",
+						new Answer.RollCallStatus(VOTING, Answer.Offer.GIVE_UP, new MembershipView(8, 2), 1, 9, 40,
+								new Answer.FlagProgress(false, 77))),
 				arguments(ANNOUNCE, "O", new Answer.Ok()), arguments(RELEASE, "E OOM",
 						new Answer.Failed("refused: OOM, the server's memory is full; raise its maxmemory")));
 	}
@@ -144,11 +145,11 @@ class BatchCodecTests {
 				arguments(READ, "O"), arguments(READ, "M 5 2 60"), arguments(READ, "M 5 -2 60 t"), arguments(LIST, "O"),
 				arguments(LIST, "L"), arguments(LIST, "L x"), arguments(LIST, "L 0\n"), arguments(LIST, "L 0\na h 5"),
 				arguments(LIST, "L 0\na h -5 60"), arguments(LIST, "L 0\na h 5 60 i"),
-				arguments(LIST, "L 0\n%zz h 5 60"), arguments(BEAT, "V 5 6 0 3000 new"), arguments(BEAT, "O"),
-				arguments(BEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 2 0"),
-				arguments(BEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 1"),
-				arguments(BEAT, "R 5 6 0 3000 new other 8 2 1 9 40 1 0"),
-				arguments(BEAT, "R 5 6 0 3000 new roll 8 4294967298 1 9 40 1 0"),
+				arguments(LIST, "L 0\n%zz h 5 60"), arguments(HEARTBEAT, "V 5 6 0 3000 new"), arguments(HEARTBEAT, "O"),
+				arguments(HEARTBEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 2 0"),
+				arguments(HEARTBEAT, "R 5 6 0 3000 new roll 8 2 1 9 40 1"),
+				arguments(HEARTBEAT, "R 5 6 0 3000 new other 8 2 1 9 40 1 0"),
+				arguments(HEARTBEAT, "R 5 6 0 3000 new roll 8 4294967298 1 9 40 1 0"),
 				arguments(STATUS, "R 5 6 0 3000 new roll 8 2 1 9 40 1 0"));
 	}
 
@@ -164,8 +165,8 @@ class BatchCodecTests {
 		for (RedisNodeSettings settings : List.of(usual.withRollCall(false).withParts(1), usual.withParts(2))) {
 			BatchCodec without = new BatchCodec(settings);
 			assertThat(without.encode(1, "run", List.of())).endsWith("run", "0");
-			assertThat(without.decode(List.of(BEAT), List.of("V 5 6 0 3000 new")).answer(0)).isEqualTo(VOTING);
-			assertThat(without.decode(List.of(BEAT), List.of("R 5 6 0 3000 new roll 8 2 1 9 40 1 0")))
+			assertThat(without.decode(List.of(HEARTBEAT), List.of("V 5 6 0 3000 new")).answer(0)).isEqualTo(VOTING);
+			assertThat(without.decode(List.of(HEARTBEAT), List.of("R 5 6 0 3000 new roll 8 2 1 9 40 1 0")))
 				.isInstanceOf(Answer.Unanswered.class);
 		}
 	}

@@ -15,7 +15,7 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.ScriptClock;
 import io.quorumlock.redis.TestClient;
@@ -229,10 +229,10 @@ class LeaseScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void sessionsAndTextsAreSweptOnceTheyAreOver() {
+	void sessionsAndValuesAreSweptOnceTheyAreOver() {
 		run(1, new Operation.Open(BOB, 1, "b", "replies"), OPEN, ACQUIRE,
-				new Operation.SaveText(ANN, 1, "n", "short", new SavedText(5, 0, "text"), 1),
-				new Operation.SaveText(ANN, 1, "n", "long", new SavedText(5, 0, "text"), 30_000));
+				new Operation.SaveValue(ANN, 1, "n", "short", new SavedValue(5, 0, "text"), 1),
+				new Operation.SaveValue(ANN, 1, "n", "long", new SavedValue(5, 0, "text"), 30_000));
 		run(1, new Operation.Renew(ANN, 30_000));
 		assertThat(redis.hkeys(LeaseScript.KEY)).contains("s:bob", "t:short/n");
 		this.clock.advance(Duration.ofMillis(1));
@@ -242,12 +242,12 @@ class LeaseScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void namesWithTextsAreSweptAsWell() {
+	void namesWithValuesAreSweptAsWell() {
 		long old = this.clock.micros() - 61_000_000;
 		run(1, OPEN);
 		runInBatches(3000,
 				(i) -> Stream.of(acquire(1, "n" + i, old + i),
-						new Operation.SaveText(ANN, 1, "n" + i, "t", new SavedText(old, 0, "x"), 1),
+						new Operation.SaveValue(ANN, 1, "n" + i, "t", new SavedValue(old, 0, "x"), 1),
 						new Operation.Release(ANN, 1, "n" + i)));
 		assertThat(redis.hlen(LeaseScript.KEY)).isLessThan(1000);
 	}

@@ -8,11 +8,11 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.MembershipRules;
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Intent;
 import io.quorumlock.node.Operation.Report;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.RollRules;
 import io.quorumlock.node.StatusRules;
 import io.quorumlock.redis.ScriptClock;
 import io.quorumlock.redis.TestClient;
@@ -89,37 +89,37 @@ abstract class OnVotingServer {
 				this.clock.stamp(this.codec.encode(connection, run, List.of(operations))));
 	}
 
-	Operation beat(String id) {
-		return beat(id, Report.NONE);
+	Operation heartbeat(String id) {
+		return heartbeat(id, Report.NONE);
 	}
 
-	private Operation beat(String id, Report report) {
-		return new Operation.Beat(new Operation.QueryStatus(GUARD), id, Intent.STAYS, 0, report, 0);
+	private Operation heartbeat(String id, Report report) {
+		return new Operation.Heartbeat(new Operation.QueryStatus(GUARD), id, Intent.STAYS, 0, report, 0);
 	}
 
-	Answer.Called roll() {
-		return (Answer.Called) answer(beat("ann"));
+	Answer.RollCallStatus view() {
+		return (Answer.RollCallStatus) answer(heartbeat("ann"));
 	}
 
 	/** Waits for the short time, and reports a roll that has no other member. */
-	Answer.Called lift() {
-		long enteredAt = roll().enteredAt();
-		this.clock.advance(RollRules.SHORT_TIME);
-		return (Answer.Called) answer(beat("ann", new Report(new Roll(1, 1), enteredAt)));
+	Answer.RollCallStatus earlyEnd() {
+		long enteredAt = view().enteredAt();
+		this.clock.advance(MembershipRules.SHORT_TIME);
+		return (Answer.RollCallStatus) answer(heartbeat("ann", new Report(new MembershipView(1, 1), enteredAt)));
 	}
 
 	/** Beats until the node is sealed, which must take one beat. */
-	Answer.Called seal() {
-		roll();
-		Answer.Called roll = roll();
-		assertThat(roll.isComplete()).as("the node is sealed").isTrue();
-		return roll;
+	Answer.RollCallStatus flag() {
+		view();
+		Answer.RollCallStatus view = view();
+		assertThat(view.isComplete()).as("the node is sealed").isTrue();
+		return view;
 	}
 
-	void requireUnsealedForADay() {
-		roll();
-		assertThat(roll()).returns(false, Answer.Called::isComplete)
-			.returns(StatusRules.UNSEALED_MILLIS, Answer.Called::unsealedMillis);
+	void requireUnflaggedForADay() {
+		view();
+		assertThat(view()).returns(false, Answer.RollCallStatus::isComplete)
+			.returns(StatusRules.UNFLAGGED_MILLIS, Answer.RollCallStatus::unflaggedMillis);
 	}
 
 	long guardAfterTelling(long guardMillis) {

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReleasedScriptTests extends OnVotingServer {
 
-	private static final SessionId ON_ROLL = new SessionId(SessionId.ON_ROLL + "ann");
+	private static final SessionId IN_ROLL_CALL = new SessionId(SessionId.IN_ROLL_CALL + "ann");
 
 	private static final String OPEN = "o old " + GUARD + " host replies";
 
@@ -29,49 +29,49 @@ class ReleasedScriptTests extends OnVotingServer {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.2", "0.3" })
-	void olderVersionUsesANodeThatIsNotSealedWithoutAQuarantine(String version) {
+	void olderVersionUsesANodeThatIsNotFlaggedWithoutAQuarantine(String version) {
 		run(1, new Operation.QueryStatus(GUARD));
 		List<Object> answers = older(version, "h 1000", OPEN, acquire("n"));
 		assertThat(answers.get(0)).asString().matches("V \\d+ \\d+ 0 " + GUARD + "( .*)?");
 		assertThat(answers).endsWith("O", "+");
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 		assertThat(older(version, RENEW, acquire("other"))).containsExactly("O", "+");
 		assertThat(run(1, new Operation.QueryOwner("n")).get(0)).asString().startsWith("T ");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "0.2, false", "0.2, true", "0.3, false", "0.3, true" })
-	void olderVersionTakesASealOrALiftForALoss(String version, boolean isLifted) {
-		if (isLifted) {
+	void olderVersionTakesAFlagOrAnEarlyEndForALoss(String version, boolean hasEndedEarly) {
+		if (hasEndedEarly) {
 			redis.flushall();
 		}
-		long incarnation = seal().status().incarnation();
+		long incarnation = flag().status().incarnation();
 		// With a living session, the older script would grant on its fast path
-		lift();
-		run(1, new Operation.Open(ON_ROLL, GUARD, "host", "replies"));
-		assertThat(roll().status().voting()).isTrue();
+		earlyEnd();
+		run(1, new Operation.Open(IN_ROLL_CALL, GUARD, "host", "replies"));
+		assertThat(view().status().voting()).isTrue();
 		this.clock.advance(Duration.ofMillis(1));
 		long token = incarnation + GUARD * 1000 + 1;
-		assertThat(older(version, "a " + ON_ROLL.reveal() + " 1 n " + token + " " + token + " 0"))
+		assertThat(older(version, "a " + IN_ROLL_CALL.reveal() + " 1 n " + token + " " + token + " 0"))
 			.containsExactly("Q " + this.clock.micros());
-		requireUnsealedForADay();
-		assertThat(lift().status().remainingMillis()).isEqualTo(GUARD - 2000);
+		requireUnflaggedForADay();
+		assertThat(earlyEnd().status().remainingMillis()).isEqualTo(GUARD - 2000);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.2", "0.3" })
-	void nodeIsSealedADayAfterTheLastSessionOfAnOlderVersion(String version) {
-		Duration day = Duration.ofMillis(StatusRules.UNSEALED_MILLIS);
+	void nodeIsFlaggedADayAfterTheLastSessionOfAnOlderVersion(String version) {
+		Duration day = Duration.ofMillis(StatusRules.UNFLAGGED_MILLIS);
 		long lease = 2 * day.toMillis();
 		older(version, "h " + lease, "o old " + lease + " host replies");
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 		this.clock.advance(day);
 		assertThat(older(version, "r old " + lease)).containsExactly("O");
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 		this.clock.advance(Duration.ofMillis(lease - 1));
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 		this.clock.advance(day);
-		seal();
+		flag();
 	}
 
 	@ParameterizedTest
@@ -80,7 +80,7 @@ class ReleasedScriptTests extends OnVotingServer {
 		older(version, OPEN);
 		this.clock.advance(Duration.ofMillis(1));
 		run("run-2", 1, new Operation.QueryStatus(GUARD));
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 	}
 
 	@ParameterizedTest
@@ -100,11 +100,11 @@ class ReleasedScriptTests extends OnVotingServer {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.2", "0.3" })
-	void idleOlderInstanceKeepsTheNodeUnsealedAndSeesTheOthers(String version) {
+	void idleOlderInstanceKeepsTheNodeUnflaggedAndSeesTheOthers(String version) {
 		register(LeaseScript.read("node-sets.lua"), "new/1", "1");
 		assertThat(register(LeaseScript.read("released-" + version + "/node-sets.lua"), "old/2", "")).contains("new/1");
-		requireUnsealedForADay();
-		assertThat(roll().status().voting()).isTrue();
+		requireUnflaggedForADay();
+		assertThat(view().status().voting()).isTrue();
 	}
 
 	private String acquire(String name) {

@@ -15,9 +15,9 @@ import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.Roll;
-import io.quorumlock.node.SavedText;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -69,13 +69,13 @@ class ReplyFuzzTests {
 	}
 
 	@Test
-	void rollIsReadAsItWasSaidOrNotAtAll() {
+	void viewIsReadAsItWasSaidOrNotAtAll() {
 		int damagedButRead = 0;
 		for (int i = 0; i < REPLIES / 4; i++) {
-			Answer.Called roll = this.garbage.roll();
-			assertThat(CODEC.decode(List.of(Garbage.BEAT), List.of(say(roll))).answer(0)).isEqualTo(roll);
-			String damaged = this.garbage.damage(say(roll));
-			if (CODEC.decode(List.of(Garbage.BEAT), List.of(damaged)) instanceof BatchResult.Answered batch) {
+			Answer.RollCallStatus view = this.garbage.view();
+			assertThat(CODEC.decode(List.of(Garbage.HEARTBEAT), List.of(say(view))).answer(0)).isEqualTo(view);
+			String damaged = this.garbage.damage(say(view));
+			if (CODEC.decode(List.of(Garbage.HEARTBEAT), List.of(damaged)) instanceof BatchResult.Answered batch) {
 				damagedButRead++;
 				// An unknown cause is read as a restart, because a later version may add
 				// one
@@ -107,18 +107,19 @@ class ReplyFuzzTests {
 			return "V " + status.incarnation() + " " + status.nodeMicros() + " " + status.remainingMillis() + " "
 					+ status.guardMillis();
 		}
-		if (answer instanceof Answer.Called called) {
-			return "R%s %s %s %d %d %d %d %d %d %d".formatted(say(called.status()).substring(1),
-					called.status().cause().code(), called.offer().name().toLowerCase(Locale.ROOT),
-					called.roll().name(), called.roll().members(), called.takers(), called.enteredAt(),
-					called.calledForMillis(), called.isComplete() ? 1 : 0, called.unsealedMillis());
+		if (answer instanceof Answer.RollCallStatus rollCallStatus) {
+			return "R%s %s %s %d %d %d %d %d %d %d".formatted(say(rollCallStatus.status()).substring(1),
+					rollCallStatus.status().cause().code(), rollCallStatus.offer().name().toLowerCase(Locale.ROOT),
+					rollCallStatus.view().name(), rollCallStatus.view().members(), rollCallStatus.takers(),
+					rollCallStatus.enteredAt(), rollCallStatus.calledForMillis(), rollCallStatus.isComplete() ? 1 : 0,
+					rollCallStatus.unflaggedMillis());
 		}
 		if (answer instanceof Answer.Failed failed) {
 			return failed.reason().replace("refused: ", "E ").replaceFirst(",.*", "");
 		}
 		if (answer instanceof Answer.Saved saved) {
-			return "M " + saved.text().token() + " " + saved.text().revision() + " " + saved.remainingMillis() + " "
-					+ saved.text().text();
+			return "M " + saved.value().token() + " " + saved.value().revision() + " " + saved.remainingMillis() + " "
+					+ saved.value().value();
 		}
 		if (answer instanceof Answer.Held held) {
 			// No word of this garbage is a whole line
@@ -226,7 +227,7 @@ class ReplyFuzzTests {
 		private static final String[] WORDS = { "O", "G", "+", "N", "T", "S", "F", "A", "Q", "V", "E", "M", "L", "",
 				"X", "OK", "o", "R" };
 
-		private static final Operation BEAT = new Operation.Beat(new Operation.QueryStatus(1), "id",
+		private static final Operation HEARTBEAT = new Operation.Heartbeat(new Operation.QueryStatus(1), "id",
 				Operation.Intent.STAYS, 0, Operation.Report.NONE, 0);
 
 		private static final String[] FIELDS = { "0", "1", "5", "9007199254740991", "9007199254740992", "-1", "1.5",
@@ -245,19 +246,19 @@ class ReplyFuzzTests {
 					new Operation.Regrant(SESSION, 1, "n", 5, 5), new Operation.Release(SESSION, 1, "n"),
 					new Operation.QueryOwner("n"), new Operation.ListHeld("", "0"),
 					new Operation.Yield(SESSION, 1, "n", "h"),
-					new Operation.SaveText(SESSION, 1, "n", "k", new SavedText(5, 0, "t"), 1000),
-					new Operation.ReadText(SESSION, 1, "n", "k"), new Operation.Announce("c", "t"), BEAT };
+					new Operation.SaveValue(SESSION, 1, "n", "k", new SavedValue(5, 0, "t"), 1000),
+					new Operation.ReadValue(SESSION, 1, "n", "k"), new Operation.Announce("c", "t"), HEARTBEAT };
 			return this.random.ints(this.random.nextInt(3), 0, all.length).mapToObj((i) -> all[i]).toList();
 		}
 
-		Answer.Called roll() {
+		Answer.RollCallStatus view() {
 			QuarantineCause[] causes = QuarantineCause.values();
 			Answer.VotingStatus status = new Answer.VotingStatus(number(), number(), number(), number(),
 					causes[this.random.nextInt(causes.length)]);
 			Answer.Offer[] offers = Answer.Offer.values();
-			return new Answer.Called(status, offers[this.random.nextInt(offers.length)],
-					new Roll(number(), this.random.nextInt(2000)), this.random.nextInt(2000), number(), number(),
-					new Answer.Sealing(this.random.nextBoolean(), number()));
+			return new Answer.RollCallStatus(status, offers[this.random.nextInt(offers.length)],
+					new MembershipView(number(), this.random.nextInt(2000)), this.random.nextInt(2000), number(),
+					number(), new Answer.FlagProgress(this.random.nextBoolean(), number()));
 		}
 
 		private long number() {

@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
+import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.RollRules;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.ScriptClock;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** What the contracts of the roll call and of the restart guard leave to each store. */
 class RollCallScriptTests extends OnVotingServer {
 
-	private static final SessionId ANN = new SessionId(SessionId.ON_ROLL + "ann");
+	private static final SessionId ANN = new SessionId(SessionId.IN_ROLL_CALL + "ann");
 
 	private static final Operation OPEN = new Operation.Open(ANN, GUARD, "host", "replies");
 
@@ -27,21 +27,21 @@ class RollCallScriptTests extends OnVotingServer {
 			"error('left the fast path') local data_id = ");
 
 	@Test
-	void usualOperationsTakeTheFastPathUnderASeal() {
+	void usualOperationsTakeTheFastPathUnderAFlag() {
 		run(1, OPEN);
-		seal();
+		flag();
 		assertThat(lockAndRelease(this.codec, this.clock.micros() + 1)).containsExactly("+", "O");
 		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false)), this.clock.micros() + 2);
 	}
 
 	@Test
-	void usualOperationsTakeTheFastPathAfterALiftButNotBefore() {
+	void usualOperationsTakeTheFastPathAfterAnEarlyEndButNotBefore() {
 		redis.flushall();
-		long incarnation = seal().status().incarnation();
+		long incarnation = flag().status().incarnation();
 		long floor = incarnation + GUARD * 1000;
 		run(1, OPEN);
 		requireSlowPath(this.codec, floor + 1);
-		lift();
+		earlyEnd();
 		requireSlowPath(this.codec, floor);
 		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false)), floor + 1);
 		assertThat(lockAndRelease(this.codec, floor + 1)).containsExactly("+", "O");
@@ -61,14 +61,14 @@ class RollCallScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void beatsAndLiftsWorkIfMemoryIsShortButNewSessionsDoNot() {
+	void heartbeatsAndEarlyEndsWorkIfMemoryIsShortButNewSessionsDoNot() {
 		redis.flushall();
-		seal();
+		flag();
 		redis.configSet("maxmemory", "1");
-		List<Object> answers = run(1, beat("bob"), OPEN, new Operation.QueryStatus(GUARD));
+		List<Object> answers = run(1, heartbeat("bob"), OPEN, new Operation.QueryStatus(GUARD));
 		assertThat(answers.get(0)).asString().startsWith("R ");
 		assertThat(answers).endsWith("E OOM", "E OOM");
-		assertThat(lift().status().voting()).isTrue();
+		assertThat(earlyEnd().status().voting()).isTrue();
 	}
 
 	/** If memory is short, an instance renews its session but cannot tell its guard. */
@@ -84,51 +84,51 @@ class RollCallScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void sessionOffTheRollCountsUntilItsEndEvenIfItIsClosed() {
-		seal();
+	void sessionOutsideRollCallCountsUntilItsEndEvenIfItIsClosed() {
+		flag();
 		SessionId stranger = new SessionId("stranger");
 		run(1, new Operation.Open(stranger, 1000, "host", "replies"), new Operation.Close(stranger));
-		assertThat(roll().isComplete()).isFalse();
+		assertThat(view().isComplete()).isFalse();
 		this.clock.advance(Duration.ofSeconds(1));
-		assertThat(roll().isComplete()).isTrue();
+		assertThat(view().isComplete()).isTrue();
 	}
 
 	@Test
 	void expiredEntriesAreRemoved() {
-		run(1, beat("bob"));
-		this.clock.advance(Duration.ofMillis(RollRules.heldMillis(GUARD)));
-		roll();
+		run(1, heartbeat("bob"));
+		this.clock.advance(Duration.ofMillis(MembershipRules.heldMillis(GUARD)));
+		view();
 		assertThat(redis.hget(LeaseScript.KEY, "entrants")).isEqualTo(" ann");
 		assertThat(redis.hkeys(LeaseScript.KEY)).contains("e:ann").doesNotContain("e:bob");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "a b" })
-	void beatThatWouldDamageTheRollFails(String id) {
-		assertThat(run(1, beat(id))).containsExactly("E WRONGVALUE");
+	void heartbeatThatWouldDamageTheViewFails(String id) {
+		assertThat(run(1, heartbeat(id))).containsExactly("E WRONGVALUE");
 		assertThat(redis.hexists(LeaseScript.KEY, "entrants")).isFalse();
 	}
 
 	@Test
-	void notesThatAreNotOursCountAsMissing() {
+	void metadataThatAreNotOursCountAsMissing() {
 		redis.hset(LeaseScript.KEY, "notes", "garbage");
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "+", "+other", "+sealed+lifted" })
-	void unknownSealIsALoss(String seal) {
-		redis.hset(LeaseScript.KEY, "node", redis.hget(LeaseScript.KEY, "node") + seal);
-		assertThat(roll().status().voting()).isFalse();
+	void unknownFlagIsALoss(String flag) {
+		redis.hset(LeaseScript.KEY, "node", redis.hget(LeaseScript.KEY, "node") + flag);
+		assertThat(view().status().voting()).isFalse();
 	}
 
 	@Test
-	void registeredInstanceKeepsTheNodeUnsealedOnlyIfItDoesNotTakePart() {
+	void registeredInstanceKeepsTheNodeUnflaggedOnlyIfItDoesNotTakePart() {
 		register(LeaseScript.read("node-sets.lua"), "one/1", "1");
-		seal();
+		flag();
 		redis.flushall();
 		register(LeaseScript.read("node-sets.lua"), "other/2", "0");
-		requireUnsealedForADay();
+		requireUnflaggedForADay();
 	}
 
 	@Test
@@ -149,12 +149,12 @@ class RollCallScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void expiredOrForeignRegistrationsDoNotKeepTheNodeUnsealed() {
+	void expiredOrForeignRegistrationsDoNotKeepTheNodeUnflagged() {
 		redis.hset(MEMBERS, "former/1", this.clock.micros() / 1000 + " 1 1 a@b");
-		seal();
+		flag();
 		redis.flushall();
 		redis.set(MEMBERS, "garbage");
-		seal();
+		flag();
 	}
 
 }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.benchmark.contestant.Contestant;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.PostgresServer;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,7 +25,7 @@ class TrialTests {
 	@EnumSource(names = { "PAUSE", "RESET" })
 	void noUpdateIsLostAndTheHolderIsTold(Fault fault) throws Exception {
 		try (PostgresServer money = PostgresServer.start()) {
-			List<Outcome> outcomes = new Trial(fault, OURS, LEASE, Patience.LIMIT).run(money, 1);
+			List<Outcome> outcomes = new Trial(fault, OURS, LEASE, TestTimeouts.LIMIT).run(money, 1);
 			assertThat(outcomes).flatMap(Outcome::accounts).hasSize(15).allSatisfy((account) -> {
 				assertThat(account.lost()).isZero();
 				assertThat(account.deposits()).isEqualTo(2);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Fails a test that takes longer than {@link Patience#LIMIT}, so that tests can simply
- * block. It interrupts the test and reports the stacks of all threads. If the test does
- * not end within the same time again, it ends the JVM. So it does if the time passes
+ * Fails a test that takes longer than {@link TestTimeouts#LIMIT}, so that tests can
+ * simply block. It interrupts the test and reports the stacks of all threads. If the test
+ * does not end within the same time again, it ends the JVM. So it does if the time passes
  * between two methods of a test class, for instance while a Spring context starts.
  * <p>
  * JUnit's own timeout does not cover dynamic tests. It also cannot end a wait that
@@ -48,7 +48,7 @@ public final class HangGuard extends AroundTestCode implements BeforeAllCallback
 
 	/** Creates the extension for JUnit, which finds it as a service. */
 	public HangGuard() {
-		this(Patience.LIMIT, BuildLog::print, () -> Runtime.getRuntime().halt(1));
+		this(TestTimeouts.LIMIT, BuildLog::print, () -> Runtime.getRuntime().halt(1));
 	}
 
 	HangGuard(Duration limit, Consumer<String> log, Runnable endJvm) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-import io.quorumlock.testkit.Patience;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +27,7 @@ class HangGuardTests {
 
 	@Test
 	void testThatEndsIsLeftAlone() throws Throwable {
-		assertThat(guard(Patience.LIMIT).guard("quick", () -> "result")).isEqualTo("result");
+		assertThat(guard(TestTimeouts.LIMIT).guard("quick", () -> "result")).isEqualTo("result");
 		assertThat(this.jvmEnded).isNotDone();
 	}
 

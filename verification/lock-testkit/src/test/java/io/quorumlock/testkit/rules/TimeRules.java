@@ -15,30 +15,30 @@ final class TimeRules {
 
 	static final String EXCUSE = "// Holds at any speed:";
 
-	private static final String NOT_PATIENCE = "(?!\\s*Patience\\.\\w+(?:\\.to\\w+\\(\\))?[,)])";
+	private static final String NOT_TEST_TIMEOUT = "(?!\\s*TestTimeouts\\.\\w+(?:\\.to\\w+\\(\\))?[,)])";
 
 	/** One argument, with calls nested up to two deep. */
 	private static final String ARGUMENT = "(?:[^(),;]|\\((?:[^()]|\\([^()]*+\\))*+\\))++";
 
 	private static final String UNIT = "(?:TimeUnit\\.\\w+|(?:NANO|MICRO|MILLI)?SECONDS|MINUTES)";
 
-	private static final String LIMIT = "sets a time limit of its own. Wait without one, or pass Patience.LIMIT";
+	private static final String LIMIT = "sets a time limit of its own. Wait without one, or pass TestTimeouts.LIMIT";
 
 	private static final List<Rule> RULES = List.of(
 			new Rule("reads the clock. Use virtual time, or mark the test with @RealTime",
 					"\\b(?:nanoTime|currentTimeMillis|StopWatch|measureTime\\w*)\\b", "Clock\\.system",
 					"\\b(?:Instant|\\w+Time)(?:\\.now\\(\\)|::now)", "Ticker\\.system\\(\\)\\s*\\."),
 			new Rule(LIMIT, "@Timeout\\b", "\\b(?:assertTimeout\\w*|withTimeout\\w*|Awaitility)\\b",
-					"[.]\\s*(?:get|await|poll|tryAcquire|tryLock|waitFor|awaitTermination)\\(" + NOT_PATIENCE + "(?!0,)"
-							+ ARGUMENT + ",\\s*" + UNIT,
+					"[.]\\s*(?:get|await|poll|tryAcquire|tryLock|waitFor|awaitTermination)\\(" + NOT_TEST_TIMEOUT
+							+ "(?!0,)" + ARGUMENT + ",\\s*" + UNIT,
 					"\\b(?:orTimeout|completeOnTimeout|(?:succeeds|fails)Within|setSoTimeout|timeout|expectNoEvent)\\("
-							+ NOT_PATIENCE + "(?!\\))",
-					"[.](?:block|blockFirst|blockLast|waitFor|wait)\\(" + NOT_PATIENCE + ARGUMENT + "\\)",
-					"[.](?:verify|join)\\(" + NOT_PATIENCE
+							+ NOT_TEST_TIMEOUT + "(?!\\))",
+					"[.](?:block|blockFirst|blockLast|waitFor|wait)\\(" + NOT_TEST_TIMEOUT + ARGUMENT + "\\)",
+					"[.](?:verify|join)\\(" + NOT_TEST_TIMEOUT
 							+ "(?:[1-9]|Duration\\.of|TimeUnit\\.|[A-Z_]+\\)|\\w+\\.toMillis)",
 					"(?<![.\\w])after\\(\\d"),
-			new Rule("has a time limit of 5 s by default. Set its responseTimeout to Patience.LIMIT",
-					"\\bWebTestClient\\s*\\.bindTo\\w+(?![^;]*responseTimeout\\(Patience)"),
+			new Rule("has a time limit of 5 s by default. Set its responseTimeout to TestTimeouts.LIMIT",
+					"\\bWebTestClient\\s*\\.bindTo\\w+(?![^;]*responseTimeout\\(TestTimeouts)"),
 			new Rule("starts a JVM. Mark the test with @RealTime", "\\bChildJvm\\."),
 			new Rule("sleeps. Wait for an event, or advance virtual time", "\\b(?:sleep|parkNanos)\\("),
 			new Rule("is random without a seed. Use Cases.seed()", "\\b(?:Splittable)?Random\\(\\)",

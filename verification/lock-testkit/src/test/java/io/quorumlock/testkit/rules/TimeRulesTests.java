@@ -62,7 +62,7 @@ class TimeRulesTests {
 				}
 			});
 		});
-		assertThat(helpers.values()).anyMatch((file) -> file.endsWith("MarkContract.java"));
+		assertThat(helpers.values()).anyMatch((file) -> file.endsWith("MarkerContract.java"));
 		assertThat(offences).isEmpty();
 	}
 
@@ -86,7 +86,7 @@ class TimeRulesTests {
 			thread.join(500);                                    | time limit
 			thread.join(TimeUnit.SECONDS.toMillis(10));          | time limit
 			mono.block(timeout);                                 | time limit
-			future.get(Patience.MILLIS / 100, MILLISECONDS);     | time limit
+			future.get(TestTimeouts.MILLIS / 100, MILLISECONDS);     | time limit
 			verify(mock, after(100).never()).run();              | time limit
 			WebTestClient.bindToController(orders).build();      | time limit
 			ChildJvm.start("child", command);                    | starts a JVM
@@ -101,8 +101,8 @@ class TimeRulesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "future.get();", "latch.await(Patience.MILLIS, TimeUnit.MILLISECONDS);",
-			"assertThat(future).succeedsWithin(Patience.LIMIT);", "lock.tryLock(0, TimeUnit.SECONDS);",
+	@ValueSource(strings = { "future.get();", "latch.await(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS);",
+			"assertThat(future).succeedsWithin(TestTimeouts.LIMIT);", "lock.tryLock(0, TimeUnit.SECONDS);",
 			"Await.until(\"a, b\", () -> has(a, b));", "new Random(Cases.seed());", "new Engine(Ticker.system());",
 			"// System.nanoTime()", "log(\"Thread.sleep(1)\");",
 			"@RealTime\nclass A {\n\tlong t = System.nanoTime();\n}",

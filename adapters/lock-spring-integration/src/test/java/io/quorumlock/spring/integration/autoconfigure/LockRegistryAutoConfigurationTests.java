@@ -4,8 +4,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.integration.QuorumLockRegistry;
-import io.quorumlock.testkit.Patience;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.config.RuntimeBeanReference;
@@ -31,7 +31,7 @@ class LockRegistryAutoConfigurationTests {
 	@Test
 	void registryComesWithTheLockManagerOfTheStarter() {
 		try (RedisServer server = RedisServer.shared()) {
-			this.runner.withPropertyValues(Patience.properties())
+			this.runner.withPropertyValues(TestTimeouts.properties())
 				.withPropertyValues("lock.nodes=" + server.uri())
 				.run((context) -> assertThat(context).hasNotFailed()
 					.hasSingleBean(LockRegistry.class)

@@ -1,0 +1,17 @@
+package io.quorumlock.node;
+
+/**
+ * The evidence that a node has lost no data. The node writes a mark when an
+ * {@link Incarnation} begins, and stores it with the grants, so that the mark is lost
+ * whenever the grants are. The mark also records values that neither replication nor a
+ * backup carries over, so a copied mark does not match the server that it was copied to.
+ * {@link NodeRules#forgotten} makes the comparison.
+ *
+ * @param startedAt the beginning of the incarnation, in microseconds of the node's clock
+ * @param run a value that changes when the server restarts and may have lost its latest
+ * writes
+ * @param data a value that changes when the data comes from another server or a backup
+ */
+public record IncarnationMarker(long startedAt, String run, String data) {
+
+}

@@ -1,0 +1,78 @@
+package io.quorumlock.node;
+
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the messages that nodes and instances exchange. A message consists of
+ * words separated by single spaces, and its first word says what the other words mean.
+ */
+public final class LineCodec {
+
+	/**
+	 * The longest message that is accepted. It leaves room for any lock name and a few
+	 * more words.
+	 */
+	private static final int MAX_LENGTH = 4096;
+
+	private static final String NONE = "-";
+
+	private final String text;
+
+	private int position;
+
+	private LineCodec(String text) {
+		this.text = text;
+	}
+
+	public static String join(@Nullable Object... words) {
+		return Stream.of(words).map((word) -> Objects.toString(word, NONE)).collect(Collectors.joining(" "));
+	}
+
+	/**
+	 * Parses a message with the given reader. Anybody may publish on a channel, so a text
+	 * with too few, too many or invalid words yields {@code null} instead of an
+	 * exception.
+	 */
+	public static <T> @Nullable T read(String text, Function<LineCodec, @Nullable T> reader) {
+		try {
+			LineCodec fields = new LineCodec(text);
+			T message = (text.length() <= MAX_LENGTH) ? reader.apply(fields) : null;
+			return (fields.position > text.length()) ? message : null;
+		}
+		catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException ex) {
+			return null;
+		}
+	}
+
+	public String next() {
+		int blank = this.text.indexOf(' ', this.position);
+		return (blank >= 0) ? until(blank) : rest();
+	}
+
+	/** Returns the rest of the message, such as a lock name, which may contain spaces. */
+	public String rest() {
+		return until(this.text.length());
+	}
+
+	private String until(int end) {
+		String word = this.text.substring(this.position, end);
+		this.position = end + 1;
+		return word;
+	}
+
+	public long number() {
+		return Long.parseLong(next());
+	}
+
+	public Optional<String> optional() {
+		return Optional.of(next()).filter((word) -> !word.equals(NONE));
+	}
+
+}

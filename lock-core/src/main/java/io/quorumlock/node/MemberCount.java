@@ -1,0 +1,26 @@
+package io.quorumlock.node;
+
+import java.util.Collection;
+
+/**
+ * The result of counting the entries of the roll call.
+ *
+ * @param firstExpiry when the first entry expires unless it is renewed, in milliseconds
+ * of the node's clock
+ * @param presentSince when the oldest entry was created, in microseconds of the node's
+ * clock, or zero if any entry has had a roll
+ */
+public record MemberCount(int entries, long firstExpiry, long presentSince) {
+
+	/** Counts entries, none of which has expired. */
+	public static MemberCount of(Collection<MembershipEntry> entries) {
+		long firstExpiry = Long.MAX_VALUE;
+		long presentSince = Long.MAX_VALUE;
+		for (MembershipEntry entry : entries) {
+			firstExpiry = Math.min(firstExpiry, entry.expiresAt());
+			presentSince = Math.min(presentSince, (entry.view() != 0) ? 0 : entry.enteredAt());
+		}
+		return new MemberCount(entries.size(), firstExpiry, presentSince);
+	}
+
+}

@@ -1,0 +1,52 @@
+package io.quorumlock.node;
+
+/**
+ * Whether an {@link Incarnation} is reserved for instances that take part in the roll
+ * call. Other instances take locks without telling anybody, so a roll is complete only
+ * while they are kept out.
+ * <p>
+ * A store keeps the seal as a change of its {@link IncarnationMarker}, which older
+ * versions take for a loss of data. A connection that does not take part treats it in the
+ * same way. Either therefore begins a new incarnation, and waits for a whole quarantine.
+ * During that time, all rolls that lack the instance run out.
+ */
+public enum ProtocolFlag {
+
+	/** Any instance may use the node. Every incarnation begins in this state. */
+	NONE,
+
+	/** Only instances that take part in the roll call may use the node. */
+	SET,
+
+	/**
+	 * The node is sealed, and a roll call has ended its quarantine early. The lift is
+	 * part of the seal, so an instance that does not take part never profits from it.
+	 */
+	ENDED_EARLY,
+
+	/**
+	 * Version 0.4 has sealed the node for its own roll call. The present version uses
+	 * such a node, but its rolls are not good. It leaves the seal in place, because
+	 * version 0.3 could otherwise come in unnoticed.
+	 */
+	LEGACY_SET,
+
+	/** Version 0.4 has sealed the node, and has ended its quarantine early. */
+	LEGACY_ENDED_EARLY;
+
+	/** Returns whether version 0.4 has set the seal. */
+	public boolean isLegacy() {
+		return this == LEGACY_SET || this == LEGACY_ENDED_EARLY;
+	}
+
+	/** Returns whether the seal keeps all released versions out. */
+	public boolean isPresent() {
+		return this == SET || this == ENDED_EARLY;
+	}
+
+	/** Returns whether a roll call has ended the quarantine early. */
+	public boolean hasEndedEarly() {
+		return this == ENDED_EARLY || this == LEGACY_ENDED_EARLY;
+	}
+
+}

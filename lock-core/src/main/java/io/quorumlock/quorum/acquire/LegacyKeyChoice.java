@@ -1,0 +1,101 @@
+package io.quorumlock.quorum.acquire;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
+
+/**
+ * Chooses the additional key for a request that needs its lock and any one of several
+ * additional keys. The starter makes such requests for array keys, to exclude instances
+ * of older versions that lock each element of the array.
+ * <p>
+ * The lock and the chosen key become one ordinary lease with one token. The lease
+ * excludes a caller that needs all the additional keys. It blocks another request of this
+ * kind only if that request has no other key left. Only the engine thread uses this
+ * class.
+ */
+final class LegacyKeyChoice {
+
+	/**
+	 * Limits how often another caller may snatch a key that was found free. The request
+	 * pauses or is refused after one miss for each key plus this many.
+	 */
+	private static final int SPARE_TRIES = 8;
+
+	private final LockName lock;
+
+	private final List<String> keys;
+
+	private String chosen;
+
+	/** How often an attempt has failed although a later survey found no obstacle. */
+	private int misses;
+
+	/** Creates a choice that tries the first key first. */
+	LegacyKeyChoice(LockName lock, List<String> keys) {
+		this.lock = lock;
+		this.keys = keys;
+		this.chosen = keys.get(0);
+	}
+
+	/** Returns the lock without an additional key. */
+	LockName lock() {
+		return this.lock;
+	}
+
+	/** Returns the lock together with the currently chosen key. */
+	LockName chosen() {
+		List<String> all = new ArrayList<>(this.lock.keys());
+		all.add(this.chosen);
+		return new LockName(this.lock.name(), all, this.lock.scope());
+	}
+
+	boolean hasTriesLeft() {
+		return this.misses <= this.keys.size() + SPARE_TRIES;
+	}
+
+	/**
+	 * Asks the nodes what is taken, and chooses a free key if there is one. Calls exactly
+	 * one of the consumers.
+	 */
+	void survey(FreeLockFinder finder, Consumer<Obstacle> found, Consumer<AcquireResult> failed) {
+		List<LockName> asked = new ArrayList<>();
+		this.keys.forEach((key) -> asked.add(new LockName(this.lock.name(), List.of(key), this.lock.scope())));
+		asked.add(this.lock);
+		finder.find(asked, (free) -> found.accept(choose(free)), failed);
+	}
+
+	private Obstacle choose(List<FreeLock> free) {
+		List<Integer> freeKeys = free.stream().map(FreeLock::index).filter((i) -> i < this.keys.size()).toList();
+		if (!freeKeys.isEmpty()) {
+			this.chosen = this.keys.get(freeKeys.get(0));
+		}
+		boolean lockIsFree = free.size() > freeKeys.size();
+		if (!lockIsFree) {
+			return Obstacle.LOCK;
+		}
+		if (freeKeys.isEmpty()) {
+			return Obstacle.KEYS;
+		}
+		this.misses++;
+		return Obstacle.NONE;
+	}
+
+	/** What keeps the request from being granted. */
+	enum Obstacle {
+
+		/** There is no obstacle: the lock and the newly chosen key are both free. */
+		NONE,
+
+		/** The lock itself is taken. */
+		LOCK,
+
+		/** The lock is free, but all additional keys are taken. */
+		KEYS
+
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.quorumlock.quorum.rollcall;
+
+import java.util.concurrent.TimeUnit;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.StatusRules;
+import io.quorumlock.time.Ticker;
+
+/**
+ * Remembers how long a node should stay unsealed, because the node forgets that with its
+ * data.
+ * <p>
+ * An idle instance of an older version leaves no trace on a node, yet its health checks
+ * break each seal, and so cause a quarantine. If a seal is broken that the node has
+ * waited a day for, this instance therefore keeps the node unsealed for as long as it
+ * runs.
+ */
+final class ProtocolFlagDelay {
+
+	private final RollCallRules rules;
+
+	private final Ticker ticker;
+
+	private long unflaggedUntil;
+
+	private State state = State.NEVER_WAITED;
+
+	ProtocolFlagDelay(RollCallRules rules, Ticker ticker) {
+		this.rules = rules;
+		this.ticker = ticker;
+		this.unflaggedUntil = ticker.nanos();
+	}
+
+	long unflaggedMillis() {
+		return (this.state == State.BROKEN_AGAIN && this.rules.givesUpFlagging()) ? StatusRules.UNFLAGGED_MILLIS
+				: TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.unflaggedUntil - this.ticker.nanos()));
+	}
+
+	void heard(Answer.RollCallStatus answer) {
+		this.unflaggedUntil = this.ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(answer.unflaggedMillis());
+		boolean waits = answer.unflaggedMillis() > 0;
+		this.state = switch (this.state) {
+			case NEVER_WAITED -> waits ? State.WAITING : State.NEVER_WAITED;
+			case WAITING -> answer.isComplete() ? State.SET : State.WAITING;
+			case SET -> (waits && !answer.isComplete()) ? State.BROKEN_AGAIN : State.SET;
+			case BROKEN_AGAIN -> State.BROKEN_AGAIN;
+		};
+	}
+
+	private enum State {
+
+		NEVER_WAITED, WAITING, SET, BROKEN_AGAIN
+
+	}
+
+}

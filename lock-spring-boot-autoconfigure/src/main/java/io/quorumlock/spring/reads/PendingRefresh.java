@@ -1,0 +1,57 @@
+package io.quorumlock.spring.reads;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Marks a transaction that keeps a lock, but whose caches have not been refreshed for it.
+ * A method with {@code REQUIRES_NEW} leaves this mark, because it does not use the caches
+ * of its caller. The next locked method within the transaction needs a refresh, even if
+ * it only joins that lock.
+ * <p>
+ * The mark is a resource of the thread, except while its transaction is suspended.
+ */
+final class PendingRefresh implements TransactionSynchronization {
+
+	private boolean settled;
+
+	private PendingRefresh() {
+	}
+
+	static boolean exists() {
+		return TransactionSynchronizationManager.hasResource(PendingRefresh.class);
+	}
+
+	static void add() {
+		if (!exists()) {
+			PendingRefresh mark = new PendingRefresh();
+			TransactionSynchronizationManager.registerSynchronization(mark);
+			mark.resume();
+		}
+	}
+
+	static void settle() {
+		if (TransactionSynchronizationManager
+			.unbindResourceIfPossible(PendingRefresh.class) instanceof PendingRefresh mark) {
+			mark.settled = true;
+		}
+	}
+
+	@Override
+	public void suspend() {
+		TransactionSynchronizationManager.unbindResourceIfPossible(PendingRefresh.class);
+	}
+
+	@Override
+	public void resume() {
+		if (!this.settled) {
+			TransactionSynchronizationManager.bindResource(PendingRefresh.class, this);
+		}
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		settle();
+	}
+
+}

@@ -1,0 +1,167 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.quorumlock.spring.reads.SessionCache;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Change;
+import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
+import jakarta.persistence.OptimisticLockException;
+import org.hibernate.LockMode;
+import org.hibernate.SessionEventListener;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.orm.ObjectOptimisticLockingFailureException;
+
+/**
+ * What the steps of one refresh share. It tells the session's own work from that of other
+ * holders, and watches the objects that the refresh has taken out of the session.
+ *
+ * @param changes what other holders have changed of each entity, as far as it is known
+ * @param hidden the entities whose rows a restriction hides from every query
+ */
+record RefreshContext(SessionImplementor session, SessionHistory history, RowReader rows,
+		SessionCache.Findings findings, Map<EntityKey, Part> changes, Set<EntityKey> hidden) {
+
+	RefreshContext(SessionImplementor session, RowReader rows, SessionCache.Findings findings) {
+		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>());
+	}
+
+	PersistenceContext context() {
+		return this.session.getPersistenceContextInternal();
+	}
+
+	StoredValues values(boolean written) {
+		return new StoredValues(this.session, written ? this.rows.tables() : null);
+	}
+
+	@Nullable Map<EntityKey, List<Object[]>> read(RowQuery query, List<EntityKey> keys) {
+		return this.rows.read(this.session, query, keys);
+	}
+
+	@Nullable EntityEntry entry(EntityKey key) {
+		Object entity = context().getEntity(key);
+		return (entity != null) ? context().getEntry(entity) : null;
+	}
+
+	/** Returns whether the session has written a part of an entity after a time. */
+	boolean wrote(EntityKey entity, Change what, long since) {
+		long time = this.history.timeOf(entity, what);
+		if (time == 0 && (what == Part.ROW || what == Part.FOREIGN_KEY)) {
+			// Hibernate inserts an entity with an identity column before the flush
+			EntityEntry entry = entry(entity);
+			return entry != null && this.history.timeOf(entity, Part.ROW) == 0 && entry.getLockMode() == LockMode.WRITE;
+		}
+		return time > since;
+	}
+
+	/** Returns whether another holder has changed a part of an entity. */
+	boolean isChanged(EntityKey entity, Part part) {
+		Part changed = this.changes.get(entity);
+		if (changed != null) {
+			return changed.compareTo(part) >= 0;
+		}
+		EntityEntry entry = entry(entity);
+		return entry != null && entry.getPersister().isVersioned() && entry.isExistsInDatabase() && !Objects
+			.equals(entry.getVersion(), entry.getPersister().getCurrentVersion(entry.getId(), this.session));
+	}
+
+	void outdated(String reason) {
+		this.findings.outdated(reason, PersistenceContexts.READ_UNDER_LOCK);
+	}
+
+	/**
+	 * Reports a change of another holder that cannot be taken over. The caller may mean
+	 * to overwrite it, but a locked method that has run before its refresh does not.
+	 */
+	void conflict(String reason, String name, Object id) {
+		if (!refuseIfLate(name, id)) {
+			outdated(reason);
+		}
+	}
+
+	/**
+	 * Fails the writes of a method that has begun before its refresh.
+	 * @return whether the refresh is that late
+	 */
+	boolean refuseIfLate(String name, Object id) {
+		return this.findings.refuseIfLate(() -> new ObjectOptimisticLockingFailureException(name, id,
+				"The transaction cannot commit, because the locked method may have read an outdated " + name
+						+ ". The method has begun on a connection to a replica or to another database, from which "
+						+ "nothing is refreshed. Make the method @Transactional, without readOnly, and choose its "
+						+ "database before the call",
+				null));
+	}
+
+	/** Returns whether an attribute of an entity changes from now on. */
+	BooleanSupplier watch(Object entity, EntityPersister type) {
+		Type[] types = type.getPropertyTypes();
+		Object[] before = type.getValues(entity);
+		BooleanSupplier[] watches = new BooleanSupplier[types.length];
+		for (int i = 0; i < types.length; i++) {
+			int position = i;
+			watches[i] = watch(types[i], before[i], () -> type.getValue(entity, position));
+		}
+		return () -> Stream.of(watches).anyMatch(BooleanSupplier::getAsBoolean);
+	}
+
+	private BooleanSupplier watch(Type type, @Nullable Object before, Supplier<@Nullable Object> current) {
+		if (!EntityAttribute.isFetched(before)) {
+			return () -> false;
+		}
+		Object copy = type.deepCopy(before, this.session.getFactory());
+		// A value that does not even equal its copy cannot be watched
+		boolean comparable = values(false).isSame(type, copy, before);
+		return () -> comparable && !values(false).isSame(type, copy, current.get());
+	}
+
+	/** Refuses a change to a value that its entity no longer refers to. */
+	void refuseChange(Type type, @Nullable Object former, String name, Object id) {
+		if (former != null && type.isMutable() && !type.isAssociationType()) {
+			refuse(watch(type, former, () -> former), name, id);
+		}
+	}
+
+	/**
+	 * Fails the first flush or commit after a change that Hibernate would not save, in
+	 * whichever transaction that happens. It fails only once, so that the application can
+	 * read the data again and retry.
+	 */
+	void refuse(BooleanSupplier changed, String name, Object id) {
+		String message = "A change to " + name + " cannot be saved, because the object was outdated when the lock was "
+				+ "taken. Read it again in the locked method";
+		AtomicBoolean failed = new AtomicBoolean();
+		BooleanSupplier fails = () -> !failed.get() && changed.getAsBoolean() && !failed.getAndSet(true);
+		// Hibernate does not flush a session that has become empty
+		this.findings.addCheck(() -> {
+			if (fails.getAsBoolean()) {
+				throw new ObjectOptimisticLockingFailureException(name, id, message, null);
+			}
+		});
+		this.session.addEventListeners(new SessionEventListener() {
+
+			@Override
+			public void flushStart() {
+				if (fails.getAsBoolean()) {
+					throw new OptimisticLockException(message);
+				}
+			}
+
+		});
+	}
+
+}

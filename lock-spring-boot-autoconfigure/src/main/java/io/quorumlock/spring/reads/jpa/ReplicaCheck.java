@@ -1,0 +1,78 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import org.hibernate.engine.spi.SessionImplementor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Keeps a refresh away from replicas. A replica can be older than the session, so a
+ * refresh from it would set entities back, and the next write would undo what has been
+ * committed.
+ */
+final class ReplicaCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReplicaCheck.class);
+
+	private ReplicaCheck() {
+	}
+
+	/**
+	 * Returns whether a session can read from the primary now, and connects it if need
+	 * be.
+	 */
+	static boolean reachPrimary(SessionImplementor session) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+			// A driver or a proxy in front of the database can route too
+			return !RoutingCheck.isPossible(session) && !session.doReturningWork(ReplicaCheck::isReplica);
+		}
+		if (session.isTransactionInProgress() || !RoutingCheck.isPossible(session)) {
+			return true;
+		}
+		boolean connected = session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+		return !session.doReturningWork(ReplicaCheck::isReplica) || (!connected && connectAsTransaction(session));
+	}
+
+	/** A router may reserve the primary for transactions, so this lets it see one. */
+	private static boolean connectAsTransaction(SessionImplementor session) {
+		session.afterOperation(true);
+		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
+		TransactionSynchronizationManager.setActualTransactionActive(true);
+		try {
+			return !session.doReturningWork(ReplicaCheck::isReplica)
+					&& session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The router gives no connection to the primary without a real transaction", ex);
+			return false;
+		}
+		finally {
+			TransactionSynchronizationManager.setActualTransactionActive(active);
+		}
+	}
+
+	private static boolean isReplica(Connection connection) throws SQLException {
+		String question = switch (connection.getMetaData().getDatabaseProductName()) {
+			case "PostgreSQL" -> "select pg_is_in_recovery()";
+			case "MySQL", "MariaDB" -> "select 1 from dual where @@read_only or @@innodb_read_only";
+			default -> null;
+		};
+		if (question == null) {
+			return false;
+		}
+		try (Statement statement = connection.createStatement(); ResultSet answer = statement.executeQuery(question)) {
+			return answer.next() && answer.getBoolean(1);
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not ask whether the server is a replica", ex);
+			return true;
+		}
+	}
+
+}

@@ -1,0 +1,178 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
+
+import io.quorumlock.jdbc.store.Fence.Outcome;
+import io.quorumlock.jdbc.store.Fence.State;
+
+/**
+ * The token of a seat, with which all readers of an instance enter the {@link Fence}. The
+ * first transaction <em>publishes</em> the token: it raises the row and commits. After
+ * that, each transaction only takes a shared lock on the row.
+ * <p>
+ * Readers often begin at the same moment, but only one of them may raise the row. Raising
+ * locks the row even if it has the token already, so a second reader would wait for the
+ * whole transaction of the first. All readers of a seat must therefore use the same
+ * object. It only chooses their statements, and the row alone decides the outcome.
+ * Thread-safe.
+ */
+public final class ReaderSlotToken {
+
+	private final String name;
+
+	private final long token;
+
+	/** The publication in each table, by its schema and its origin. */
+	private final Map<List<String>, Publication> publications = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates the token for one grant of a seat.
+	 * @param name the stored name of the seat
+	 */
+	public ReaderSlotToken(String name, long token) {
+		this.name = name;
+		this.token = token;
+	}
+
+	/**
+	 * Returns the row for one attempt of a transaction.
+	 * @param visible the {@link Fence#publications()} before its first statement
+	 */
+	FenceRows rowFor(Fence fence, IntSupplier seconds, long visible) {
+		return new Row(fence, seconds, visible);
+	}
+
+	private Publication publicationIn(FenceTable table) {
+		return this.publications.computeIfAbsent(List.of(table.schema(), table.origin()), (key) -> new Publication());
+	}
+
+	/** The state of the token in one table. */
+	private static final class Publication {
+
+		/** Held by the transaction that raises the row. */
+		private final Lock turn = new ReentrantLock();
+
+		/** The number of this publication, or 0 if the row has yet to be raised. */
+		private final AtomicLong number = new AtomicLong();
+
+		/** Waits no longer than the statement that raises the row would. */
+		private void awaitTurn(int seconds) throws SQLException {
+			// Like a statement, the wait does not react to an interrupt
+			boolean interrupted = false;
+			try {
+				while (true) {
+					try {
+						if (this.turn.tryLock(seconds, TimeUnit.SECONDS)) {
+							return;
+						}
+						throw new SQLTimeoutException("An earlier reader is still waiting at the fence");
+					}
+					catch (InterruptedException ex) {
+						interrupted = true;
+					}
+				}
+			}
+			finally {
+				if (interrupted) {
+					Thread.currentThread().interrupt();
+				}
+			}
+		}
+
+	}
+
+	/** The row of the seat, for one attempt of one transaction. */
+	private final class Row implements FenceRows {
+
+		private final Fence fence;
+
+		private final IntSupplier seconds;
+
+		/**
+		 * The last publication that the snapshot of the transaction shows. PostgreSQL
+		 * would refuse to lock a row that has changed since the snapshot.
+		 */
+		private final long visible;
+
+		Row(Fence fence, IntSupplier seconds, long visible) {
+			this.fence = fence;
+			this.seconds = seconds;
+			this.visible = visible;
+		}
+
+		@Override
+		public boolean canTry(FenceTable table, Connection connection) throws SQLException {
+			return Dialect.of(connection) != Dialect.H2 && isVisible(publicationIn(table).number.get());
+		}
+
+		private boolean isVisible(long publication) {
+			return publication > 0 && publication <= this.visible;
+		}
+
+		@Override
+		public Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection) throws SQLException {
+			FenceEntry entry = entry(table, connection);
+			return Optional.ofNullable(Fence.compare(entry, this.fence.guard(entry, table, before), key(connection),
+					ReaderSlotToken.this.token));
+		}
+
+		@Override
+		public Outcome enter(FenceTable table, Connection connection) throws SQLException {
+			Publication publication = publicationIn(table);
+			long number = publication.number.get();
+			if (isVisible(number)) {
+				Outcome outcome = Fence.compare(entry(table, connection), FenceGuard.NONE, key(connection),
+						ReaderSlotToken.this.token);
+				if (outcome != null) {
+					return outcome;
+				}
+				// The row has been removed. The commit frees what the query has locked
+				publication.number.compareAndSet(number, 0);
+			}
+			else if (publish(publication, table, connection)) {
+				return Outcome.COMMITTED;
+			}
+			entry(table, connection).commit();
+			return Outcome.COMMITTED;
+		}
+
+		/** Returns {@code false} if another transaction has published the token. */
+		private boolean publish(Publication publication, FenceTable table, Connection connection) throws SQLException {
+			publication.awaitTurn(this.seconds.getAsInt());
+			try {
+				if (publication.number.get() > 0) {
+					return false;
+				}
+				FenceEntry entry = entry(table, connection);
+				Fence.raise(entry, FenceGuard.NONE, key(connection), ReaderSlotToken.this.token);
+				entry.commit();
+				publication.number.set(this.fence.publications().incrementAndGet());
+				return true;
+			}
+			finally {
+				publication.turn.unlock();
+			}
+		}
+
+		private FenceEntry entry(FenceTable table, Connection connection) throws SQLException {
+			return new FenceEntry(table.sql(), connection, State.ONE_OF_SEVERAL, this.seconds.getAsInt());
+		}
+
+		private String key(Connection connection) throws SQLException {
+			return NameColumn.of(ReaderSlotToken.this.name, connection);
+		}
+
+	}
+
+}

@@ -1,0 +1,174 @@
+package io.quorumlock.redis.connection;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import javax.security.auth.login.CredentialException;
+
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCredentials;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.StaticCredentialsProvider;
+import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the address for the next attempt to connect, and resolves the credentials
+ * beforehand. If Lettuce resolved them, it would log in from a thread other than the
+ * connection's thread. The end of the connection might then be noticed before the refusal
+ * that explains it. Used on the engine's thread only.
+ */
+final class LoginResolver {
+
+	/**
+	 * Matches the error with which a member of a Redis Cluster redirects to the member
+	 * that has the locks.
+	 */
+	private static final Pattern MOVED = Pattern.compile("MOVED \\d+ (.*):(\\d+)");
+
+	private static final int MAX_REDIRECTIONS = 5;
+
+	private final List<RedisURI> uris;
+
+	private final Duration timeout;
+
+	/** The time limit for an attempt that follows a failed attempt. */
+	private final Duration retryTimeout;
+
+	private final Timers thread;
+
+	private boolean retrying;
+
+	/** The index of the configured URI to try. */
+	private int place;
+
+	/**
+	 * The address from a redirection, which takes precedence over the configured URIs.
+	 */
+	private @Nullable RedisURI target;
+
+	private int redirections;
+
+	/** The index of the Sentinel that is asked first. */
+	private int firstSentinel;
+
+	LoginResolver(List<RedisURI> uris, RedisNodeSettings settings, Timers thread) {
+		this.uris = uris;
+		this.timeout = settings.handshakeTimeout();
+		// A slow server needs more time, because connecting takes several round trips.
+		// With failover, it is better to give up early and look for the new master
+		this.retryTimeout = settings.failover() ? this.timeout
+				: Collections.max(List.of(this.timeout, settings.silence()));
+		this.thread = thread;
+	}
+
+	private RedisURI uri() {
+		return (this.target != null) ? this.target : this.uris.get(this.place);
+	}
+
+	boolean hasSentinels() {
+		return !uri().getSentinels().isEmpty();
+	}
+
+	/**
+	 * Asks this Sentinel first from now on, because the Sentinels learn of a failover at
+	 * different times.
+	 */
+	void askFirst(int sentinel) {
+		this.firstSentinel = sentinel;
+	}
+
+	boolean isEncrypted() {
+		return uri().isSsl();
+	}
+
+	/**
+	 * Returns how long the next attempt may take to log in. Its handshake may take as
+	 * long again.
+	 */
+	Duration limit() {
+		return this.retrying ? this.retryTimeout : this.timeout;
+	}
+
+	void succeeded() {
+		this.retrying = false;
+		this.redirections = 0;
+	}
+
+	/**
+	 * Chooses where to connect after a failure.
+	 * @param failure the failure, or {@code null} if the connection simply ended
+	 * @return {@code true} if there is another address, which can be tried immediately
+	 */
+	boolean tryNextTarget(@Nullable Throwable failure) {
+		Matcher moved = MOVED.matcher(answer(failure));
+		if (moved.matches() && ++this.redirections <= MAX_REDIRECTIONS) {
+			RedisURI from = uri();
+			// A redirection without a host refers to the host that was asked
+			String host = (moved.group(1).length() > 1) ? moved.group(1) : from.getHost();
+			this.target = RedisURI.builder(from).withHost(host).withPort(Integer.parseInt(moved.group(2))).build();
+			return true;
+		}
+		this.redirections = 0;
+		this.target = null;
+		this.place = (this.place + 1) % this.uris.size();
+		this.retrying = true;
+		return this.place > 0;
+	}
+
+	/**
+	 * Returns whether a failure says that another member of the Redis Cluster has the
+	 * locks.
+	 */
+	static boolean isMoved(@Nullable Throwable failure) {
+		return MOVED.matcher(answer(failure)).matches();
+	}
+
+	private static String answer(@Nullable Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		return (cause instanceof RedisCommandExecutionException) ? String.valueOf(cause.getMessage()) : "";
+	}
+
+	/**
+	 * Resolves the credentials again, and returns the URI with them. The stage completes
+	 * on the engine's thread.
+	 */
+	CompletionStage<RedisURI> prepare() {
+		RedisURI uri = uri();
+		CompletableFuture<@Nullable RedisCredentials> found = uri.getCredentialsProvider()
+			.resolveCredentials()
+			.toFuture();
+		Timers.Timer timeout = this.thread.schedule(this.timeout.toNanos(), () -> found
+			.completeExceptionally(new CredentialException("no credentials: the provider took too long")));
+		return this.thread.bring(found)
+			.whenComplete((credentials, failure) -> timeout.cancel())
+			.thenApply((credentials) -> with(uri, credentials));
+	}
+
+	private RedisURI with(RedisURI uri, @Nullable RedisCredentials credentials) {
+		StaticCredentialsProvider known = (credentials != null) ? new StaticCredentialsProvider(credentials)
+				: new StaticCredentialsProvider(null, null);
+		RedisURI.Builder builder = RedisURI.builder(uri).withAuthentication(known).withTimeout(limit());
+		// Empty values keep Lettuce from sending CLIENT SETINFO, which the server would
+		// log each time that it refuses the command
+		builder.withLibraryName("").withLibraryVersion("");
+		if (!uri.getSentinels().isEmpty()) {
+			builder.withSentinelMasterId(uri.getSentinelMasterId());
+			List<RedisURI> sentinels = new ArrayList<>(uri.getSentinels());
+			Collections.rotate(sentinels, -this.firstSentinel);
+			for (RedisURI sentinel : sentinels) {
+				builder.withSentinel(RedisURI.builder(sentinel).withTimeout(this.timeout).build());
+			}
+		}
+		return builder.build();
+	}
+
+}
