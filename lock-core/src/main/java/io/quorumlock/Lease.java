@@ -3,6 +3,7 @@ package io.quorumlock;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
+import io.quorumlock.internal.LeaseScope;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.quorumlock.internal.ReadWriteLockNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 
 	/**
 	 * Returns the name of the lock that the leader of a role holds. The name is reserved,
-	 * so it cannot collide with a lock of the application.
+	 * so it cannot collide with a lock of the application. This method is internal and
+	 * may change in any version.
 	 * @param role the name of the role
 	 * @return the lock name
 	 */
@@ -146,7 +148,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	/**
 	 * Returns the name of the lock that guards the saved state of a job. For example, an
 	 * instance holds this lock briefly to pause the job. The name is reserved, so it
-	 * cannot collide with a lock of the application.
+	 * cannot collide with a lock of the application. This method is internal and may
+	 * change in any version.
 	 * @param job the name of the job
 	 * @return the lock name
 	 */
@@ -155,7 +158,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	}
 
 	/**
-	 * Returns whether this name was created by {@link #ofJob}.
+	 * Returns whether this name was created by {@link #ofJob}. This method is internal
+	 * and may change in any version.
 	 * @return {@code true} if this lock guards the saved state of a job
 	 */
 	public boolean isOfJob() {
@@ -165,7 +169,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	/**
 	 * Returns the name of the ordinary lock that represents one permit of this lock. The
 	 * first permit is this lock itself, so a holder that requested the lock without
-	 * permits occupies a permit too.
+	 * permits occupies a permit too. This method is internal and may change in any
+	 * version.
 	 * @param number the number of the permit, starting at 1
 	 * @return the lock name of the permit
 	 */
@@ -175,7 +180,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 
 	/**
 	 * Returns whether this is the lock of a role. Unlike the holder of an ordinary lock,
-	 * a leader may run several pieces of work at the same time.
+	 * a leader may run several pieces of work at the same time. This method is internal
+	 * and may change in any version.
 	 * @return {@code true} if this name was created by {@link #ofRole}
 	 */
 	public boolean isRole() {
@@ -193,7 +199,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 
 	/**
 	 * Returns whether the holder of this lock also holds the given lock. A lock with keys
-	 * does not cover the lock of the same name without a key.
+	 * does not cover the lock of the same name without a key. This method is internal and
+	 * may change in any version.
 	 * @param other another lock name
 	 * @return {@code true} if the other lock has the same name and scope, and no key that
 	 * this lock lacks
@@ -204,7 +211,8 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	}
 
 	/**
-	 * Checks that a string is valid as a lock name, a namespace or a role.
+	 * Checks that a string is valid as a lock name, a namespace or a role. This method is
+	 * internal and may change in any version.
 	 * @param what the kind of name, such as "role", for the message of the exception
 	 * @param text the string to check
 	 * @return the same string

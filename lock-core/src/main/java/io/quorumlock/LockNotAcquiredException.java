@@ -50,7 +50,8 @@ public final class LockNotAcquiredException extends LockException {
 	}
 
 	/**
-	 * Creates an exception with all that is known about a call. This method is internal.
+	 * Creates an exception with all that is known about a call. This method is internal
+	 * and may change in any version.
 	 * @param request the request of the call
 	 * @param elapsed how long the caller waited
 	 * @param holder the id of the instance that holds the lock, or {@code null} if it is

@@ -34,7 +34,8 @@ public enum LossCause {
 	}
 
 	/**
-	 * Returns a description of the cause for messages.
+	 * Returns a description of the cause for messages. This method is internal and may
+	 * change in any version.
 	 * @return a phrase that continues "The lease", such as "was taken away by an
 	 * operator"
 	 */
@@ -43,7 +44,8 @@ public enum LossCause {
 	}
 
 	/**
-	 * Returns a description of the cause for messages, with details in parentheses.
+	 * Returns a description of the cause for messages, with details in parentheses. This
+	 * method is internal and may change in any version.
 	 * @param detail further information, or an empty string
 	 * @return a phrase that continues "The lease"
 	 */

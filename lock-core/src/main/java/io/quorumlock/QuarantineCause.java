@@ -41,7 +41,8 @@ public enum QuarantineCause {
 	}
 
 	/**
-	 * Returns a description of the cause for messages.
+	 * Returns a description of the cause for messages. This method is internal and may
+	 * change in any version.
 	 * @return a phrase that follows the name of the node, such as "was emptied"
 	 */
 	public String phrase() {
@@ -49,7 +50,8 @@ public enum QuarantineCause {
 	}
 
 	/**
-	 * Returns the code by which metric tags and the store refer to this cause.
+	 * Returns the code by which metric tags and the store refer to this cause. This
+	 * method is internal and may change in any version.
 	 * @return the name of the constant in lower case
 	 */
 	public String code() {
@@ -57,7 +59,8 @@ public enum QuarantineCause {
 	}
 
 	/**
-	 * Returns the cause that has the given code.
+	 * Returns the cause that has the given code. This method is internal and may change
+	 * in any version.
 	 * @param code the code, which may come from a later version of the library
 	 * @return the cause, or {@link #RESTARTED} if the code is unknown
 	 */

@@ -44,7 +44,8 @@ public final class QuorumUnavailableException extends LockException {
 	}
 
 	/**
-	 * Creates an exception for a {@link Checkpoint} that could not be read or saved.
+	 * Creates an exception for a {@link Checkpoint} that could not be read or saved. This
+	 * method is internal and may change in any version.
 	 * @param lock the lock to which the checkpoint belongs
 	 * @param elapsed how long the caller waited
 	 * @param quorum how many nodes had to answer

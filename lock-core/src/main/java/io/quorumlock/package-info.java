@@ -16,13 +16,6 @@
  * <li>A <em>quarantine</em> is the time in which a node that may have lost data grants no
  * new locks, so that the locks that it granted earlier can expire.</li>
  * </ul>
- * <p>
- * Internal: {@link AccessConflicts}, {@link LockClaim}, {@link CombinedLease},
- * {@link HeldLock}, {@link HeldLocks}, {@link InvalidSettingException},
- * {@link KeyedCheckpoint}, {@link LeaseScope}, {@link ReadWriteLockNames},
- * {@link LockStatus}, {@link NodeOwnerReport}, {@link NodeStatistics}, {@link Reentry},
- * {@link Require}, {@link SharedLease} and {@link StackReserve}, which may change in any
- * version.
  */
 @NullMarked
 package io.quorumlock;

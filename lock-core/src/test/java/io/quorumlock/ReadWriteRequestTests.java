@@ -3,6 +3,7 @@ package io.quorumlock;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.internal.ReadWriteLockNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -105,7 +105,8 @@ public sealed interface LeadershipCommand {
 	}
 
 	/**
-	 * Checks that a duration in a command is in range.
+	 * Checks that a duration in a command is in range. This method is internal and may
+	 * change in any version.
 	 * @param name the name of the duration, for the message of the exception
 	 * @param duration the duration, or {@code null} for the configured time
 	 * @return the same duration

@@ -16,9 +16,6 @@
  * <li>A leader that steps down first <em>drains</em>: it starts no new work, and waits
  * for the work in progress to finish.</li>
  * </ul>
- * <p>
- * Internal: {@link LeadershipListener}, {@link OnGrantedFailure} and
- * {@link RoleSettings}, which may change in any version.
  *
  * <h2>How roles are spread</h2>
  * <p>

@@ -2,7 +2,7 @@ package io.quorumlock.node;
 
 import java.util.List;
 
-import io.quorumlock.LockClaim;
+import io.quorumlock.status.LockClaim;
 
 /**
  * A name that has an owner, as a node lists it.

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.NameRecord.Grant;
 import io.quorumlock.node.NameRecord.Waiter;
 import io.quorumlock.node.NodeDecision.Message;
+import io.quorumlock.status.LockClaim;
 import io.quorumlock.time.DefaultTimes;
 import org.jspecify.annotations.Nullable;
 

@@ -5,11 +5,12 @@ import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockedAction;
-import io.quorumlock.Reentry;
-import io.quorumlock.SharedLease;
-import io.quorumlock.StackReserve;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.internal.StackReserve;
+import io.quorumlock.quorum.engine.ActionContext;
 import org.jspecify.annotations.Nullable;
 
 /**

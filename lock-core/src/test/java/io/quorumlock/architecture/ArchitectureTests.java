@@ -24,9 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("gate")
 class ArchitectureTests {
 
-	/** The rooms of the engine, from the top down. */
-	private static final List<String> ROOMS = List.of("order", "readwrite", "queue", "acquire", "lease", "session",
-			"rollcall", "link", "settings");
+	/** The packages of the engine, from the top down. */
+	private static final List<String> ENGINE = List.of("engine", "order", "readwrite", "queue", "acquire", "lease",
+			"session", "rollcall", "link", "settings");
 
 	/** Made in one place each, and read by people field by field. */
 	private static final Set<String> REPORTS = Set.of("NodeStatistics", "RoleStatus");
@@ -54,21 +54,28 @@ class ArchitectureTests {
 			.definedBy("io.quorumlock.election.term")
 			.layer("election")
 			.definedBy("io.quorumlock.election")
-			.layer("door")
+			.layer("manager")
 			.definedBy("io.quorumlock.quorum");
-		for (String room : ROOMS) {
-			layers = layers.layer(room).definedBy(quorum + room);
+		for (String part : ENGINE) {
+			layers = layers.layer(part).definedBy(quorum + part);
 		}
-		layers = layers.layer("node").definedBy("io.quorumlock.node").layer("api").definedBy("io.quorumlock");
+		layers = layers.layer("node")
+			.definedBy("io.quorumlock.node")
+			.layer("api")
+			.definedBy("io.quorumlock", "io.quorumlock.internal");
 		layers = layers.whereLayer("campaign").mayNotBeAccessedByAnyLayer();
 		layers = layers.whereLayer("term").mayOnlyBeAccessedByLayers("campaign");
 		layers = layers.whereLayer("election").mayOnlyAccessLayers("api");
-		layers = layers.whereLayer("door").mayOnlyBeAccessedByLayers("campaign", "term");
-		for (int room = 0; room < ROOMS.size(); room++) {
-			List<String> above = new ArrayList<>(List.of("campaign", "term", "door"));
-			above.addAll(ROOMS.subList(0, room));
-			layers = layers.whereLayer(ROOMS.get(room)).mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
+		layers = layers.whereLayer("manager").mayOnlyBeAccessedByLayers("campaign", "term");
+		for (int part = 0; part < ENGINE.size(); part++) {
+			List<String> above = new ArrayList<>(List.of("campaign", "term", "manager"));
+			above.addAll(ENGINE.subList(0, part));
+			layers = layers.whereLayer(ENGINE.get(part)).mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
 		}
+		layers = layers.layer("status")
+			.definedBy("io.quorumlock.status")
+			.whereLayer("status")
+			.mayOnlyAccessLayers("api");
 		check(layers.whereLayer("api").mayNotAccessAnyLayer());
 	}
 

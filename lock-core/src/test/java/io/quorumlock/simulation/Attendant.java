@@ -7,9 +7,9 @@ import java.util.SplittableRandom;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.EngineAccess;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 
 /** An instance in a {@link RollCallHistory}, which holds one lock most of the time. */

@@ -11,9 +11,9 @@ import io.quorumlock.election.LeadershipCommand.Pause;
 import io.quorumlock.election.LeadershipCommand.Resume;
 import io.quorumlock.election.LeadershipCommand.StepDown;
 import io.quorumlock.election.LeadershipCommand.Transfer;
-import io.quorumlock.election.OnGrantedFailure;
 import io.quorumlock.election.PauseReason;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.OnGrantedFailure;
+import io.quorumlock.election.term.RoleSettings;
 
 /**
  * Random choices for campaigns: their settings, the commands, and how long tasks take.

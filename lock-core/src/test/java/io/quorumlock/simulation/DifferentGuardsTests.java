@@ -1,6 +1,6 @@
 package io.quorumlock.simulation;
 
-import io.quorumlock.quorum.Production;
+import io.quorumlock.quorum.engine.Production;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,9 +4,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.election.LeadershipListener;
-import io.quorumlock.election.RoleSettings;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.election.term.LeadershipListener;
+import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /**
  * Creates the election of a client.

@@ -3,7 +3,7 @@ package io.quorumlock.simulation;
 import java.util.Objects;
 
 import io.quorumlock.Lease;
-import io.quorumlock.quorum.EngineAccess;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.time.Moment;
 import org.jspecify.annotations.Nullable;
 

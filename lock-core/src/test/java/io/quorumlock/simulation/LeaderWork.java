@@ -1,7 +1,7 @@
 package io.quorumlock.simulation;
 
 import io.quorumlock.Lease;
-import io.quorumlock.quorum.EngineAccess;
+import io.quorumlock.quorum.engine.EngineAccess;
 
 /**
  * A piece of a leader's work that has not ended yet.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
-import io.quorumlock.quorum.OverloadMutant;
-import io.quorumlock.quorum.Production;
+import io.quorumlock.quorum.engine.OverloadMutant;
+import io.quorumlock.quorum.engine.Production;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +82,7 @@ class OverloadSimulationTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("io.quorumlock.quorum.OverloadMutant#all")
+	@MethodSource("io.quorumlock.quorum.engine.OverloadMutant#all")
 	@Tag("slow")
 	@Tag("mutant")
 	void mutantIsCaught(OverloadMutant mutant) {

@@ -3,7 +3,7 @@ package io.quorumlock.simulation;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-import io.quorumlock.quorum.WithRollCall;
+import io.quorumlock.quorum.engine.WithRollCall;
 import io.quorumlock.quorum.readwrite.CrowdedReaderSlots;
 import io.quorumlock.quorum.readwrite.ReadWriteRules;
 

@@ -11,8 +11,8 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.LossCause;
-import io.quorumlock.ReadWriteLockNames;
-import io.quorumlock.quorum.EngineAccess;
+import io.quorumlock.internal.ReadWriteLockNames;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.lease.CallerLease;
 
 /**

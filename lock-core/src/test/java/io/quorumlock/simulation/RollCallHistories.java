@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.StatusRules;
-import io.quorumlock.quorum.WithRollCall;
+import io.quorumlock.quorum.engine.WithRollCall;
 import io.quorumlock.quorum.rollcall.QuickNodeRules;
 
 /**

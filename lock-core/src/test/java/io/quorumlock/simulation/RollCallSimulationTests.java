@@ -1,6 +1,6 @@
 package io.quorumlock.simulation;
 
-import io.quorumlock.quorum.WithRollCall;
+import io.quorumlock.quorum.engine.WithRollCall;
 import io.quorumlock.quorum.rollcall.RollCallMutant;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;

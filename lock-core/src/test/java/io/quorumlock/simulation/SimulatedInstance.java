@@ -2,7 +2,7 @@ package io.quorumlock.simulation;
 
 import java.util.List;
 
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /**
  * One client in a history.

@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.EngineAccess;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /** Callers on all instances that compete for the permits of one lock. */
 final class SimulatedPermits {

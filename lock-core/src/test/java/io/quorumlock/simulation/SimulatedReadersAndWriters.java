@@ -10,8 +10,8 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /** Callers on all instances that read and write under one lock. */
 final class SimulatedReadersAndWriters {

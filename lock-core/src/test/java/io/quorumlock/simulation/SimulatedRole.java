@@ -14,9 +14,9 @@ import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.campaign.ElectionAccess;
-import io.quorumlock.quorum.EngineAccess;
+import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.quorum.engine.EngineAccess;
 import org.jspecify.annotations.Nullable;
 
 /**

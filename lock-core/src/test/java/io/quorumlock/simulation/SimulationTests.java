@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-import io.quorumlock.quorum.Mutant;
-import io.quorumlock.quorum.Production;
+import io.quorumlock.quorum.engine.Mutant;
+import io.quorumlock.quorum.engine.Production;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.AfterAll;
@@ -74,7 +74,7 @@ class SimulationTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("io.quorumlock.quorum.Mutant#all")
+	@MethodSource("io.quorumlock.quorum.engine.Mutant#all")
 	@Tag("slow")
 	@Tag("mutant")
 	void mutantIsCaught(Mutant mutant) {

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import io.quorumlock.election.campaign.ElectionAccess;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;

@@ -93,7 +93,7 @@ public final class Race {
 		// Lincheck fails when it looks into the comparator of this pure function
 		skip(options, "io.quorumlock.quorum.lease.LeaseValidity", "deadline");
 		// The listeners and the standing clocks have no part in a race
-		skip(options, "io.quorumlock.quorum.LockListeners", "onEvent");
+		skip(options, "io.quorumlock.quorum.engine.LockListeners", "onEvent");
 		skip(options, SimulatedClock.class.getName(), "nanos", "wallMicros");
 		// With two processors or fewer, this reads the common pool. Lincheck would copy
 		// all that it can reach from a worker that an earlier test has left there

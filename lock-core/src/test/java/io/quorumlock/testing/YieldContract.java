@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.HeldName;
 import io.quorumlock.node.Operation;
+import io.quorumlock.status.LockClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -50,6 +50,7 @@ public final class ReactiveLease {
 
 	/**
 	 * Returns all leases in a Reactor context. This method is for infrastructure code.
+	 * This method is internal and may change in any version.
 	 * @param context the context of the subscriber
 	 * @return the leases, the outermost first
 	 */
@@ -59,7 +60,8 @@ public final class ReactiveLease {
 
 	/**
 	 * Returns a copy of a Reactor context in which the given lease is the innermost one.
-	 * This method is for infrastructure code.
+	 * This method is for infrastructure code. This method is internal and may change in
+	 * any version.
 	 * @param context the context of the subscriber
 	 * @param shared the lease
 	 * @return the context to subscribe with

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 import io.quorumlock.Lease;
+import io.quorumlock.job.internal.RunScope;
 import io.quorumlock.time.Ticker;
 
 /**

@@ -1,8 +1,7 @@
 /**
  * The API for scheduled jobs. Begin with {@link Jobs}, which spreads items over the
  * instances, and pauses, resumes and runs jobs. {@link ScheduledRun} tells a method for
- * which scheduled time it runs. Internal: {@link RunScope}, which may change in any
- * version.
+ * which scheduled time it runs.
  *
  * <h2>What a job keeps from Spring's scheduler</h2>
  * <p>

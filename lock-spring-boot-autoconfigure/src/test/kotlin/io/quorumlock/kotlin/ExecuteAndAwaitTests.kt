@@ -3,7 +3,7 @@ package io.quorumlock.kotlin
 import io.quorumlock.Lease
 import io.quorumlock.LeaseLostException
 import io.quorumlock.LeaseRequest
-import io.quorumlock.LeaseScope
+import io.quorumlock.internal.LeaseScope
 import io.quorumlock.LockName
 import io.quorumlock.LockNotAcquiredException
 import io.quorumlock.annotation.ReactiveLease

@@ -8,8 +8,8 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 
 /**

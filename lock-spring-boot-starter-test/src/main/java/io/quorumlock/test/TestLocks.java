@@ -18,12 +18,12 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.election.LeadershipListener;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
-import io.quorumlock.quorum.LockEngine;
-import io.quorumlock.quorum.LockPolicy;
+import io.quorumlock.election.term.LeadershipListener;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import org.slf4j.Logger;
@@ -103,7 +103,8 @@ public final class TestLocks implements AutoCloseable {
 	private final Set<String> appointed = new HashSet<>();
 
 	/**
-	 * Creates test locks in which every lock is free and no role has a leader.
+	 * Creates test locks in which every lock is free and no role has a leader. This
+	 * constructor is internal and may change in any version.
 	 * @param settings the settings of the lock engine
 	 * @param nodes the number of in-memory nodes that make up the store
 	 * @param election returns the election settings for a role

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.LockEngine;
-import io.quorumlock.quorum.Waiter;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Waiter;
 
 /**
  * Advances virtual time while a thread waits, so that the wait ends at once. If another

@@ -3,7 +3,7 @@ package io.quorumlock.shedlock;
 import java.time.Duration;
 import java.time.Instant;
 
-import io.quorumlock.jdbc.Managers;
+import io.quorumlock.jdbc.node.Managers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;

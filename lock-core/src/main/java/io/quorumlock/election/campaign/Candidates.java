@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.RevokeCause;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleContext;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.RevokeCause;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.RoleContext;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

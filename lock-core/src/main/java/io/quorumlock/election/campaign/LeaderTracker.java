@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,14 +14,14 @@ import java.util.function.Function;
 import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
-import io.quorumlock.election.LeadershipListener;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleEvents;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPreparation;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockEngine;
 import org.jspecify.annotations.Nullable;
 
 /**

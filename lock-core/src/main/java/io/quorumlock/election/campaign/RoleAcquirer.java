@@ -13,9 +13,9 @@ import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.Transitions;
-import io.quorumlock.quorum.LockEngine;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 

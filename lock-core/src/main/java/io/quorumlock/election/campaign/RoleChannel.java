@@ -2,7 +2,7 @@ package io.quorumlock.election.campaign;
 
 import java.util.function.Consumer;
 
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /**
  * Detects when a leader's lease is at risk, and when renewals succeed again. It is at

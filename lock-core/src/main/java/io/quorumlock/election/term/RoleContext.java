@@ -5,8 +5,7 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
-import io.quorumlock.election.RoleSettings;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 
 /**
  * What a campaign shares with its terms: the role, its settings, the engine that talks to

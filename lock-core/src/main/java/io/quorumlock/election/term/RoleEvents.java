@@ -12,7 +12,6 @@ import java.util.function.Function;
 
 import io.quorumlock.election.EventStamp;
 import io.quorumlock.election.LeadershipEvent;
-import io.quorumlock.election.LeadershipListener;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;

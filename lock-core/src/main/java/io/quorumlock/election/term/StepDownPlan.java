@@ -3,7 +3,6 @@ package io.quorumlock.election.term;
 import java.time.Duration;
 
 import io.quorumlock.election.RevokeCause;
-import io.quorumlock.election.RoleSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

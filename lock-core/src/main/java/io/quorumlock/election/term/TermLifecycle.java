@@ -12,7 +12,6 @@ import io.quorumlock.election.LeadershipRecovered;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.election.OnGrantedFailure;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.quorum.lease.CallerLease;
 import org.jspecify.annotations.Nullable;

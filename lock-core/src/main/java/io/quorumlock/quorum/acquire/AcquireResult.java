@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LockClaim;
 import io.quorumlock.NodeVote;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of an acquisition. */

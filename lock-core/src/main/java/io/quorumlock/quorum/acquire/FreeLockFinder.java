@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.status.LockClaim;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 
-import io.quorumlock.LockClaim;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**

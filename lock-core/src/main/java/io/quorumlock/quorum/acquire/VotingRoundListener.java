@@ -1,6 +1,6 @@
 package io.quorumlock.quorum.acquire;
 
-import io.quorumlock.LockClaim;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the intermediate results of an acquisition, on the engine thread. */

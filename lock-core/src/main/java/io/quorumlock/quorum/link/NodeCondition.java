@@ -6,11 +6,11 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-import io.quorumlock.NodeStatistics;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
+import io.quorumlock.status.NodeStatistics;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.lease.CallerLease;
 import org.jspecify.annotations.Nullable;
 

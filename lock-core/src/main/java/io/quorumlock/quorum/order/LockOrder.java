@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockName;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.lease.CallerLease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.LockStatus;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
@@ -19,6 +17,8 @@ import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.LockStatus;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 

@@ -9,14 +9,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.LockStatus;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
 import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.LockStatus;
 import io.quorumlock.time.EngineThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

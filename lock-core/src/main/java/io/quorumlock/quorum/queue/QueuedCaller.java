@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.status.LockClaim;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.quorumlock.quorum.queue;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
+import io.quorumlock.status.LockClaim;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package io.quorumlock.quorum.readwrite;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.quorumlock.AccessConflicts;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
+import io.quorumlock.internal.AccessConflicts;
 
 /**
  * Remembers which lock names are read-write locks, and refuses a request of the other

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.quorumlock.HeldLock;
-import io.quorumlock.HeldLocks;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.NodeOwnerReport;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.status.HeldLock;
+import io.quorumlock.status.HeldLocks;
+import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.NodeOwnerReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder;
+import io.quorumlock.status.LockClaim;
 
 /**
  * What the nodes say in one round trip about the gate and the lock itself, and optionally

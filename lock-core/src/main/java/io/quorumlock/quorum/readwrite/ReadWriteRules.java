@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.LockName;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.lease.QuorumLease;
 
 /**

@@ -3,12 +3,12 @@ package io.quorumlock.quorum.readwrite;
 import java.time.Duration;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockClaim;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**

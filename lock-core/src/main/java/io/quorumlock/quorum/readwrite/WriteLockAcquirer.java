@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.ParentLock;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.status.LockClaim;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 

@@ -6,13 +6,13 @@ import java.util.function.Function;
 import io.quorumlock.Lease;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
-import io.quorumlock.election.LeadershipListener;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleEvents;
-import io.quorumlock.quorum.EngineAccess;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

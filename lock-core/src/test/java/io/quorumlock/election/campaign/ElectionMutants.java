@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 import io.quorumlock.election.LeadershipEvent;
-import io.quorumlock.election.LeadershipListener;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.LeaderGateMutants;
+import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.simulation.ElectionFactory;
 
 /**

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;

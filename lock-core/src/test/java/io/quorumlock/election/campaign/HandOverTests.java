@@ -17,7 +17,7 @@ import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RevokeCause;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.World;

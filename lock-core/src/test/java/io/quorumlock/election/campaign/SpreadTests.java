@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.election.LeadershipGranted;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.api.Test;

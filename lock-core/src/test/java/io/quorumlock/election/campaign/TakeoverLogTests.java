@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.election.LeadershipCommand;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;

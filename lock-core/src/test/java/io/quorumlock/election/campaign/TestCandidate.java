@@ -12,7 +12,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.LeadershipEvent;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedMailbox;
 

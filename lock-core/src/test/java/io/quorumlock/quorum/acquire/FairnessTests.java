@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;

@@ -6,8 +6,8 @@ import java.util.List;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.event.LeaseEvent;
-import io.quorumlock.quorum.Call;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedProcess;

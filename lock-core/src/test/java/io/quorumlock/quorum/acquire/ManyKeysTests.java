@@ -5,12 +5,12 @@ import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
+import io.quorumlock.status.LockClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.Weather;

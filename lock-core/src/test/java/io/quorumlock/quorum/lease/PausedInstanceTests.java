@@ -3,7 +3,7 @@ package io.quorumlock.quorum.lease;
 import java.time.Duration;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.Call;
+import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;

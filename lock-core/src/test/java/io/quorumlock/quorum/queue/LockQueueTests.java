@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockClaim;
-import io.quorumlock.quorum.Call;
-import io.quorumlock.quorum.EngineAccess;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
+import io.quorumlock.status.LockClaim;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Operation;
-import io.quorumlock.quorum.Call;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;

@@ -6,7 +6,7 @@ import java.util.function.LongFunction;
 
 import io.quorumlock.LockName;
 import io.quorumlock.LossCause;
-import io.quorumlock.ReadWriteLockNames;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.simulation.Fault;
 import io.quorumlock.simulation.Plan;

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.ReadWriteLockNames;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.Weather;
 import org.junit.jupiter.params.ParameterizedTest;

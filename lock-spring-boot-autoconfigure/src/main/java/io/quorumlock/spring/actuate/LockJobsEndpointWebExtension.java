@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LockException;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.job.Jobs;
-import io.quorumlock.spring.lock.LockTimes;
+import io.quorumlock.spring.lock.advice.LockTimes;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.boot.actuate.endpoint.OperationType;

@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
-import io.quorumlock.NodeOwnerReport;
-import io.quorumlock.NodeOwnerReport.State;
+import io.quorumlock.status.NodeOwnerReport;
+import io.quorumlock.status.NodeOwnerReport.State;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

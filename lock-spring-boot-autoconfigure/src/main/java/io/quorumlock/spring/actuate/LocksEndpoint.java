@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
-import io.quorumlock.LockStatus;
-import io.quorumlock.LockStatus.Holding;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.actuate.LocksDescriptor.HoldingDescriptor;
 import io.quorumlock.spring.actuate.LocksDescriptor.LockDescriptor;
+import io.quorumlock.status.LockStatus;
+import io.quorumlock.status.LockStatus.Holding;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;

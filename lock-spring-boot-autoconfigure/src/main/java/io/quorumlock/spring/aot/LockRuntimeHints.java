@@ -7,7 +7,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.lock.key.KeyExpression;
-import io.quorumlock.spring.schedule.tap.WorkDecorators;
+import io.quorumlock.spring.schedule.scheduler.WorkDecorators;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;

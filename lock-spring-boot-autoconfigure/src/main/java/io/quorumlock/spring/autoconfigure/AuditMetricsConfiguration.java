@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.quorumlock.spring.metrics.AuditMetrics;
+import io.quorumlock.spring.metrics.binder.AuditMetrics;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -15,7 +15,7 @@ import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.EarlyBeans;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.ListenerKind;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

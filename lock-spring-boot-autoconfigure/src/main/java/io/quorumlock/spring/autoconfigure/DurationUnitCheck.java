@@ -5,7 +5,7 @@ import java.util.Objects;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
-import io.quorumlock.spring.lock.LockTimes;
+import io.quorumlock.spring.lock.advice.LockTimes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;

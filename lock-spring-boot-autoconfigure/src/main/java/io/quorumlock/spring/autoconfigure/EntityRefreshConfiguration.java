@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationLookup;

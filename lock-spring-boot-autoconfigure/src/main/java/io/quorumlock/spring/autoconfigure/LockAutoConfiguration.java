@@ -2,7 +2,8 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.util.Comparator;
 
-import io.quorumlock.quorum.LockPolicy;
+import io.quorumlock.quorum.engine.LockPolicy;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;

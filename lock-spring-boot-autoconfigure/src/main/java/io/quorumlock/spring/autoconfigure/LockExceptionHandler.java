@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;

@@ -5,13 +5,15 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.event.LockListener;
-import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.OnStoreNeeded;
 import io.quorumlock.spring.boot.BootVersion;
+import io.quorumlock.spring.time.LockCallbacks;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -3,8 +3,9 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.Locale;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quorumlock.spring.lock.BlockReports;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
+import io.quorumlock.spring.lock.advice.BlockReports;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -9,7 +9,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.call.ReturnStyle;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,10 +3,10 @@ package io.quorumlock.spring.coroutine;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.LeaseScope;
-import io.quorumlock.SharedLease;
-import io.quorumlock.job.RunScope;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.job.internal.RunScope;
 import org.jspecify.annotations.Nullable;
 
 /**

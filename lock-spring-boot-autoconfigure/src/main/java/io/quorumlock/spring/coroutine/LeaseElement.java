@@ -3,7 +3,7 @@ package io.quorumlock.spring.coroutine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.ContinuationInterceptor;

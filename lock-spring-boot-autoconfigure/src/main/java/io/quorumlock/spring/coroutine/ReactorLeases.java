@@ -2,8 +2,8 @@ package io.quorumlock.spring.coroutine;
 
 import java.util.List;
 
-import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.internal.SharedLease;
 import kotlin.coroutines.CoroutineContext;
 import kotlinx.coroutines.reactor.ReactorContext;
 import reactor.util.context.Context;

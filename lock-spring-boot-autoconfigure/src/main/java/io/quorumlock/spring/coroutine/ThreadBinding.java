@@ -3,8 +3,8 @@ package io.quorumlock.spring.coroutine;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-import io.quorumlock.LeaseScope;
-import io.quorumlock.job.RunScope;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.job.internal.RunScope;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
-import io.quorumlock.jdbc.ConnectionAttempt;
+import io.quorumlock.jdbc.node.ConnectionAttempt;
 
 import org.springframework.jdbc.support.JdbcUtils;
 

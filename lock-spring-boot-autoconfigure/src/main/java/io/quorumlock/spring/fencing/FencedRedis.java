@@ -75,7 +75,8 @@ public final class FencedRedis {
 	private final AtomicBoolean hasWarned = new AtomicBoolean();
 
 	/**
-	 * Creates an instance that uses the system clock.
+	 * Creates an instance that uses the system clock. This constructor is internal and
+	 * may change in any version.
 	 * @param redis the template for the Redis that holds the values
 	 */
 	public FencedRedis(StringRedisTemplate redis) {
@@ -83,7 +84,8 @@ public final class FencedRedis {
 	}
 
 	/**
-	 * Creates an instance that uses the given clock to decide which tokens are old.
+	 * Creates an instance that uses the given clock to decide which tokens are old. This
+	 * constructor is internal and may change in any version.
 	 * @param redis the template for the Redis that holds the values
 	 * @param ticker the clock
 	 */

@@ -1,8 +1,8 @@
 package io.quorumlock.spring.fencing;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.annotation.ReactiveLease;
+import io.quorumlock.internal.LeaseScope;
 import reactor.core.publisher.Mono;
 
 import org.springframework.web.reactive.function.client.ClientRequest;
@@ -21,7 +21,7 @@ public final class FencingTokenExchangeFilter implements ExchangeFilterFunction 
 	private final FencingTokenInterceptor tokens;
 
 	/**
-	 * Creates a filter.
+	 * Creates a filter. This constructor is internal and may change in any version.
 	 * @param tokens the interceptor that writes the header
 	 */
 	public FencingTokenExchangeFilter(FencingTokenInterceptor tokens) {

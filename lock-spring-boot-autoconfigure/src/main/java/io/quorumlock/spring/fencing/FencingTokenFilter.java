@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

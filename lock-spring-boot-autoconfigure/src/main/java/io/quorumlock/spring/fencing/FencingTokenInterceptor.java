@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 
-import io.quorumlock.CombinedLease;
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.CombinedLease;
+import io.quorumlock.internal.LeaseScope;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
@@ -32,7 +32,7 @@ public final class FencingTokenInterceptor implements ClientHttpRequestIntercept
 	private final Function<LockName, List<String>> names;
 
 	/**
-	 * Creates an interceptor.
+	 * Creates an interceptor. This constructor is internal and may change in any version.
 	 * @param names returns the names under which the store knows a lock, one for each key
 	 */
 	public FencingTokenInterceptor(Function<LockName, List<String>> names) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.method.DeclaredNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

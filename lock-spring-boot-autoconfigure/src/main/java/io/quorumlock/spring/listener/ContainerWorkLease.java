@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
-import io.quorumlock.SharedLease;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,6 @@
 /**
- * The parts that are specific to {@link io.quorumlock.annotation.DistributedLock}:
- * reading the annotation, asking the lock manager, and observe mode. Begin with
- * {@link LockSourceResolver}. Only {@link BlockListener}, {@link BlockReason} and
- * {@link LockWouldHaveBlocked} are public API. All other types are internal and may
- * change in any version.
+ * The API of observe mode ({@code lock.mode=observe}), which reports the calls that a
+ * lock would have blocked. Begin with {@link LockWouldHaveBlocked}.
  */
 @NullMarked
 package io.quorumlock.spring.lock;

@@ -174,15 +174,18 @@ public enum LockMeters implements MeterDocumentation {
 	}
 
 	/**
-	 * Returns the tag value for an enum constant.
+	 * Returns the tag value for an enum constant. This method is internal and may change
+	 * in any version.
+	 * @param constant the constant
+	 * @return its name in lower case
 	 */
-	static String value(Enum<?> constant) {
+	public static String value(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT);
 	}
 
 	/**
 	 * Returns a filter that adds the descriptions to these meters, so that monitoring
-	 * systems can show them.
+	 * systems can show them. This method is internal and may change in any version.
 	 * @return the filter, which must be added to a registry before the meters are
 	 * registered
 	 */

@@ -1,7 +1,6 @@
 /**
- * Micrometer meters for locks, the store, jobs and roles. Begin with {@link LockMetrics}.
- * Only {@link LockMeters} is public API. All other types are internal and may change in
- * any version.
+ * The names and tags of the Micrometer meters for locks, the store, jobs and roles. Begin
+ * with {@link LockMeters}.
  */
 @NullMarked
 package io.quorumlock.spring.metrics;

@@ -85,13 +85,24 @@ public final class LockObservationContext extends Observation.Context {
 		return this.outcome;
 	}
 
-	void setAcquired(FencingToken token, Duration waitTime) {
+	/**
+	 * Records that the call has its lease. This method is internal and may change in any
+	 * version.
+	 * @param token the fencing token of the lease
+	 * @param waitTime how long the call has waited
+	 */
+	public void setAcquired(FencingToken token, Duration waitTime) {
 		this.token = token;
 		this.waitTime = waitTime;
 		this.outcome = Outcome.ACQUIRED;
 	}
 
-	void setOutcome(@Nullable Outcome outcome) {
+	/**
+	 * Records how the call has ended. This method is internal and may change in any
+	 * version.
+	 * @param outcome the outcome, or {@code null} if there is none
+	 */
+	public void setOutcome(@Nullable Outcome outcome) {
 		this.outcome = outcome;
 	}
 

@@ -1,7 +1,6 @@
 /**
  * Micrometer observations of annotated methods, for traces and metrics. Begin with
- * {@link LockObservation}. {@link CallObservation} and {@link CallObservations} are
- * internal and may change in any version.
+ * {@link LockObservation}.
  */
 @NullMarked
 package io.quorumlock.spring.observation;

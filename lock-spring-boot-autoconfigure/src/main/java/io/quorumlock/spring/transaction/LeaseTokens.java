@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.spring.method.call.ForwardingLease;

@@ -2,7 +2,7 @@ package io.quorumlock.spring.transaction;
 
 import java.util.function.Supplier;
 
-import io.quorumlock.LeaseScope;
+import io.quorumlock.internal.LeaseScope;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;

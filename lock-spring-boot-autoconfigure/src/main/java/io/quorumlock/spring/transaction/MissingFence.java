@@ -3,7 +3,7 @@ package io.quorumlock.spring.transaction;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
+import io.quorumlock.internal.LeaseScope;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

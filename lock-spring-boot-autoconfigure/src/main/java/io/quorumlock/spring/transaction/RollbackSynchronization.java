@@ -3,7 +3,7 @@ package io.quorumlock.spring.transaction;
 import javax.sql.DataSource;
 
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.LeaseScope;
+import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.reads.EarlierReads;

@@ -15,8 +15,8 @@ import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
 import io.quorumlock.jdbc.store.FenceCheck;

@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-import io.quorumlock.CombinedLease;
 import io.quorumlock.Lease;
-import io.quorumlock.SharedLease;
-import io.quorumlock.quorum.ActionContext;
+import io.quorumlock.internal.CombinedLease;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.reads.EarlierReads;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorumlock.spring.autoconfigure.actuate.LockAuditAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.metrics.AuditMetrics;
+import io.quorumlock.spring.metrics.binder.AuditMetrics;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;

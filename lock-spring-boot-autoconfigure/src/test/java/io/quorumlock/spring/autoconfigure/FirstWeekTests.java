@@ -11,7 +11,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.LockInspection;
+import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;

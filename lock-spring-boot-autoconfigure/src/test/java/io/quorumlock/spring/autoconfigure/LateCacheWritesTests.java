@@ -9,7 +9,7 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.LateCacheWrites;
+import io.quorumlock.spring.lock.advice.LateCacheWrites;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;

@@ -12,8 +12,8 @@ import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.lock.BlockReason;
-import io.quorumlock.spring.lock.BlockReports;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
+import io.quorumlock.spring.lock.advice.BlockReports;
 import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 

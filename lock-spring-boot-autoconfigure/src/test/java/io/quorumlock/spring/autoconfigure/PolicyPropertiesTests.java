@@ -10,7 +10,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.LockInspection;
+import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;

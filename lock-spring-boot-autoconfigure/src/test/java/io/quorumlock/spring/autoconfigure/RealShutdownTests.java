@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-import io.quorumlock.HeldLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
@@ -17,6 +16,7 @@ import io.quorumlock.election.LeadershipState;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.leader.RoleCampaigns;
+import io.quorumlock.status.HeldLock;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;

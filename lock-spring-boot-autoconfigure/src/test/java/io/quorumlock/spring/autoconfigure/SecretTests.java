@@ -26,7 +26,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfi
 import io.quorumlock.spring.autoconfigure.actuate.LockMetricsAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LocksEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.metrics.LockMetrics;
+import io.quorumlock.spring.metrics.binder.LockMetrics;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;

@@ -3,11 +3,12 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.Map;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.BlockReports;
+import io.quorumlock.spring.lock.advice.BlockReports;
 import io.quorumlock.spring.transaction.TransactionFence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,9 +11,9 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.LeaseScope;
 
 /**
  * A lease that is lost when the test says so.

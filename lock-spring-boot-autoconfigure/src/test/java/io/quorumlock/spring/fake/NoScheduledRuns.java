@@ -1,11 +1,11 @@
 package io.quorumlock.spring.fake;
 
-import io.quorumlock.spring.schedule.ledger.JobStore;
+import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
-import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
-import io.quorumlock.spring.schedule.watch.JobHost;
 import io.quorumlock.spring.time.SystemTimeSource;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;

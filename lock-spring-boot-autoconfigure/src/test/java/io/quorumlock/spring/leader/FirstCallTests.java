@@ -6,8 +6,8 @@ import java.util.concurrent.FutureTask;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Await;

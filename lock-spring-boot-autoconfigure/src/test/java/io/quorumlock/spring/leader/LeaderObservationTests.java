@@ -8,7 +8,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.RecordedSpans;
-import io.quorumlock.spring.observation.CallObservations;
+import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.quorumlock.spring.fake.NoScheduledRuns;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
-import io.quorumlock.spring.observation.CallObservations;
+import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.time.Ticker;
 

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import org.junit.jupiter.api.Test;
 

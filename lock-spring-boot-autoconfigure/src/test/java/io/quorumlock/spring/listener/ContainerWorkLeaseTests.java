@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.campaign.ElectionAccess;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedMailbox;
 import io.quorumlock.simulation.World;

@@ -22,7 +22,7 @@ import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.leader.LeaderInspection;
-import io.quorumlock.spring.lock.LockInspection;
+import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.testkit.Await;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;

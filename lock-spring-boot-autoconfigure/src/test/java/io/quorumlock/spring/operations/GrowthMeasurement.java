@@ -3,12 +3,11 @@ package io.quorumlock.spring.operations;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import org.junit.jupiter.api.Test;
-
-import io.quorumlock.HeldLocks;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.status.HeldLocks;
 import io.quorumlock.testkit.junit.OpenEnded;
 import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Test;
 
 /**
  * Prints what a store with many items costs an instance that takes 100 new keys a second:

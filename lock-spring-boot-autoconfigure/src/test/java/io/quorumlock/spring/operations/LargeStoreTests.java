@@ -1,9 +1,9 @@
 package io.quorumlock.spring.operations;
 
-import io.quorumlock.HeldLock;
-import io.quorumlock.HeldLocks;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.status.HeldLock;
+import io.quorumlock.status.HeldLocks;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;

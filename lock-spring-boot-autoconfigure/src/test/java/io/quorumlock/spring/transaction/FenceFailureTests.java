@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;

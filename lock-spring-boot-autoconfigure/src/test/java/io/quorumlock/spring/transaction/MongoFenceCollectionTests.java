@@ -9,7 +9,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.mongodb.MongoFence;
+import io.quorumlock.mongodb.store.MongoFence;
 import io.quorumlock.spring.autoconfigure.transaction.MongoFenceAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.LeaseScope;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.testkit.PostgresDatabase;

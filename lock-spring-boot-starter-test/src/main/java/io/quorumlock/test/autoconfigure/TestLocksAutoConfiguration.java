@@ -1,10 +1,10 @@
 package io.quorumlock.test.autoconfigure;
 
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.quorum.LockPolicy;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;

@@ -1,10 +1,11 @@
 package io.quorumlock.etcd;
 
 import io.quorumlock.assembly.LockAssembly;
+import io.quorumlock.etcd.client.EtcdRecords;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.records.RecordLocks;
 import io.quorumlock.records.RecordNodeSettings;
+import io.quorumlock.records.node.RecordLocks;
 
 /**
  * Connects a lock manager to an etcd cluster, without Spring. For example, to let one

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
+import io.quorumlock.etcd.client.EtcdRequests;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import org.jspecify.annotations.Nullable;
 

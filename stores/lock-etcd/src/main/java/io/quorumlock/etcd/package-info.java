@@ -1,6 +1,5 @@
 /**
- * Keeps locks in an etcd cluster, through the JSON gateway that is part of etcd. Begin
- * with {@code EtcdLocks}. {@link EtcdRecords} is internal and may change in any version.
+ * Keeps locks in an etcd cluster. Begin with {@link EtcdLocks}.
  */
 @NullMarked
 package io.quorumlock.etcd;

@@ -3,6 +3,7 @@ package io.quorumlock.jdbc;
 import javax.sql.DataSource;
 
 import io.quorumlock.assembly.LockAssembly;
+import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.Ticker;

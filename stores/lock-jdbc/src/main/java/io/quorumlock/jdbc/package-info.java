@@ -1,13 +1,5 @@
 /**
- * Keeps locks in a database. Begin with {@code JdbcLocks}. Internal:
- * {@link ConnectionAttempt} and {@link JdbcLeaseNode}, which may change in any version.
- * <p>
- * The node runs its statements on a single connection, as the package
- * {@code io.quorumlock.node.worker} describes. On PostgreSQL,
- * {@code PostgresNotifications} has a second connection with a thread of its own, once
- * there is a subscription. Connections are numbered in ascending order, and the session
- * stores that number, so that a late acquire from an earlier connection is granted
- * nothing.
+ * Keeps locks in a database. Begin with {@link JdbcLocks}.
  */
 @NullMarked
 package io.quorumlock.jdbc;

@@ -36,7 +36,8 @@ class JdbcArchitectureTests {
 			.resideInAPackage("io.quorumlock.jdbc.store")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.quorumlock.jdbc", "io.quorumlock.node.connection", "io.quorumlock.time")
+			.resideInAnyPackage("io.quorumlock.jdbc", "io.quorumlock.jdbc.node", "io.quorumlock.node.connection",
+					"io.quorumlock.time")
 			.check(CLASSES);
 	}
 

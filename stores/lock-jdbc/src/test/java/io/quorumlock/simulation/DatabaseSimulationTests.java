@@ -18,7 +18,7 @@ import io.quorumlock.node.NodeMutants;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.SessionRecord;
-import io.quorumlock.quorum.Production;
+import io.quorumlock.quorum.engine.Production;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.jspecify.annotations.Nullable;

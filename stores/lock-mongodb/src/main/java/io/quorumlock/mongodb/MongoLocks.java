@@ -5,10 +5,11 @@ import java.time.Duration;
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import io.quorumlock.assembly.LockAssembly;
+import io.quorumlock.mongodb.store.MongoRecords;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.records.RecordLocks;
 import io.quorumlock.records.RecordNodeSettings;
+import io.quorumlock.records.node.RecordLocks;
 
 /**
  * Connects a lock manager to MongoDB, without Spring. It needs the driver

@@ -1,6 +1,5 @@
 /**
- * Keeps locks in MongoDB. Begin with {@code MongoLocks}. Only {@link MongoLocks} is
- * public API. All other types are internal and may change in any version.
+ * Keeps locks in MongoDB. Begin with {@link MongoLocks}.
  */
 @NullMarked
 package io.quorumlock.mongodb;

@@ -1,45 +1,6 @@
 /**
- * The base of the stores that offer compare-and-set on a single record, such as MongoDB
- * and etcd. Begin with {@code RecordLeaseNode}. A store implements {@link RecordStore}.
- * Only {@link RecordNodeSettings} is public API. All other types are internal and may
- * change in any version.
- * <h2>Design</h2>
- * <p>
- * The instance runs the rules of the node itself. It lets
- * {@link io.quorumlock.node.NodeRules} decide on the records of some names and sessions,
- * and writes the results on the condition that the records are unchanged. If a write is
- * refused, it decides again. There is one record for each name, one for each session, and
- * one for the mark.
- * <p>
- * No write can depend on two records, so the order of the requests has to keep the locks
- * exclusive. Five rules do that:
- * <ol>
- * <li><b>Delete an expired session before taking its name.</b> A renewal changes the same
- * record, so only one of the two succeeds ({@code RecordWriteBatch}).</li>
- * <li><b>Read the owner's session after the name.</b> A session that is missing then has
- * ended, whereas a session that was missing earlier may not have begun yet
- * ({@code RecordSnapshot}).</li>
- * <li><b>After a write without an answer, rewrite those names before any other name.</b>
- * Otherwise a late acquire could land behind its own release, and nobody would ever
- * release it ({@code NameWrites}).</li>
- * <li><b>After writing a name, confirm the mark.</b> The name may have been missing or
- * unchanged only because the store was emptied or restored
- * ({@code RecordWriteBatch}).</li>
- * <li><b>Compare a time only with the clock that wrote it.</b> Sessions and the mark name
- * their clock. An instance with another clock waits until it has seen the record
- * unchanged for its whole duration, unless that duration is surely over. No clock ends a
- * grant; only the end of its session does ({@code RecordSnapshot}, {@code MarkerCheck},
- * {@code RecordStopwatch}).</li>
- * </ol>
- * <p>
- * A store without an exact clock counts these durations itself, so that they also pass
- * while no instance is running. It deletes a session at the end of its lifetime, which
- * satisfies the first rule, and it runs a {@code QuarantineTimer}.
- * <p>
- * Because of the fourth rule, a write needs no read before it. The instance decides on
- * the records that it remembers ({@code RecordCache}), and guesses that an unknown name
- * does not exist. A successful write proves the guess. All other decisions are made on
- * records that were just read.
+ * The settings that MongoDB and etcd have in common. Begin with
+ * {@link RecordNodeSettings}.
  */
 @NullMarked
 package io.quorumlock.records;

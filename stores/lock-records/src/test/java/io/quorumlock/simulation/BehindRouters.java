@@ -2,7 +2,7 @@ package io.quorumlock.simulation;
 
 import java.util.List;
 
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.records.testing.ForwardingStore;
 
 /**

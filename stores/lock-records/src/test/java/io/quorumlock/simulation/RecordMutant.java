@@ -9,13 +9,13 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.Clock;
-import io.quorumlock.records.RecordStore.ExpectedMarker;
-import io.quorumlock.records.RecordStore.Reading;
-import io.quorumlock.records.RecordStore.Stored;
-import io.quorumlock.records.RecordStore.Write;
-import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.records.node.RecordStore;
+import io.quorumlock.records.node.RecordStore.Clock;
+import io.quorumlock.records.node.RecordStore.ExpectedMarker;
+import io.quorumlock.records.node.RecordStore.Reading;
+import io.quorumlock.records.node.RecordStore.Stored;
+import io.quorumlock.records.node.RecordStore.Write;
+import io.quorumlock.records.node.RecordStore.Written;
 import io.quorumlock.records.testing.ForwardingStore;
 
 /**

@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-import io.quorumlock.quorum.Production;
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.quorum.engine.Production;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.jspecify.annotations.Nullable;

@@ -75,15 +75,6 @@ public record RedisAddress(String name, List<RedisURI> uris, SslOptions sslOptio
 	}
 
 	/**
-	 * Returns whether each connection may reach a different server.
-	 * @return {@code true} for Sentinels, which are asked for the current master, and for
-	 * several members of a Redis Cluster
-	 */
-	boolean mayChange() {
-		return this.uris.size() > 1 || !this.uris.get(0).getSentinels().isEmpty();
-	}
-
-	/**
 	 * Returns a copy of this address with the given certificates.
 	 * @param sslOptions the certificates
 	 * @return a new address

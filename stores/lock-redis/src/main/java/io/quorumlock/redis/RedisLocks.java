@@ -8,8 +8,9 @@ import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.redis.client.RedisNodes;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.jspecify.annotations.Nullable;
 

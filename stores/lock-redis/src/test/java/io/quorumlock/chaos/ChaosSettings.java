@@ -3,7 +3,7 @@ package io.quorumlock.chaos;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;

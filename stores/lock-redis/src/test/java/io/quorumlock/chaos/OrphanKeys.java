@@ -1,6 +1,6 @@
 package io.quorumlock.chaos;
 
-import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.testkit.RedisServer;
 
 /**

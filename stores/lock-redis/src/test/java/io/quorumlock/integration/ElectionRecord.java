@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipGranted;
-import io.quorumlock.election.LeadershipListener;
 import io.quorumlock.election.LeadershipRevoked;
+import io.quorumlock.election.term.LeadershipListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.redis.PatientNodes;
+import io.quorumlock.redis.client.PatientNodes;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.redis.PatientNodes;
+import io.quorumlock.redis.client.PatientNodes;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisQuorum;

@@ -32,21 +32,21 @@ class RedisArchitectureTests {
 	}
 
 	@Test
-	void arrowsPointDown() {
+	void dependenciesPointDown() {
 		String redis = "io.quorumlock.redis";
 		layeredArchitecture().consideringOnlyDependenciesInLayers()
-			.layer("door")
-			.definedBy(redis)
+			.layer("entry")
+			.definedBy(redis, redis + ".client")
 			.layer("connection")
 			.definedBy(redis + ".connection")
 			.layer("nodeset")
-			.definedBy(redis + ".nodeset")
+			.definedBy(redis + ".nodeset", redis + ".registry")
 			.layer("server")
-			.definedBy(redis + ".server")
-			.whereLayer("door")
+			.definedBy(redis + ".server", redis + ".script")
+			.whereLayer("entry")
 			.mayNotBeAccessedByAnyLayer()
 			.whereLayer("connection")
-			.mayOnlyBeAccessedByLayers("door")
+			.mayOnlyBeAccessedByLayers("entry")
 			.whereLayer("server")
 			.mayNotAccessAnyLayer()
 			.check(CLASSES);

@@ -52,6 +52,11 @@ final class Offered {
 		return this.lines.keySet().stream();
 	}
 
+	/** Returns the internal members of a type, as {@code name} or {@code name(Type)}. */
+	List<String> internalMembers(String line) {
+		return this.lines.get(line);
+	}
+
 	/**
 	 * Whether programs may use a type.
 	 * @param name its binary name; nested types are like the outermost one

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,8 +29,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code types.txt} has what the reference names, and that each package says
- * what in it is internal.
+ * Tests that {@code types.txt} has what the reference names, and that a user can tell
+ * what is internal.
  */
 class OfferedTests {
 
@@ -119,6 +120,65 @@ class OfferedTests {
 		assertThat(signatures.leaks()).as("Offer the type, or mark the member as internal").isEmpty();
 	}
 
+	/**
+	 * Applications exclude an auto-configuration by its name, so it keeps its package,
+	 * together with its properties.
+	 */
+	@Test
+	void packagesOfOfferedTypesHaveNoOtherPublicTypes() {
+		Set<String> packages = TYPES.stream()
+			.filter(OFFERED::hasType)
+			.map(OfferedTests::packageOf)
+			.collect(Collectors.toSet());
+		assertThat(TYPES).filteredOn((type) -> packages.contains(packageOf(type)) && !OFFERED.hasType(type))
+			.allMatch((type) -> type.matches(".*\\.autoconfigure\\..*(AutoConfiguration|LockProperties)"));
+	}
+
+	@Test
+	void noPackageLiesInTwoJars() {
+		assertThat(TYPES).allSatisfy((type) -> assertThat(Project.modules())
+			.filteredOn((module) -> Files.exists(module.resolve(pathOf(type))))
+			.hasSize(1));
+	}
+
+	@Test
+	void internalMembersOfOfferedTypesSaySo() {
+		assertThat(OFFERED.lines().flatMap(OfferedTests::internalMembers)).hasSizeGreaterThan(20)
+			.allSatisfy((declaration) -> assertThat(declaration).contains("is internal and " + END));
+	}
+
+	/** Returns the declarations of the internal members, each with its Javadoc. */
+	private static Stream<String> internalMembers(String type) {
+		String simpleName = type.replaceFirst(".*\\.", "");
+		return OFFERED.internalMembers(type).stream().flatMap((member) -> {
+			String start = member.replace("<init>", simpleName).replaceFirst("\\)$", "");
+			return Pattern
+				.compile("(/\\*\\*(?:[^*]++|\\*(?!/))*+\\*/\\s+)?(@\\S+\\s+)*(public|static) ([^(;={]* )?"
+						+ Pattern.quote(start.contains("(") ? start : start + "("))
+				.matcher(source(type))
+				.results()
+				.map(MatchResult::group)
+				// In an interface, a static method is public without saying so
+				.filter((found) -> found.contains("public ") || source(type).contains("interface " + simpleName))
+				.map((found) -> found.replaceAll("\\s+(\\* )?", " "));
+		});
+	}
+
+	private static String source(String type) {
+		Path file = Path.of("src/main/java", type.replace('.', '/') + ".java");
+		try {
+			return Files.readString(Project.modules()
+				.stream()
+				.map((module) -> module.resolve(file))
+				.filter(Files::exists)
+				.findFirst()
+				.orElseThrow());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	static Stream<Path> packages() {
 		return Project.modules()
 			.stream()
@@ -149,15 +209,8 @@ class OfferedTests {
 			assertThat(text).doesNotContain(END);
 		}
 		else {
-			assertThat(text).containsAnyOf("Internal, except for " + enumeration(offered) + ": " + END,
-					"Internal: " + enumeration(internal) + ", which " + END,
-					"Only " + subject(offered) + " public API. All other types are internal and " + END,
-					". " + subject(internal) + " internal and " + END);
+			assertThat(text).contains("Internal, except for " + enumeration(offered) + ": " + END);
 		}
-	}
-
-	private static String subject(List<String> links) {
-		return enumeration(links) + ((links.size() == 1) ? " is" : " are");
 	}
 
 	private static String enumeration(List<String> links) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.shedlock.ScheduledTasks;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import net.javacrumbs.shedlock.core.LockProvider;

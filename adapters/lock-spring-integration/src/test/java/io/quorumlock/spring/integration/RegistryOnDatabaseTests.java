@@ -2,7 +2,7 @@ package io.quorumlock.spring.integration;
 
 import java.util.concurrent.locks.Lock;
 
-import io.quorumlock.jdbc.Managers;
+import io.quorumlock.jdbc.node.Managers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Tag;

@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.HeldLock;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
 import io.quorumlock.election.Leader;
+import io.quorumlock.status.HeldLock;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import io.quorumlock.HeldLock;
+import io.quorumlock.status.HeldLock;
 
 /**
  * Draws the timeline of who held a lock in the last 30 seconds, including its current

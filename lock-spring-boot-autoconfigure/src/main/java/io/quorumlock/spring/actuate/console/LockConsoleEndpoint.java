@@ -17,9 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.HeldLock;
-import io.quorumlock.HeldLocks;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockScope;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
@@ -28,9 +25,12 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.node.set.RegisteredInstance;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.status.HeldLock;
+import io.quorumlock.status.HeldLocks;
+import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;

@@ -14,7 +14,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
-import io.quorumlock.quorum.LockEngine;
+import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 import org.springframework.context.event.EventListener;

@@ -3,8 +3,8 @@ package io.quorumlock.spring.actuate.console;
 import java.time.Instant;
 import java.util.List;
 
-import io.quorumlock.HeldLocks;
 import io.quorumlock.election.Leader;
+import io.quorumlock.status.HeldLocks;
 import org.jspecify.annotations.Nullable;
 
 /**

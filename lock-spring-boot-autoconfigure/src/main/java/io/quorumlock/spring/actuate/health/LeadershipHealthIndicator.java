@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.election.RoleSettings;
 import io.quorumlock.election.RoleStatus;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
 import io.quorumlock.spring.listener.StoppedContainer;
 

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 import io.quorumlock.spring.actuate.ConfiguredTime;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
-import io.quorumlock.spring.lock.LockTimes;
+import io.quorumlock.spring.lock.advice.LockTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.lock.LockInspection;
+import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.method.DeclaredNames;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,10 +1,10 @@
 package io.quorumlock.spring.autoconfigure.etcd;
 
-import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 import javax.net.ssl.SSLContext;
 
-import io.quorumlock.etcd.EtcdRecords;
 import io.quorumlock.etcd.EtcdSettings;
+import io.quorumlock.etcd.client.EtcdRecords;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;

@@ -14,7 +14,7 @@ final class EtcdStoreType implements StoreType {
 	/** The name of the node. */
 	static final String NAME = "etcd";
 
-	static final String MODULE = "io.quorumlock.etcd.EtcdRecords";
+	static final String MODULE = "io.quorumlock.etcd.client.EtcdRecords";
 
 	@Override
 	public String description() {

@@ -1,6 +1,6 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
-import io.quorumlock.jdbc.JdbcLeaseNode;
+import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;

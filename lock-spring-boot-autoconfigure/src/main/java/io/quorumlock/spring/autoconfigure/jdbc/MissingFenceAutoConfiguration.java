@@ -1,8 +1,8 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;

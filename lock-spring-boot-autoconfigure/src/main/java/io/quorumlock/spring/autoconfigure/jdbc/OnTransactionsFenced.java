@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -4,8 +4,8 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.JdbcLeaseNode;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.jdbc.node.JdbcLeaseNode;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import org.jspecify.annotations.Nullable;
 

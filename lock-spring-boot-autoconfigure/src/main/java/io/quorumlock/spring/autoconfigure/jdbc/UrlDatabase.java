@@ -3,8 +3,8 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.util.List;
 import java.util.Map;
 
-import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
+import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.MissingStore;

@@ -7,8 +7,8 @@ import java.util.Map;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
-import io.quorumlock.mongodb.MongoRecords;
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.mongodb.store.MongoRecords;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordNodes;

@@ -28,7 +28,7 @@ final class MongoStoreType implements StoreType {
 
 	static final String DRIVER = "com.mongodb.client.MongoClient";
 
-	static final String MODULE = "io.quorumlock.mongodb.MongoRecords";
+	static final String MODULE = "io.quorumlock.mongodb.store.MongoRecords";
 
 	/**
 	 * Matches the node of a URI, which is named after its first host. A host without a

@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 
 import java.util.List;
 
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;

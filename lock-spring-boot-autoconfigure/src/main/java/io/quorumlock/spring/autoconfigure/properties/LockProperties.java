@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.LockOrderPolicy;
-import io.quorumlock.election.OnGrantedFailure;
+import io.quorumlock.election.term.OnGrantedFailure;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
-import io.quorumlock.spring.lock.LockMode;
+import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.transaction.WithinTransaction;
 import org.jspecify.annotations.Nullable;
 

@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
-import io.quorumlock.Require;
-import io.quorumlock.quorum.LockPolicy;
-import io.quorumlock.quorum.NamePattern;
-import io.quorumlock.spring.lock.LockMode;
+import io.quorumlock.quorum.engine.LockPolicy;
+import io.quorumlock.quorum.engine.NamePattern;
+import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.method.DeclaredNames;
+import io.quorumlock.validation.Require;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.PatternMatchUtils;

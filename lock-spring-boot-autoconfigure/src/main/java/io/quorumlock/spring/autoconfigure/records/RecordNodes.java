@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
-import io.quorumlock.records.RecordLeaseNode;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.node.RecordLeaseNode;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;

@@ -11,7 +11,7 @@ import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.set.RegistryRules;
-import io.quorumlock.redis.nodeset.ScriptNodeSetRegistry;
+import io.quorumlock.redis.registry.ScriptNodeSetRegistry;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 import org.jspecify.annotations.Nullable;
 

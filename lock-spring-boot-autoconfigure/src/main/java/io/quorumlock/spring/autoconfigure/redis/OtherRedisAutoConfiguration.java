@@ -1,7 +1,7 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
-import io.quorumlock.redis.RedisNodes;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
+import io.quorumlock.redis.client.RedisNodes;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.lettuce.core.RedisClient;
-import io.quorumlock.redis.RedisNodes;
-import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
+import io.quorumlock.redis.client.RedisNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.NoStore;
 import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.boot.MovedType;
+import io.quorumlock.spring.time.LockCallbacks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

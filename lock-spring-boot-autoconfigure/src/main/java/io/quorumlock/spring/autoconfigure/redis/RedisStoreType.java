@@ -139,12 +139,12 @@ final class RedisStoreType implements StoreType {
 
 	@Override
 	public List<String> requiredClasses() {
-		return List.of("io.lettuce.core.RedisClient", "io.quorumlock.redis.RedisNodes");
+		return List.of("io.lettuce.core.RedisClient", "io.quorumlock.redis.client.RedisNodes");
 	}
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-		hints.resources().registerPattern("io/quorumlock/redis/server/*.lua");
+		hints.resources().registerPattern("io/quorumlock/redis/script/*.lua");
 		for (String factory : List.of("lettuce.LettuceConnectionFactory", "jedis.JedisConnectionFactory")) {
 			hints.reflection()
 				.registerTypeIfPresent(loader, "org.springframework.data.redis.connection." + factory,

@@ -16,7 +16,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.listener.LeaderContainers;
-import io.quorumlock.spring.lock.LockMode;
+import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.method.AnnotatedMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

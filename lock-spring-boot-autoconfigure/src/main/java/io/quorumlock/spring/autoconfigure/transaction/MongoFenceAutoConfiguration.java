@@ -3,10 +3,10 @@ package io.quorumlock.spring.autoconfigure.transaction;
 import java.time.Duration;
 
 import com.mongodb.client.MongoDatabase;
-import io.quorumlock.mongodb.MongoFence;
+import io.quorumlock.mongodb.store.MongoFence;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.autoconfigure.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;

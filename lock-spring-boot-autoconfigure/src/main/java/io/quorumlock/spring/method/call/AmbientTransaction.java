@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import org.jspecify.annotations.Nullable;
 
 /**

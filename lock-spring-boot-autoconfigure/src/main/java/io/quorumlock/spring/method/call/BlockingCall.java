@@ -6,13 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
-import io.quorumlock.Reentry;
-import io.quorumlock.SharedLease;
-import io.quorumlock.StackReserve;
 import io.quorumlock.annotation.OnLeaseLost;
-import io.quorumlock.spring.observation.CallObservation;
-import io.quorumlock.spring.observation.CallObservations;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.internal.StackReserve;
+import io.quorumlock.spring.observation.call.CallObservation;
+import io.quorumlock.spring.observation.call.CallObservations;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.quorumlock.spring.method.call;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.coroutine.CarriedLeases;
 import io.quorumlock.spring.coroutine.LeaseElement;
 import io.quorumlock.spring.coroutine.ReactorLeases;

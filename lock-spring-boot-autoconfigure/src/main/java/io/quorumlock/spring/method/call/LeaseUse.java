@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
-import io.quorumlock.SharedLease;
-import io.quorumlock.spring.observation.CallObservation;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.spring.observation.call.CallObservation;
 import org.jspecify.annotations.Nullable;
 
 /**

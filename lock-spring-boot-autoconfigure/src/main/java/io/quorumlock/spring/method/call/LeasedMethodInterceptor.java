@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
-import io.quorumlock.spring.observation.CallObservations;
+import io.quorumlock.spring.observation.call.CallObservations;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
-import io.quorumlock.SharedLease.LossSubscription;
+import io.quorumlock.internal.SharedLease.LossSubscription;
 import org.jspecify.annotations.Nullable;
 
 /**

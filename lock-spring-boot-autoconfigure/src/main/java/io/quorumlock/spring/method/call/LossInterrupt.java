@@ -1,6 +1,6 @@
 package io.quorumlock.spring.method.call;
 
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 
 /**
  * Implements {@code onLeaseLost = INTERRUPT}: it interrupts the thread that runs a method

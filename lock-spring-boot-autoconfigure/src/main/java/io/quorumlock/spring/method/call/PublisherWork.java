@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.quorumlock.LeaseScope;
-import io.quorumlock.SharedLease;
 import io.quorumlock.annotation.ReactiveLease;
-import io.quorumlock.job.RunScope;
-import io.quorumlock.spring.observation.CallObservation;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.spring.observation.call.CallObservation;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;

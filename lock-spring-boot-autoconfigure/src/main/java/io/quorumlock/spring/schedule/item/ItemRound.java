@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.LockName;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
 import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.watch.RunResult;
 import org.jspecify.annotations.Nullable;
 
 /**

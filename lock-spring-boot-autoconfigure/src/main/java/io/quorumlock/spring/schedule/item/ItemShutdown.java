@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import io.quorumlock.spring.schedule.tap.TaskHandle;
+import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.time.Futures;
 
 import org.springframework.context.ApplicationContext;

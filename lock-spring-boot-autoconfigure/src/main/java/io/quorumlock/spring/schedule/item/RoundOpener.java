@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockException;
-import io.quorumlock.spring.schedule.ledger.RunRepository;
+import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.run.RunDecision;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -13,8 +15,6 @@ import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobTiming;
-import io.quorumlock.spring.schedule.watch.JobHost;
-import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 

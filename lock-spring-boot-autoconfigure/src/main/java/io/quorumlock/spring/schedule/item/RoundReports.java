@@ -18,15 +18,15 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.spring.schedule.ledger.RunRepository;
+import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.watch.JobHost;
-import io.quorumlock.spring.schedule.watch.JobState;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

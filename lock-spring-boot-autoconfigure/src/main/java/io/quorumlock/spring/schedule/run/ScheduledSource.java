@@ -6,14 +6,14 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.SharedLease;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
-import io.quorumlock.spring.schedule.tap.TaskCall;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskCall;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.JobName;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;

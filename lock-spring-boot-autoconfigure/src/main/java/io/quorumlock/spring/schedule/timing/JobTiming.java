@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.schedule.tap.CallReason;
 import org.jspecify.annotations.Nullable;
 
 /**

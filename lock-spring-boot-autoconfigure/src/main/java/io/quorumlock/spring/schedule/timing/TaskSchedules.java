@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 
 import io.quorumlock.spring.boot.ForeignField;
-import io.quorumlock.spring.schedule.tap.TaskHandle;
-import io.quorumlock.spring.schedule.tap.TaskTiming;
+import io.quorumlock.spring.schedule.scheduler.TaskHandle;
+import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.support.CronExpression;

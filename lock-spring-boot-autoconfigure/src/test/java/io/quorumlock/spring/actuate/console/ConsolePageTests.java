@@ -11,14 +11,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.quorumlock.FencingToken;
-import io.quorumlock.HeldLock;
-import io.quorumlock.HeldLocks;
-import io.quorumlock.LockClaim;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.election.Leader;
 import io.quorumlock.node.set.RegisteredInstance;
+import io.quorumlock.status.HeldLock;
+import io.quorumlock.status.HeldLocks;
+import io.quorumlock.status.LockClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -21,10 +21,11 @@ class StoreRuntimeHintsTests {
 			.filter(StoreRuntimeHints.class::isInstance)
 			.forEach((registrar) -> registrar.registerHints(hints, getClass().getClassLoader()));
 		assertThat(hints)
-			.matches(RuntimeHintsPredicates.resource().forResource("io/quorumlock/redis/server/node-sets.lua"))
+			.matches(RuntimeHintsPredicates.resource().forResource("io/quorumlock/redis/script/node-sets.lua"))
 			.matches(RuntimeHintsPredicates.resource().forResource("io/quorumlock/jdbc/schema-h2.sql"));
 		assertThat(hints.reflection().typeHints().map((hint) -> hint.getType().getName())).contains(
-				"io.quorumlock.etcd.EtcdRecords", "io.quorumlock.redis.RedisNodes", "io.lettuce.core.RedisClient",
+				"io.quorumlock.etcd.client.EtcdRecords", "io.quorumlock.redis.client.RedisNodes",
+				"io.lettuce.core.RedisClient",
 				"org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory");
 	}
 

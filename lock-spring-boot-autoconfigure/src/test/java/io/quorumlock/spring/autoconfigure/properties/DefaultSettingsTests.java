@@ -1,9 +1,9 @@
 package io.quorumlock.spring.autoconfigure.properties;
 
-import io.quorumlock.election.RoleSettings;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.records.RecordLocks;
+import io.quorumlock.records.node.RecordLocks;
 import io.quorumlock.time.DefaultTimes;
 import org.junit.jupiter.api.Test;
 

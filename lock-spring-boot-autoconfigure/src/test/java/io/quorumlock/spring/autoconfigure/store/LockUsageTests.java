@@ -3,7 +3,7 @@ package io.quorumlock.spring.autoconfigure.store;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
-import io.quorumlock.spring.lock.LockMode;
+import io.quorumlock.spring.lock.advice.LockMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,12 +7,11 @@ import java.util.UUID;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.jdbc.JdbcLeaseNode;
 import io.quorumlock.jdbc.JdbcNodeSettings;
+import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.spring.autoconfigure.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.DatabaseNode;

@@ -19,7 +19,7 @@ import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
-import io.quorumlock.redis.RedisNodes;
+import io.quorumlock.redis.client.RedisNodes;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;

@@ -8,8 +8,8 @@ import io.quorumlock.Lease;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.quorum.LockMonitor;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockMonitor;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

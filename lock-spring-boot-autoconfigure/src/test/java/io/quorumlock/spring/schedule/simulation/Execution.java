@@ -5,9 +5,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 import io.quorumlock.Lease;
-import io.quorumlock.LeaseScope;
-import io.quorumlock.job.RunScope;
+import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.job.internal.RunScope;
 
 /** One piece of {@link Work} that has really run, whatever the library says about it. */
 final class Execution {

@@ -17,13 +17,13 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.LockCallbacks;
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.time.LockCallbacks;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 

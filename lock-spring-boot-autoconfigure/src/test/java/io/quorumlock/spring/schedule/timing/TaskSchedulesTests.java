@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.schedule.tap.TaskOwners;
-import io.quorumlock.spring.schedule.tap.TaskSchedulerDecorator;
+import io.quorumlock.spring.schedule.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.jdbc.TimedDatabase;
+import io.quorumlock.jdbc.node.TimedDatabase;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;

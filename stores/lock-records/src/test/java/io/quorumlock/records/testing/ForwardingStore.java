@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.node.RecordStore;
 
 /**
  * A store that passes all calls on. Tests override the calls that they want to change.

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.records.RecordStore.Write;
+import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.time.Ticker;
 
 /** Deletes records in memory at the end of their lifetimes, as etcd does. */

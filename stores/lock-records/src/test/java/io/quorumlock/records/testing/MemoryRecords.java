@@ -13,12 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
-import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.Page;
-import io.quorumlock.records.RecordStore.Reading;
-import io.quorumlock.records.RecordStore.Stored;
-import io.quorumlock.records.RecordStore.Write;
-import io.quorumlock.records.RecordStore.Written;
+import io.quorumlock.records.node.RecordStore;
+import io.quorumlock.records.node.RecordStore.Page;
+import io.quorumlock.records.node.RecordStore.Reading;
+import io.quorumlock.records.node.RecordStore.Stored;
+import io.quorumlock.records.node.RecordStore.Write;
+import io.quorumlock.records.node.RecordStore.Written;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.testing.LeaseNodeContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

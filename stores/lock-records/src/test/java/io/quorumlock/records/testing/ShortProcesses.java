@@ -7,9 +7,9 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.records.RecordLocks;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.RecordStore;
+import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 

@@ -10,12 +10,12 @@ import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.worker.PendingOperation;
-import io.quorumlock.records.RecordStore;
-import io.quorumlock.records.RecordStore.Page;
-import io.quorumlock.records.RecordStore.Reading;
-import io.quorumlock.records.RecordStore.Write;
-import io.quorumlock.records.RecordStore.Written;
-import io.quorumlock.records.RecordVoter;
+import io.quorumlock.records.node.RecordStore;
+import io.quorumlock.records.node.RecordStore.Page;
+import io.quorumlock.records.node.RecordStore.Reading;
+import io.quorumlock.records.node.RecordStore.Write;
+import io.quorumlock.records.node.RecordStore.Written;
+import io.quorumlock.records.node.RecordVoter;
 import io.quorumlock.time.Entropy;
 
 import static org.assertj.core.api.Assertions.assertThat;

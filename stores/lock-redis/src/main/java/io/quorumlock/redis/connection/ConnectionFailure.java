@@ -21,7 +21,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.redis.server.ServerError;
+import io.quorumlock.redis.script.ServerError;
 import org.jspecify.annotations.Nullable;
 
 /**

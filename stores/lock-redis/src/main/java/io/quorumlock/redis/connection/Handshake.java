@@ -6,11 +6,11 @@ import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
-import io.quorumlock.redis.nodeset.RedisServers;
-import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.redis.script.ServerError;
+import io.quorumlock.redis.script.ServerInfo;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.redis.server.ServerError;
-import io.quorumlock.redis.server.ServerInfo;
 
 /**
  * The first commands on a new connection. They identify the server, check that it is safe

@@ -28,12 +28,12 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.redis.nodeset.RedisServers;
-import io.quorumlock.redis.nodeset.ServerConnection;
-import io.quorumlock.redis.server.BatchCodec;
-import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerConnection;
+import io.quorumlock.redis.script.BatchCodec;
+import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.redis.server.ServerError;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 

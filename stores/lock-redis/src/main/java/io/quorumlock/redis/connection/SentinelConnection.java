@@ -19,7 +19,7 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
-import io.quorumlock.redis.server.ServerError;
+import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.ReconnectScheduler;
-import io.quorumlock.redis.server.LeaseScript;
+import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;

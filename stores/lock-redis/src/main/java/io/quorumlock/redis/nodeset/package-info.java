@@ -1,7 +1,6 @@
 /**
- * Stores in Redis which servers each instance uses, so that instances with conflicting
- * lists of servers are detected. Begin with {@code ScriptNodeSetRegistry}. Internal,
- * except for {@link NodeSetConflict}: may change in any version.
+ * What an instance does if its list of Redis servers conflicts with that of another
+ * instance. Begin with {@link NodeSetConflict}.
  */
 @NullMarked
 package io.quorumlock.redis.nodeset;

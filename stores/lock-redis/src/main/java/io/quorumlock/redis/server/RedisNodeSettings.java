@@ -3,10 +3,10 @@ package io.quorumlock.redis.server;
 import java.time.Duration;
 
 import io.github.resilience4j.core.IntervalFunction;
-import io.quorumlock.InvalidSettingException;
-import io.quorumlock.Require;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.time.DefaultTimes;
+import io.quorumlock.validation.InvalidSettingException;
+import io.quorumlock.validation.Require;
 
 /**
  * The settings for the connection to one Redis server. Start with {@link #defaults()},
@@ -175,7 +175,8 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 
 	/**
 	 * Returns the pauses between attempts to reconnect. They grow exponentially, and are
-	 * randomized so that not all clients return to a server at the same instant.
+	 * randomized so that not all clients return to a server at the same instant. This
+	 * method is internal and may change in any version.
 	 * @return the pause for each attempt
 	 */
 	public IntervalFunction reconnectPauses() {

@@ -1,8 +1,6 @@
 /**
- * What the library needs to know about a Redis server: the lock script, its arguments and
- * replies, and the checks that a server is safe to use for locks. Begin with
- * {@code LeaseScript}. Internal, except for {@link RedisNodeSettings}: may change in any
- * version.
+ * The settings for the connection to one Redis server. Begin with
+ * {@link RedisNodeSettings}.
  */
 @NullMarked
 package io.quorumlock.redis.server;

@@ -15,12 +15,13 @@ import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.mongodb.MongoLocks;
-import io.quorumlock.mongodb.MongoRecords;
+import io.quorumlock.mongodb.store.MongoRecords;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.openjdk.jmh.annotations.Setup;
+
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**

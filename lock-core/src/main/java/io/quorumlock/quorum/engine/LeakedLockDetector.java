@@ -1,0 +1,62 @@
+package io.quorumlock.quorum.engine;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.quorumlock.Lease;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.lease.CallerLease;
+
+/**
+ * Logs a warning for a lock whose thread has ended without releasing it. Such a lock
+ * would be renewed for as long as this process lives. This class does not release the
+ * lock, because another thread may still be using it.
+ */
+public final class LeakedLockDetector {
+
+	private final LockEngine engine;
+
+	private final LockLog log;
+
+	private final AtomicBoolean watching = new AtomicBoolean();
+
+	public LeakedLockDetector(LockEngine engine) {
+		this.engine = engine;
+		this.log = new LockLog(engine.settings().instanceId(), engine.ticker());
+	}
+
+	/**
+	 * Starts to watch the calling thread if the result is a lease. Returns the result.
+	 */
+	public AcquireResult expect(AcquireResult result) {
+		if (result instanceof AcquireResult.Acquired acquired) {
+			((CallerLease) acquired.lease()).expectFrom(Thread.currentThread());
+			watch();
+		}
+		return result;
+	}
+
+	private void watch() {
+		if (!this.watching.get() && this.watching.compareAndSet(false, true)) {
+			this.engine.timers().schedule(this.engine.settings().leaseTime().toNanos(), this::poll);
+		}
+	}
+
+	private void poll() {
+		// Reset first, so that a lease acquired meanwhile is watched again
+		this.watching.set(false);
+		for (Lease held : this.engine.leases()) {
+			CallerLease callerLease = (CallerLease) held;
+			Thread thread = callerLease.expectedFrom();
+			if (thread != null && callerLease.isLive()) {
+				if (thread.isAlive()) {
+					watch();
+				}
+				else {
+					callerLease.expectFrom(null);
+					this.log.abandoned(callerLease, thread);
+				}
+			}
+		}
+	}
+
+}

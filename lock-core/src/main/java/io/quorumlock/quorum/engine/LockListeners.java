@@ -1,0 +1,42 @@
+package io.quorumlock.quorum.engine;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.quorumlock.event.LockEvent;
+import io.quorumlock.event.LockListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the events of locks and nodes to all listeners. A listener that throws does not
+ * affect the other listeners. This class is thread-safe.
+ */
+final class LockListeners implements LockListener {
+
+	private static final Logger logger = LoggerFactory.getLogger(LockListeners.class);
+
+	private final List<LockListener> listeners;
+
+	LockListeners(LockListener first) {
+		this.listeners = new CopyOnWriteArrayList<>(List.of(first));
+	}
+
+	void add(LockListener listener) {
+		this.listeners.add(listener);
+	}
+
+	@Override
+	public void onEvent(LockEvent event) {
+		for (LockListener listener : this.listeners) {
+			try {
+				listener.onEvent(event);
+			}
+			catch (RuntimeException ex) {
+				logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
+						+ "the exception in the listener", event, ex);
+			}
+		}
+	}
+
+}

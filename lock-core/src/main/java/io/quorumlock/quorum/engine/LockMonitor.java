@@ -1,0 +1,160 @@
+package io.quorumlock.quorum.engine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.LossCause;
+import io.quorumlock.event.LockListener;
+import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.acquire.HeldLockQuery;
+import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.lease.QuorumCheckpoint;
+import io.quorumlock.quorum.link.VotingNodes;
+import io.quorumlock.quorum.queue.LockQueues;
+import io.quorumlock.quorum.readwrite.ReadWriteLockView;
+import io.quorumlock.status.HeldLocks;
+import io.quorumlock.status.LockStatus;
+import io.quorumlock.status.NodeOwnerReport;
+import io.quorumlock.status.NodeStatistics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the state of an engine's locks and nodes, and lets an operator take locks away
+ * from their holders. This class is thread-safe.
+ */
+public final class LockMonitor {
+
+	private final LockEngine engine;
+
+	private final LockListeners events;
+
+	private final LockQueues queues;
+
+	private final VotingNodes nodes;
+
+	private final ForcedReleases forced;
+
+	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups) {
+		this.engine = engine;
+		this.events = events;
+		this.queues = queues;
+		this.nodes = nodes;
+		this.forced = new ForcedReleases(engine, this, events, groups);
+	}
+
+	/**
+	 * Registers a listener for events of locks and nodes.
+	 * @param listener called on the thread on which the event occurs, so it must not
+	 * block
+	 */
+	public void listen(LockListener listener) {
+		this.events.add(listener);
+	}
+
+	/**
+	 * Returns the locks that this instance holds or waits for, without those of roles.
+	 * @return the status of each lock, in no particular order
+	 */
+	public List<LockStatus> locks() {
+		return Stream.concat(this.queues.status().stream(), this.engine.readWrite().status()).toList();
+	}
+
+	/**
+	 * Returns the statistics of the calls to the nodes.
+	 * @return one entry for each node, in the order of the nodes
+	 */
+	public List<NodeStatistics> nodes() {
+		return IntStream.range(0, this.nodes.size())
+			.mapToObj((node) -> this.nodes.link(node).statistics(this.nodes.guard().isQuarantined(node)))
+			.toList();
+	}
+
+	/** Returns why a lease was lost, or {@code null} if it was not lost. */
+	public @Nullable LossCause lossCause(Lease lease) {
+		return ((CallerLease) lease).lossCause();
+	}
+
+	/**
+	 * Asks every node for the holder of a lock, without changing anything.
+	 * @return a stage with each node's answer, in the order of the nodes. It completes on
+	 * the engine thread once all nodes have answered or timed out
+	 */
+	public CompletionStage<List<NodeOwnerReport>> queryOwner(LockName lock) {
+		// Refuses a lock with several keys on the caller's thread
+		this.engine.settings().fullName(lock);
+		CompletableFuture<List<NodeOwnerReport>> result = new CompletableFuture<>();
+		this.engine.thread()
+			.run(() -> ReadWriteLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
+					() -> result.cancel(false));
+		return result;
+	}
+
+	/**
+	 * Reads a checkpoint without holding its lock. The future completes on the engine
+	 * thread.
+	 */
+	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
+		return QuorumCheckpoint.query(lock,
+				new Operation.QueryValue(this.engine.settings().fullNames(lock).get(0), key), this.nodes,
+				this.engine.thread());
+	}
+
+	/**
+	 * Asks the nodes for the locks that any instance of this application holds. The
+	 * result includes global locks and the leases of roles.
+	 * @return a stage that completes on the callback executor once all nodes have
+	 * answered or timed out
+	 */
+	public CompletionStage<HeldLocks> heldLocks() {
+		CompletableFuture<List<HeldLockQuery.@Nullable Listing>> result = new CompletableFuture<>();
+		this.engine.thread()
+			.run(() -> new HeldLockQuery(this.nodes, this.engine.settings()).start(result::complete),
+					() -> result.cancel(false));
+		return result.thenApplyAsync(
+				(found) -> ReadWriteLockView.fold(HeldLockQuery.combine(found, this.nodes.quorum())),
+				this.engine::callBack);
+	}
+
+	/**
+	 * Takes a lock away from its holder on this instance, and releases it. The holder
+	 * sees its lease as lost. The readers of this instance share a token, and all lose
+	 * their leases.
+	 * @return a stage that tells whether this instance held the lock with that token
+	 */
+	public CompletionStage<Boolean> forceRelease(LockName lock, FencingToken token) {
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		this.engine.thread()
+			.run(() -> result.complete(this.forced.carryOut(lock, token)), () -> result.complete(false));
+		return result;
+	}
+
+	/**
+	 * Asks the instance that holds a lock to take it away from its holder. The request
+	 * travels through the nodes. Nothing confirms that it arrives, or that the instance
+	 * {@linkplain #acceptForcedReleases() accepts} it.
+	 * @return a stage with the public id of the instance that was asked, which is empty
+	 * if the nodes name no other instance with that token. It completes on the engine
+	 * thread
+	 */
+	public CompletionStage<Optional<String>> requestForcedRelease(LockName lock, FencingToken token) {
+		return this.forced.request(lock, token);
+	}
+
+	/**
+	 * Allows other instances to {@linkplain #requestForcedRelease request} the release of
+	 * locks that this instance holds.
+	 */
+	public void acceptForcedReleases() {
+		this.engine.thread().run(this.forced::accept);
+	}
+
+}

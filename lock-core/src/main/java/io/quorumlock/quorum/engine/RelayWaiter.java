@@ -1,0 +1,112 @@
+package io.quorumlock.quorum.engine;
+
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.time.Timers;
+
+/**
+ * Blocks the threads of callers, and lets them wake each other in a relay. One answer of
+ * a node may grant the locks of many callers. If the engine thread woke them all, they
+ * would take its processor while the node sits idle. The engine thread therefore wakes
+ * only a few callers, and each of them wakes the next caller.
+ */
+public final class RelayWaiter implements Waiter {
+
+	/**
+	 * The time after which the engine thread wakes all remaining callers. The relay can
+	 * stall, because a woken virtual thread may find no carrier thread.
+	 */
+	private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/** The callers that have their result and have not been woken yet. */
+	private final Queue<CompletableFuture<Void>> served = new ConcurrentLinkedQueue<>();
+
+	private final Timers timers;
+
+	private final int atOnce;
+
+	/** Whether a wake-up is queued. Only the engine thread uses this field. */
+	private boolean starting;
+
+	/**
+	 * Whether the timer that wakes all callers is set. Only the engine thread uses it.
+	 */
+	private boolean watching;
+
+	/** Creates a waiter that wakes enough callers at once to keep all processors busy. */
+	public RelayWaiter(Timers timers) {
+		this(timers, 2 * Runtime.getRuntime().availableProcessors());
+	}
+
+	public RelayWaiter(Timers timers, int atOnce) {
+		this.timers = timers;
+		this.atOnce = atOnce;
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
+			throws InterruptedException, ExecutionException {
+		CompletableFuture<AcquireResult> result = start.get();
+		if (!result.isDone()) {
+			CompletableFuture<Void> woken = new CompletableFuture<>();
+			result.whenComplete((outcome, failure) -> wakeSoon(woken));
+			try {
+				woken.get();
+			}
+			finally {
+				// A caller that was woken wakes the next caller. A caller that was
+				// interrupted completes its own future, so that the relay skips it.
+				if (!woken.complete(null)) {
+					wake(1);
+				}
+			}
+		}
+		return result.get();
+	}
+
+	private void wakeSoon(CompletableFuture<Void> caller) {
+		if (!this.timers.inThread()) {
+			caller.complete(null);
+			return;
+		}
+		this.served.add(caller);
+		if (!this.starting) {
+			// Wake the callers after the rest of this answer has been handled, or at once
+			// if the engine has ended
+			this.starting = this.timers.later(this::start);
+			if (!this.starting) {
+				wake(Integer.MAX_VALUE);
+			}
+		}
+	}
+
+	private void start() {
+		this.starting = false;
+		wake(this.atOnce);
+		if (!this.watching && !this.served.isEmpty()) {
+			this.watching = true;
+			this.timers.schedule(TIMEOUT_NANOS, () -> {
+				this.watching = false;
+				wake(Integer.MAX_VALUE);
+			});
+		}
+	}
+
+	private void wake(int most) {
+		CompletableFuture<Void> next;
+		int woken = 0;
+		while (woken < most && (next = this.served.poll()) != null) {
+			woken += next.complete(null) ? 1 : 0;
+		}
+	}
+
+}

@@ -1,0 +1,8 @@
+/**
+ * Snapshots of locks and nodes, which the engine reports to the endpoints, the console
+ * and the meters. Begin with {@link LockStatus}. Internal: may change in any version.
+ */
+@NullMarked
+package io.quorumlock.status;
+
+import org.jspecify.annotations.NullMarked;

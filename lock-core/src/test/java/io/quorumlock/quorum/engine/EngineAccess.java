@@ -1,0 +1,118 @@
+package io.quorumlock.quorum.engine;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.time.Moment;
+import io.quorumlock.time.Ticker;
+
+/**
+ * Looks into leases without touching them: asking a lease whether it is held may end it.
+ */
+public final class EngineAccess {
+
+	private EngineAccess() {
+	}
+
+	/**
+	 * Whether a holder who asked now would be told that the lease is held.
+	 * @param lease the lease
+	 * @param ticker the holder's clocks
+	 * @return what it would be told
+	 */
+	public static boolean wouldBeHeld(Lease lease, Ticker ticker) {
+		CallerLease held = (CallerLease) lease;
+		return held.isLive() && deadline(lease).isAhead(ticker)
+				&& held.readerSlots()
+					.stream()
+					.allMatch((readerSlot) -> readerSlot.voterSet().deadline().isAhead(ticker));
+	}
+
+	/**
+	 * Until when a lease is held unless renewed.
+	 * @param lease the lease
+	 * @return the moment on the holder's clocks
+	 */
+	public static Moment deadline(Lease lease) {
+		return ((CallerLease) lease).lease().voterSet().deadline();
+	}
+
+	/**
+	 * Whether the lease was lost or released.
+	 * @param lease the lease
+	 * @return {@code true} if its state says so
+	 */
+	public static boolean hasEnded(Lease lease) {
+		return !((CallerLease) lease).isLive();
+	}
+
+	/**
+	 * Whether the lease was released.
+	 * @param lease the lease
+	 * @return {@code false} if it is held or was lost
+	 */
+	public static boolean wasReleased(Lease lease) {
+		return hasEnded(lease) && ((CallerLease) lease).lossCause() == null;
+	}
+
+	/**
+	 * The token under which the nodes granted the lease, whoever has it now.
+	 * @param lease the lease
+	 * @return the first token of its block
+	 */
+	public static long grantedToken(Lease lease) {
+		return ((CallerLease) lease).lease().token();
+	}
+
+	/**
+	 * For how long the holder has known that another instance waits.
+	 * @param lease the lease
+	 * @return nanoseconds, -1 if it does not know of any
+	 */
+	public static long contendedForNanos(Lease lease) {
+		return ((CallerLease) lease).lease().contendedForNanos();
+	}
+
+	/**
+	 * How long a grant of the lease lasts unless renewed.
+	 * @param lease the lease
+	 * @return the lease time
+	 */
+	public static Duration leaseTime(Lease lease) {
+		return ((CallerLease) lease).lease().leaseTime();
+	}
+
+	/**
+	 * Ends an engine as an application does that ends in good order: what it holds is
+	 * released first.
+	 * @param engine the engine
+	 */
+	public static void end(LockEngine engine) {
+		engine.leases().forEach(Lease::release);
+		engine.close(Duration.ZERO);
+	}
+
+	/**
+	 * The names as the nodes know them, one for each key.
+	 * @param lease the lease
+	 * @return the full names
+	 */
+	public static List<String> fullNames(Lease lease) {
+		return ((CallerLease) lease).lease().names();
+	}
+
+	/**
+	 * A lock as the nodes would know it.
+	 * @param namespace the namespace
+	 * @param lock the lock
+	 * @return the full names, one for each key
+	 */
+	public static List<String> fullNames(String namespace, LockName lock) {
+		return QuorumSettings.defaults(namespace, "instance", 1).fullNames(lock);
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Binds the scheduled run of a job to a thread. Begin with {@link RunScope}. The API for
+ * jobs uses this class, so the two packages form one layer. Internal: may change in any
+ * version.
+ */
+@NullMarked
+package io.quorumlock.job.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+/**
+ * The parts that are specific to {@link io.quorumlock.annotation.DistributedLock}:
+ * reading the annotation, asking the lock manager, and observe mode. Begin with
+ * {@link LockSourceResolver}. Internal: may change in any version.
+ */
+@NullMarked
+package io.quorumlock.spring.lock.advice;
+
+import org.jspecify.annotations.NullMarked;

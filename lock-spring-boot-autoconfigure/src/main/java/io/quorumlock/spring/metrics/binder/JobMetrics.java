@@ -1,0 +1,108 @@
+package io.quorumlock.spring.metrics.binder;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
+import io.quorumlock.spring.metrics.LockMeters;
+import io.quorumlock.spring.metrics.LockMeters.Tag;
+import io.quorumlock.spring.schedule.polling.JobListener;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.time.Ticker;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/**
+ * The meters of scheduled jobs. The gauges describe a job on all instances, and a scrape
+ * never asks the store for them. The timer counts the runs of this instance.
+ */
+public final class JobMetrics implements JobListener, SmartInitializingSingleton {
+
+	/**
+	 * The outcomes whose timers exist from the start, because a monitoring system cannot
+	 * see the first increase of a series that does not begin at zero.
+	 */
+	private static final List<Outcome> USUAL_OUTCOMES = List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.CUT_SHORT,
+			Outcome.SKIPPED);
+
+	private final MeterRegistry registry;
+
+	private final JobCoordinator coordinator;
+
+	private final Ticker ticker;
+
+	public JobMetrics(MeterRegistry registry, JobCoordinator coordinator, Ticker ticker) {
+		this.registry = registry;
+		this.coordinator = coordinator;
+		this.ticker = ticker;
+	}
+
+	/**
+	 * Starts to listen before Spring starts the scheduler, so that every run is counted.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.coordinator.addListener(this);
+	}
+
+	@Override
+	public void added(String job) {
+		timeGauge(LockMeters.JOB_SUCCESS_AGE, job,
+				(status) -> (status.sinceSuccess() != null) ? status.sinceSuccess().toMillis() : Double.NaN);
+		timeGauge(LockMeters.JOB_OVERDUE, job,
+				(status) -> (status.overdue() != null) ? positiveMillis(status.overdue()) : 0);
+		timeGauge(LockMeters.JOB_PAUSED, job, (status) -> (status.paused() != null)
+				? positiveMillis(Duration.between(status.paused().since(), this.ticker.now())) : 0);
+		Gauge
+			.builder(LockMeters.JOB_FAILURES.getName(), this.coordinator,
+					read(job, (status) -> JobFailures.of(status.runs()).size()))
+			.tag(Tag.JOB.asString(), job)
+			.register(this.registry);
+		USUAL_OUTCOMES.forEach((outcome) -> timer(job, outcome));
+	}
+
+	@Override
+	public void ended(String job, Outcome outcome, Duration duration) {
+		timer(job, outcome).record(duration.isNegative() ? Duration.ZERO : duration);
+	}
+
+	private Timer timer(String job, Outcome outcome) {
+		return this.registry.timer(LockMeters.JOB_RUNS.getName(), Tag.JOB.asString(), job, Tag.OUTCOME.asString(),
+				LockMeters.value(outcome));
+	}
+
+	private void timeGauge(LockMeters meter, String job, ToDoubleFunction<JobStatus> millis) {
+		TimeGauge.builder(meter.getName(), this.coordinator, TimeUnit.MILLISECONDS, read(job, millis))
+			.tag(Tag.JOB.asString(), job)
+			.register(this.registry);
+	}
+
+	private static ToDoubleFunction<JobCoordinator> read(String job, ToDoubleFunction<JobStatus> value) {
+		return (coordinator) -> {
+			try {
+				return value.applyAsDouble(coordinator.status(job));
+			}
+			catch (IllegalArgumentException ex) {
+				// A method stops being a job when a second bean of its class appears
+				return Double.NaN;
+			}
+		};
+	}
+
+	/**
+	 * Returns at least one millisecond. Zero is reserved for "not paused" or "not
+	 * overdue", even if another instance's clock is ahead.
+	 */
+	private static double positiveMillis(Duration duration) {
+		return (double) Math.max(1, duration.toMillis());
+	}
+
+}

@@ -1,0 +1,163 @@
+package io.quorumlock.spring.metrics.binder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
+import io.quorumlock.QuarantineCause;
+import io.quorumlock.event.NodeEvent;
+import io.quorumlock.quorum.engine.LockMonitor;
+import io.quorumlock.spring.metrics.LockMeters;
+import io.quorumlock.spring.metrics.LockMeters.Tag;
+import io.quorumlock.status.NodeStatistics;
+
+/**
+ * The meters for each node of the store, which is the database or a Redis server.
+ */
+final class NodeMeters {
+
+	private static final String OPEN = "open";
+
+	private static final String RENEWED = "renewed";
+
+	private static final String FAILED = "failed";
+
+	private static final String GONE = "gone";
+
+	private static final List<String> BREAKER_STATES = List.of("closed", OPEN, "half_open");
+
+	private final MeterRegistry registry;
+
+	private final LockMonitor monitor;
+
+	private final Map<String, Double> shares = new ConcurrentHashMap<>();
+
+	NodeMeters(MeterRegistry registry, LockMonitor monitor, int quorum) {
+		this.registry = registry;
+		this.monitor = monitor;
+		Gauge
+			.builder(LockMeters.NODES_VOTING.getName(), monitor,
+					(source) -> source.nodes().stream().filter(NodeMeters::votes).count())
+			.register(registry);
+		Gauge.builder(LockMeters.NODES_QUORUM.getName(), () -> quorum).register(registry);
+		monitor.nodes().forEach((node) -> register(node.name()));
+	}
+
+	void count(NodeEvent event) {
+		if (event instanceof NodeEvent.Renewed renewal) {
+			renewals(event.node(), RENEWED).increment();
+			margin(event.node()).record(renewal.margin());
+			this.shares.put(event.node(), (double) renewal.margin().toNanos() / renewal.leaseTime().toNanos());
+		}
+		else if (event instanceof NodeEvent.RenewalFailed) {
+			renewals(event.node(), FAILED).increment();
+		}
+		else if (event instanceof NodeEvent.SessionGone) {
+			renewals(event.node(), GONE).increment();
+		}
+		else if (event instanceof NodeEvent.ClockAhead) {
+			counter(LockMeters.CLOCK_AHEAD, event.node()).increment();
+		}
+		else if (event instanceof NodeEvent.Restarted restarted) {
+			counter(LockMeters.NODE_RESTARTS, event.node()).increment();
+			quarantines(event.node(), restarted.cause()).increment();
+		}
+	}
+
+	private Counter renewals(String node, String outcome) {
+		return Counter.builder(LockMeters.RENEWALS.getName())
+			.tags(tags(node).and(Tag.OUTCOME.asString(), outcome))
+			.register(this.registry);
+	}
+
+	private Counter quarantines(String node, QuarantineCause cause) {
+		return Counter.builder(LockMeters.NODE_QUARANTINES.getName())
+			.tags(tags(node).and(Tag.CAUSE.asString(), cause.code()))
+			.register(this.registry);
+	}
+
+	private Timer margin(String node) {
+		return Timer.builder(LockMeters.RENEWAL_MARGIN.getName()).tags(tags(node)).register(this.registry);
+	}
+
+	private Counter counter(LockMeters meter, String node) {
+		return Counter.builder(meter.getName()).tags(tags(node)).register(this.registry);
+	}
+
+	private void register(String node) {
+		// Register the counters now. A monitoring system would not see an increase in a
+		// counter that the first event creates
+		Stream.of(RENEWED, FAILED, GONE).forEach((outcome) -> renewals(node, outcome));
+		margin(node);
+		counter(LockMeters.CLOCK_AHEAD, node);
+		counter(LockMeters.NODE_RESTARTS, node);
+		Stream.of(QuarantineCause.values()).forEach((cause) -> quarantines(node, cause));
+		FunctionTimer
+			.builder(LockMeters.NODE_CALLS.getName(), this.monitor, (source) -> node(node).answered(),
+					(source) -> node(node).answerTime().toNanos(), TimeUnit.NANOSECONDS)
+			.tags(tags(node))
+			.register(this.registry);
+		failures(node, "unanswered", NodeStatistics::failed);
+		failures(node, "skipped", NodeStatistics::skipped);
+		TimeGauge
+			.builder(LockMeters.NODE_LATENCY.getName(), this.monitor, TimeUnit.NANOSECONDS,
+					(source) -> latencyNanos(node(node)))
+			.tags(tags(node))
+			.register(this.registry);
+		flag(LockMeters.NODE_USABLE, tags(node), node, NodeStatistics::connected);
+		for (String state : BREAKER_STATES) {
+			flag(LockMeters.NODE_BREAKER, tags(node).and(Tag.STATE.asString(), state), node,
+					(statistics) -> state.equalsIgnoreCase(statistics.breaker()));
+		}
+		flag(LockMeters.NODE_QUARANTINED, tags(node), node, NodeStatistics::quarantined);
+		Gauge
+			.builder(LockMeters.RENEWAL_MARGIN_SHARE.getName(), this.shares,
+					(shares) -> shares.getOrDefault(node, Double.NaN))
+			.tags(tags(node))
+			.register(this.registry);
+	}
+
+	private void failures(String node, String reason, ToDoubleFunction<NodeStatistics> count) {
+		FunctionCounter
+			.builder(LockMeters.NODE_FAILURES.getName(), this.monitor, (source) -> count.applyAsDouble(node(node)))
+			.tags(tags(node).and(Tag.REASON.asString(), reason))
+			.register(this.registry);
+	}
+
+	private void flag(LockMeters meter, Tags tags, String node, Predicate<NodeStatistics> condition) {
+		Gauge.builder(meter.getName(), this.monitor, (source) -> condition.test(node(node)) ? 1 : 0)
+			.tags(tags)
+			.register(this.registry);
+	}
+
+	private NodeStatistics node(String name) {
+		return this.monitor.nodes().stream().filter((node) -> node.name().equals(name)).findAny().orElseThrow();
+	}
+
+	private static boolean votes(NodeStatistics node) {
+		// The breaker alone is not enough: calls to a disconnected node are never sent,
+		// so they do not open it
+		return node.connected() && !node.quarantined() && !OPEN.equalsIgnoreCase(node.breaker());
+	}
+
+	private static double latencyNanos(NodeStatistics node) {
+		return (node.latency() != null) ? node.latency().toNanos() : Double.NaN;
+	}
+
+	private static Tags tags(String node) {
+		return Tags.of(Tag.NODE.asString(), node);
+	}
+
+}

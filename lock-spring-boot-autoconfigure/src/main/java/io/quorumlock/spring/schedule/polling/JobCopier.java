@@ -1,0 +1,90 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.spring.schedule.repository.RunRepository;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+
+/**
+ * Copies the saved state of a job to the places that lack it, without waiting for the
+ * job's next run, which may be a year away. There are two such cases:
+ * <ul>
+ * <li>A run that was saved under only one of the job's keys is copied to the other key,
+ * so that the next deployment can rename the class or change the schedule.</li>
+ * <li>In a quorum, a text may be missing on some nodes. Reading it as the lock's holder
+ * copies it to those nodes, so that the servers can be replaced one by one.</li>
+ * </ul>
+ * <p>
+ * The {@link JobPoller} calls this class at each poll. No method blocks.
+ */
+final class JobCopier {
+
+	/**
+	 * No copy begins within this time before the next run, because Spring's call must not
+	 * find the lock taken by a copy.
+	 */
+	private static final Duration DISTANCE = Duration.ofSeconds(3);
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	/** Whether the texts of the control locks have been copied to all nodes. */
+	private volatile boolean spread;
+
+	JobCopier(JobState job, JobHost host) {
+		this.job = job;
+		this.host = host;
+	}
+
+	/** Copies what has been found missing. If that fails, the next call tries again. */
+	CompletableFuture<?> copyIfNeeded() {
+		if (!this.spread && this.host.store().hasSeveralNodes()) {
+			return this.job.repository().spreadControlValues().thenCompose((done) -> {
+				this.spread = true;
+				this.job.setUncopied(!this.job.view().isEmpty());
+				return copyIfNeeded();
+			});
+		}
+		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
+				: this.job.type()
+					.copyRuns(this)
+					.exceptionally((failure) -> false)
+					.thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
+	}
+
+	/** Copies the last round and the history of a job with items. */
+	CompletableFuture<Boolean> copyUnderControlLocks() {
+		return this.job.repository().underControlLocks(this::copy);
+	}
+
+	/**
+	 * Copies the last run and the history under the lease that a run needs too.
+	 * @return completes with {@code false} if that is not possible now
+	 */
+	CompletableFuture<Boolean> copyBetweenRuns(Supplier<CompletableFuture<Optional<Lease>>> acquisition) {
+		JobTiming timing = this.job.timing(this.job.view());
+		Instant next = timing.next();
+		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE))
+				&& this.job.pauses().current() == null;
+		if (isNear || this.job.isBusy()) {
+			return CompletableFuture.completedFuture(false);
+		}
+		return acquisition.get()
+			.thenCompose((found) -> found
+				.map((lease) -> copy(this.job.repository().under(lease))
+					.whenComplete((done, failure) -> lease.release()))
+				.orElseGet(() -> CompletableFuture.completedFuture(false)));
+	}
+
+	private CompletableFuture<Boolean> copy(RunRepository repository) {
+		long version = this.job.version();
+		return repository.copyToAllKeys(() -> this.job.version() == version && !this.job.isBusy());
+	}
+
+}

@@ -1,0 +1,271 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quorumlock.LockName;
+import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.schedule.scheduler.TaskOwner;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+
+/** The jobs of an application, and the names by which they are known. Thread-safe. */
+public final class JobRegistry {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
+
+	private final JobHost host;
+
+	/** The jobs by class and method name, including those whose cron is disabled. */
+	private final ConcurrentMap<String, JobPoller> jobs = new ConcurrentSkipListMap<>();
+
+	/** The methods that cannot be jobs, because more than one object may have them. */
+	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
+
+	/** How the scheduled methods were declared, by class and method name. */
+	private final Map<String, Declaration> declarations = new ConcurrentHashMap<>();
+
+	/** The names of the jobs that have ever been enabled. */
+	private final Set<String> announced = new HashSet<>();
+
+	public JobRegistry(JobHost host) {
+		this.host = host;
+	}
+
+	/**
+	 * Adds a job. The method of a prototype, or of several beans with the same class,
+	 * does not become a job, because the store could not tell the beans apart.
+	 * @return the job's watch, or {@code null} if the method runs on every instance
+	 */
+	public synchronized @Nullable JobPoller add(JobDefinition job, JobLock lock, BeanMethod method) {
+		JobPoller former = this.jobs.get(job.method());
+		if (former != null && former.job().origin().isDeclaredBy(method.bean())) {
+			return former;
+		}
+		boolean isPrototype = isPrototype(method.bean());
+		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
+			requireUniqueName(job, method.method());
+			Declaration declaration = new Declaration(job, lock, method);
+			this.declarations.put(job.method(), declaration);
+			return put(declaration);
+		}
+		this.ambiguous.add(job.method());
+		this.declarations.remove(job.method());
+		close(this.jobs.remove(job.method()));
+		if (job.isEnabled()) {
+			logger.warn(
+					isPrototype
+							? "Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
+									+ "Make the bean a singleton"
+							: "Several beans, one of which is '{}', have the scheduled method {}, so it runs on every "
+									+ "instance. Give each of these beans a class of its own",
+					method.bean(), job.method());
+		}
+		return null;
+	}
+
+	/**
+	 * Adds a job that was registered in code, unless the method is a job already. It
+	 * replaces a job whose cron is disabled.
+	 */
+	public synchronized JobPoller addFromCode(JobDefinition job, LockName lock) {
+		JobPoller former = this.jobs.get(job.method());
+		if (former != null && former.job().definition().isEnabled()) {
+			return former;
+		}
+		// The lock's name does not become the id, because other jobs from code may use
+		// the same lock and are not known before their first call
+		return put(new JobState(job, new JobLock.Plain(null, lock), this.host,
+				(repository) -> new TaskFromCode(job, this.host.time())));
+	}
+
+	/**
+	 * Lets the job of a method follow Spring's tasks.
+	 * @param isComplete whether Spring has made all tasks of the method
+	 * @param isSwitchedOff whether the method has no task because its cron is disabled
+	 * @return the job's watch, or {@code null} if the method is not a job
+	 */
+	public synchronized @Nullable JobPoller follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
+		Declaration declaration = declarationOf(owner);
+		if (declaration == null) {
+			return null;
+		}
+		JobPoller poller = declared(declaration.job());
+		if (poller != null && poller.job().origin() instanceof ScheduledMethod method) {
+			if (isSwitchedOff) {
+				method.schedule().switchOff();
+			}
+			method.schedule().follow(isComplete);
+			announce(poller.job());
+			return poller;
+		}
+		// A job from code has taken the place of this one while it was disabled
+		return this.host.decorator().handle(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
+	}
+
+	private @Nullable Declaration declarationOf(TaskOwner owner) {
+		return this.declarations.values()
+			.stream()
+			.filter((each) -> owner.is(each.method().bean(), each.method().method()))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private static void close(@Nullable JobPoller removed) {
+		if (removed != null) {
+			removed.close();
+		}
+	}
+
+	private JobPoller put(Declaration declared) {
+		return put(new JobState(declared.job(), declared.lock(), this.host,
+				(repository) -> new ScheduledMethod(declared.job(), declared.lock(), declared.method(), repository,
+						this.host)));
+	}
+
+	private JobPoller put(JobState job) {
+		JobPoller poller = new JobPoller(job, this.host);
+		close(this.jobs.put(job.definition().method(), poller));
+		if (job.lockName() != null || job.definition().explicitName() != null) {
+			identify();
+		}
+		announce(job);
+		return poller;
+	}
+
+	private void announce(JobState job) {
+		if (job.definition().isEnabled() && this.announced.add(job.name())) {
+			this.host.listeners().forEach((listener) -> listener.added(job.name()));
+		}
+	}
+
+	/**
+	 * Makes the name of each job's lock its id, unless another job uses the same name.
+	 */
+	private void identify() {
+		Map<String, Long> uses = all().stream()
+			.map(JobPoller::job)
+			.flatMap((job) -> Stream.of(job.lockName(), job.definition().explicitName()).distinct())
+			.filter(Objects::nonNull)
+			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+		for (JobPoller poller : all()) {
+			String name = poller.job().lockName();
+			poller.job().repository().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
+		}
+	}
+
+	private void requireUniqueName(JobDefinition job, Method method) {
+		for (JobPoller other : all()) {
+			if (other.job().name().equals(job.name())) {
+				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
+						"its job has the name \"" + job.name() + "\", and so has " + other.job().definition().method(),
+						"Give each job a @JobName of its own")));
+			}
+		}
+	}
+
+	/**
+	 * Returns whether a bean is a prototype. An extra call of its method would create,
+	 * and schedule, another instance of the bean.
+	 */
+	private boolean isPrototype(String bean) {
+		BeanFactory beans = this.host.beans();
+		String target = ScopedProxyUtils.getTargetBeanName(bean);
+		return beans.containsBean(target) ? beans.isPrototype(target)
+				: beans.containsBean(bean) && beans.isPrototype(bean);
+	}
+
+	/** Returns the job of a method, or {@code null} if it runs on every instance. */
+	public @Nullable JobPoller get(JobDefinition job) {
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller != null && poller.job().definition().isEnabled()) ? poller : null;
+	}
+
+	/**
+	 * Returns the job that a method's annotation has declared, even if it is disabled, or
+	 * {@code null} if there is none.
+	 */
+	public @Nullable JobPoller declared(JobDefinition job) {
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller != null && poller.job().origin() instanceof ScheduledMethod) ? poller : null;
+	}
+
+	/** Returns the job of a task's method, or {@code null} if the method is not a job. */
+	public @Nullable JobPoller declared(TaskOwner owner) {
+		Declaration declaration = declarationOf(owner);
+		return (declaration != null) ? declared(declaration.job()) : null;
+	}
+
+	/** Returns whether a method's annotation gives it a repeating schedule at present. */
+	public boolean hasOwnSchedule(JobDefinition job) {
+		JobPoller poller = this.jobs.get(job.method());
+		return (poller == null) ? job.isEnabled()
+				: poller.job().origin() instanceof ScheduledMethod method && method.definition().isEnabled();
+	}
+
+	public Collection<JobPoller> all() {
+		return this.jobs.values();
+	}
+
+	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
+	public List<JobPoller> enabled() {
+		return all().stream()
+			.filter((poller) -> poller.job().definition().isEnabled())
+			.sorted(Comparator.comparing((poller) -> poller.job().name()))
+			.toList();
+	}
+
+	/**
+	 * Finds a job by its name, by its class and method name or a unique suffix of them,
+	 * or by its id.
+	 */
+	public JobPoller find(String name) {
+		return find(name, enabled());
+	}
+
+	/** Finds a job as {@link #find} does, even if its cron is disabled. */
+	public JobPoller findAny(String name) {
+		return find(name, all());
+	}
+
+	private static JobPoller find(String name, Collection<JobPoller> among) {
+		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
+				(job) -> job.definition().method().equals(name),
+				(job) -> job.definition().method().endsWith("." + name), (job) -> job.repository().id().equals(name));
+		for (Predicate<JobState> way : ways) {
+			List<JobPoller> found = among.stream().filter((poller) -> way.test(poller.job())).toList();
+			if (found.size() == 1) {
+				return found.get(0);
+			}
+		}
+		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
+				+ "Name one of the scheduled methods " + among.stream().map((poller) -> poller.job().name()).toList()
+				+ ". A job with a disabled cron expression is not listed, and a job that is registered in code is "
+				+ "listed only after its first call");
+	}
+
+	private record Declaration(JobDefinition job, JobLock lock, BeanMethod method) {
+	}
+
+}

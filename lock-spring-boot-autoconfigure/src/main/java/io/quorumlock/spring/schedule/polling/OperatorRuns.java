@@ -1,0 +1,107 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskHandle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The runs of one job that an operator asks this instance for. Thread-safe. */
+public final class OperatorRuns {
+
+	private static final Logger logger = LoggerFactory.getLogger(OperatorRuns.class);
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	private final Runnable afterRun;
+
+	/** Whether an operator has asked for a run while the application was stopped. */
+	private boolean requested;
+
+	/** The result of the run that will be submitted next. */
+	private RunResult next;
+
+	/** The results of the calls that have been submitted, but have not begun. */
+	private final List<RunResult> submitted = new ArrayList<>();
+
+	OperatorRuns(JobState job, JobHost host, Runnable afterRun) {
+		this.job = job;
+		this.host = host;
+		this.afterRun = afterRun;
+		this.next = new RunResult(job.name());
+	}
+
+	/**
+	 * Submits an operator's run to the scheduler. The timer thread does that, so that the
+	 * run does not inherit the context of the operator's thread.
+	 */
+	public synchronized RunResult request() {
+		this.host.time().schedule(Duration.ZERO, this::submit);
+		return this.next;
+	}
+
+	private void submit() {
+		RunResult result;
+		synchronized (this) {
+			this.requested = this.host.isStopped();
+			if (this.requested) {
+				return;
+			}
+			result = this.next;
+			this.submitted.add(result);
+			this.next = new RunResult(this.job.name());
+		}
+		TaskHandle handle = this.job.origin().handleForOperator();
+		if (handle == null || !handle.call(CallReason.OPERATOR, () -> called(result))) {
+			logger.atInfo()
+				.addKeyValue("job", this.job.name())
+				.log("Job {} does not run now, because Spring no longer schedules it", this.job.name());
+			giveUp(result, "Spring no longer schedules it");
+		}
+	}
+
+	private void called(RunResult result) {
+		giveUp(result,
+				"its call has not reached the lock on the scheduler's thread. Check the other advice of the method");
+		this.afterRun.run();
+	}
+
+	private synchronized void giveUp(RunResult result, String reason) {
+		if (this.submitted.remove(result)) {
+			result.didNotRun(reason);
+		}
+	}
+
+	/**
+	 * {@linkplain JobState#begin Marks the job as busy} for a call. If an operator's call
+	 * finds the job busy, those who wait for it get the result of the call that is
+	 * submitted in its place.
+	 * @return where the call has to report its result, or {@code null} if the job is busy
+	 */
+	public synchronized @Nullable RunResult begin(CallReason reason) {
+		RunResult result = this.job.begin(reason) ? new RunResult(this.job.name()) : null;
+		if (reason == CallReason.OPERATOR) {
+			this.submitted.forEach((each) -> each.follow((result != null) ? result : this.next));
+			this.submitted.clear();
+		}
+		return result;
+	}
+
+	/** Submits the run that was asked for while the application was stopped. */
+	void restart() {
+		boolean again;
+		synchronized (this) {
+			again = this.requested;
+		}
+		if (again) {
+			request();
+		}
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says when a {@link JobPoller} has to look at the store, judging by what this instance
+ * knows. There are two reasons for a look: the polling interval has ended, or the job
+ * should have run by now. Times are those of the monotonic clock. Thread-safe.
+ */
+final class PollSchedule {
+
+	/** The polling interval while nothing is expected to happen. */
+	static final Duration IDLE = Duration.ofSeconds(15);
+
+	/**
+	 * The polling interval for a job that runs elsewhere, for a job that is due but
+	 * cannot be called here, and for a job with items, whose rounds other instances may
+	 * open.
+	 */
+	static final Duration ATTENTIVE = Duration.ofSeconds(3);
+
+	/**
+	 * The polling interval while this instance waits for items, for a resume or for the
+	 * store.
+	 */
+	static final Duration WAITING = Duration.ofSeconds(1);
+
+	private final JobState job;
+
+	private final JobHost host;
+
+	private final BooleanSupplier hasItems;
+
+	private volatile long polledAt;
+
+	/**
+	 * When a call first left the job to another instance since the last look, if one has.
+	 */
+	private final AtomicReference<@Nullable Long> yieldedAt = new AtomicReference<>();
+
+	PollSchedule(JobState job, JobHost host, BooleanSupplier hasItems) {
+		this.job = job;
+		this.host = host;
+		this.hasItems = hasItems;
+	}
+
+	void pollBegins() {
+		this.polledAt = this.host.time().nanos();
+		this.yieldedAt.set(null);
+	}
+
+	/**
+	 * Notes that another instance seems to run the job, which the next poll may confirm.
+	 */
+	void yielded() {
+		this.yieldedAt.compareAndSet(null, this.host.time().nanos());
+	}
+
+	/** Returns the time of the next look, which is never in the past. */
+	long next() {
+		long now = this.host.time().nanos();
+		long poll = this.host.polls().after(now, interval());
+		Duration left = untilMissed(now);
+		if (left.compareTo(Duration.ZERO) <= 0) {
+			// The job is due, but this instance cannot call it now
+			left = Duration.ofNanos(this.host.polls().after(now, ATTENTIVE) - now);
+		}
+		return (left.compareTo(Duration.ofNanos(poll - now)) < 0) ? now + left.toNanos() : poll;
+	}
+
+	/**
+	 * Returns whether there is a reason to look now. A planned look loses its reason if a
+	 * call has meanwhile run the job, or has seen its run.
+	 */
+	boolean isNeeded() {
+		long now = this.host.time().nanos();
+		return this.host.polls().after(this.polledAt, interval()) - now <= 0
+				|| untilMissed(now).compareTo(Duration.ZERO) <= 0;
+	}
+
+	private Duration interval() {
+		return (this.job.pauses().current() != null || this.hasItems.getAsBoolean()) ? WAITING
+				: this.job.type().idleInterval();
+	}
+
+	/** Returns the time until this instance has to check that the job has run. */
+	private Duration untilMissed(long now) {
+		JobTiming timing = this.job.timing(this.job.view());
+		Instant at = missedAt(timing);
+		if (at == null || (this.job.isBusy() && timing.view().history().isRunning())) {
+			return IDLE;
+		}
+		Duration left = Duration.between(timing.now(), at);
+		Long yielded = this.yieldedAt.get();
+		return (yielded == null) ? left
+				: Collections.max(List.of(left, Duration.ofNanos(this.host.polls().after(yielded, ATTENTIVE) - now)));
+	}
+
+	private @Nullable Instant missedAt(JobTiming timing) {
+		Instant next = timing.next();
+		Instant at = timing.callAt(false);
+		if (at == null) {
+			return (next != null) ? next.plus(ATTENTIVE) : null;
+		}
+		SavedRun.Last last = timing.view().last();
+		if (next == null || at.isBefore(next) || last == null
+				|| last.run().instance().equals(this.host.store().instance())) {
+			return at;
+		}
+		return Collections.max(List.of(at, next.plus(this.job.type().headStart())));
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.quorumlock.spring.time.Futures;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The timer of a {@link JobPoller}. It repeats a look at the store, and never runs two
+ * looks at the same time. Any thread can plan or request the next look, and the earliest
+ * time wins. A <em>requested</em> look always takes place, and a <em>planned</em> look
+ * only if the {@link PollSchedule} still has a reason for it. Thread-safe.
+ */
+final class PollTimer {
+
+	private final JobHost host;
+
+	private final PollSchedule plan;
+
+	private final Supplier<CompletableFuture<?>> poll;
+
+	private Timers.@Nullable Timer timer;
+
+	private long firesAt;
+
+	private boolean started;
+
+	private boolean closed;
+
+	private boolean polling;
+
+	/** The earliest time that was requested since the last look began. */
+	private @Nullable Long requestedAt;
+
+	/**
+	 * Creates a timer that is not started yet.
+	 * @param poll begins a look, and completes when it has ended
+	 */
+	PollTimer(JobHost host, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
+		this.host = host;
+		this.plan = plan;
+		this.poll = poll;
+	}
+
+	/** Starts to accept requests, and returns whether this is the first start. */
+	synchronized boolean start() {
+		boolean first = !this.started;
+		this.started = true;
+		return first;
+	}
+
+	synchronized boolean isStarted() {
+		return this.started;
+	}
+
+	/** Requests a look. */
+	synchronized void pollIn(Duration delay) {
+		long at = this.host.time().nanos() + delay.toNanos();
+		if (this.requestedAt == null || at - this.requestedAt < 0) {
+			this.requestedAt = at;
+		}
+		fireBy(at);
+	}
+
+	/** Plans the next look. */
+	void plan() {
+		fireBy(this.plan.next());
+	}
+
+	private synchronized void fireBy(long latest) {
+		long at = (this.requestedAt != null && this.requestedAt - latest < 0) ? this.requestedAt : latest;
+		if (!this.started || this.closed || this.polling) {
+			return;
+		}
+		if (this.timer != null) {
+			if (this.firesAt - at <= 0) {
+				return;
+			}
+			this.timer.cancel();
+		}
+		this.firesAt = at;
+		this.timer = this.host.polls().schedule(at, this::fire);
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void fire() {
+		boolean isRequested;
+		synchronized (this) {
+			if (this.polling || this.closed) {
+				return;
+			}
+			this.polling = true;
+			this.timer = null;
+			isRequested = this.requestedAt != null && this.requestedAt - this.firesAt <= 0;
+		}
+		Futures.attempt(() -> (isRequested || this.plan.isNeeded()) ? begin() : CompletableFuture.completedFuture(null))
+			.whenComplete((done, failure) -> end());
+	}
+
+	private CompletableFuture<?> begin() {
+		synchronized (this) {
+			this.requestedAt = null;
+		}
+		this.plan.pollBegins();
+		return this.poll.get();
+	}
+
+	private void end() {
+		synchronized (this) {
+			this.polling = false;
+		}
+		try {
+			plan();
+		}
+		catch (RuntimeException ex) {
+			// A look meets the same error, and logs it
+			pollIn(PollSchedule.WAITING);
+		}
+	}
+
+	synchronized void close() {
+		this.closed = true;
+		if (this.timer != null) {
+			this.timer.cancel();
+		}
+	}
+
+}

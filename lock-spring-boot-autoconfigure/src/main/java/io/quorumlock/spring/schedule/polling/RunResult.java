@@ -1,0 +1,75 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.quorumlock.job.ScheduledRun;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an operator's run, for callers that wait for it. The first result counts.
+ * Thread-safe.
+ */
+public final class RunResult {
+
+	private final String job;
+
+	private final CompletableFuture<ScheduledRun> result = new CompletableFuture<>();
+
+	RunResult(String job) {
+		this.job = job;
+	}
+
+	/** Reports the end of the run, with its exception if it has failed. */
+	public void ended(ScheduledRun run, @Nullable Throwable failure) {
+		if (failure != null) {
+			failed(failure);
+		}
+		else {
+			this.result.complete(run);
+		}
+	}
+
+	public void failed(Throwable failure) {
+		this.result.completeExceptionally(failure);
+	}
+
+	public void didNotRun(String reason) {
+		failed(new IllegalStateException("Job " + this.job + " has not run, because " + reason));
+	}
+
+	/** Takes the result of another run, which stands in for this one. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public void follow(RunResult other) {
+		other.result.whenComplete(this::ended);
+	}
+
+	/** Blocks until the run has ended, and throws its exception if it has failed. */
+	public ScheduledRun await(Duration timeout) {
+		try {
+			return this.result.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof Error error) {
+				throw error;
+			}
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause
+					: new UndeclaredThrowableException(ex.getCause());
+		}
+		catch (TimeoutException ex) {
+			throw new IllegalStateException("Job " + this.job + " has not ended within " + timeout.toMillis()
+					+ " ms, and may still run. Pass a longer timeout, or check whether "
+					+ "another task occupies the scheduler", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException(
+					"The wait for job " + this.job + " was interrupted, and the job may still run", ex);
+		}
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.quorumlock.spring.schedule.repository;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockName;
+import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.engine.LockEngine;
+
+/** The store as the engine of the starter's lock manager reaches it. */
+record EngineJobStore(LockEngine engine) implements JobStore {
+
+	private static final Duration SHORTEST_WAIT = Duration.ofSeconds(3);
+
+	/** How long a catch-up waits for a lock that was free a moment ago. */
+	private static final Duration CATCH_UP_WAIT = Duration.ofSeconds(1);
+
+	@Override
+	public String instance() {
+		return this.engine.settings().instanceId();
+	}
+
+	@Override
+	public boolean grantsShortLeases() {
+		return !this.engine.rollCall().isKnown();
+	}
+
+	@Override
+	public boolean hasSeveralNodes() {
+		return this.engine.settings().quorum() > 1;
+	}
+
+	@Override
+	public boolean canBeQueried() {
+		return true;
+	}
+
+	@Override
+	public Duration catchUpWait() {
+		return CATCH_UP_WAIT;
+	}
+
+	@Override
+	public void requirePauses(String job) {
+		// Every store of the starter keeps pauses
+	}
+
+	@Override
+	public void inOneBatch(Runnable requests) {
+		this.engine.inOneBatch(requests);
+	}
+
+	@Override
+	public CompletableFuture<Lease> controlLock(String key) {
+		LockName lock = LockName.ofJob(key);
+		Duration wait = Collections.max(List.of(SHORTEST_WAIT, this.engine.settings().storeTimeout()));
+		return acquire(lock, wait).thenApply((outcome) -> {
+			if (outcome instanceof AcquireResult.Acquired acquired) {
+				return acquired.lease();
+			}
+			throw (outcome instanceof AcquireResult.Unavailable unavailable)
+					? new QuorumUnavailableException(lock, wait, this.engine.settings().quorum(), unavailable.votes())
+					: new LockNotAcquiredException(lock, wait);
+		});
+	}
+
+	@Override
+	public CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait) {
+		return acquire(lock, wait).thenApply((outcome) -> (outcome instanceof AcquireResult.Acquired acquired)
+				? Optional.of(acquired.lease()) : Optional.empty());
+	}
+
+	@Override
+	public CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
+		return this.engine.monitor().queryValue(lock, key);
+	}
+
+	@Override
+	public CompletableFuture<Optional<OwnerReport>> owner(LockName lock) {
+		if (lock.keys().size() > 1) {
+			return CompletableFuture.completedFuture(Optional.empty());
+		}
+		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
+		this.engine.queryOwner(lock, owner::complete);
+		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
+	}
+
+	private CompletableFuture<AcquireResult> acquire(LockName lock, Duration wait) {
+		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
+		this.engine.acquire(LeaseRequest.of(lock), wait, 0, result::complete);
+		return result;
+	}
+
+}

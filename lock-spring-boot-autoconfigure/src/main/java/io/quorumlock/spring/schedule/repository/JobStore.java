@@ -1,0 +1,120 @@
+package io.quorumlock.spring.schedule.repository;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.Lease;
+import io.quorumlock.LockException;
+import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.spring.time.Futures;
+
+/**
+ * Gives jobs access to the store without taking a job's own lock, which a run may hold
+ * for hours.
+ * <p>
+ * For writes, each key of a job has a second lock, the <em>control lock</em>
+ * ({@link LockName#ofJob}). It guards the pause, the schedule and the rounds, and is only
+ * held for a moment. No method blocks.
+ */
+public sealed interface JobStore permits EngineJobStore, NoJobStore {
+
+	/** Returns the store behind the starter's own lock manager. */
+	static JobStore of(LockEngine engine) {
+		return new EngineJobStore(engine);
+	}
+
+	/** Returns the substitute for an application that has replaced the lock manager. */
+	static JobStore none() {
+		return new NoJobStore();
+	}
+
+	/** Returns the id of this instance. */
+	String instance();
+
+	/**
+	 * Returns whether leases are short, because this instance has not been admitted in
+	 * the roll call yet.
+	 */
+	boolean grantsShortLeases();
+
+	/**
+	 * Returns whether the store is a quorum, in which a text may be missing on some
+	 * nodes.
+	 */
+	boolean hasSeveralNodes();
+
+	/**
+	 * Returns whether an empty answer to a {@link #query} means that the store lacks the
+	 * text.
+	 */
+	boolean canBeQueried();
+
+	/** Returns how long a catch-up waits for the job's lock. */
+	Duration catchUpWait();
+
+	/** Throws an exception unless the store can keep the pause of a job. */
+	void requirePauses(String job);
+
+	/**
+	 * Does some work while holding the control locks of some keys. The locks are taken in
+	 * the order of their keys, which prevents deadlocks. No policy forbids these locks,
+	 * and no meter counts them.
+	 */
+	default <T> CompletableFuture<T> locked(List<String> keys,
+			Function<Function<String, Lease>, CompletableFuture<T>> work) {
+		Map<String, Lease> held = new ConcurrentSkipListMap<>();
+		CompletableFuture<?> acquired = CompletableFuture.completedFuture(null);
+		for (String key : new TreeSet<>(keys)) {
+			acquired = acquired.thenCompose((former) -> controlLock(key)).thenAccept((lease) -> held.put(key, lease));
+		}
+		CompletableFuture<T> result = acquired
+			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(key))));
+		return result.handle((value, failure) -> List.copyOf(held.values()))
+			.thenCompose((leases) -> Futures.all(leases, Lease::release))
+			.thenCompose((released) -> result);
+	}
+
+	/**
+	 * Runs code whose requests go to the store together. The code may run later and on
+	 * the engine thread, so it must not block.
+	 */
+	void inOneBatch(Runnable requests);
+
+	/**
+	 * Starts some requests {@linkplain #inOneBatch in one batch}, and returns their
+	 * result.
+	 */
+	default <T> CompletableFuture<T> together(Supplier<CompletableFuture<T>> requests) {
+		CompletableFuture<Boolean> turn = new CompletableFuture<>();
+		CompletableFuture<T> result = turn.thenCompose((begun) -> requests.get());
+		inOneBatch(() -> turn.complete(true));
+		return result;
+	}
+
+	/** Takes the control lock of one key, or fails with a {@link LockException}. */
+	CompletableFuture<Lease> controlLock(String key);
+
+	/**
+	 * Takes a lock, and completes with an empty result if that does not succeed within
+	 * the wait time.
+	 */
+	CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait);
+
+	/** Reads a text without holding its lock. */
+	CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key);
+
+	/** Asks who holds a lock. The answer is empty if the holder cannot be determined. */
+	CompletableFuture<Optional<OwnerReport>> owner(LockName lock);
+
+}

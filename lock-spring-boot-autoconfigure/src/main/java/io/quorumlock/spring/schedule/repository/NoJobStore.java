@@ -1,0 +1,77 @@
+package io.quorumlock.spring.schedule.repository;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.quorum.acquire.OwnerReport;
+
+/**
+ * Stands in for the store if the application has replaced the lock manager with its own.
+ * A job then reaches its runs only through the leases of that manager, so queries find
+ * nothing, and the control locks exclude nobody.
+ */
+final class NoJobStore implements JobStore {
+
+	@Override
+	public String instance() {
+		return "unknown";
+	}
+
+	@Override
+	public boolean grantsShortLeases() {
+		return false;
+	}
+
+	@Override
+	public boolean hasSeveralNodes() {
+		return false;
+	}
+
+	@Override
+	public boolean canBeQueried() {
+		return false;
+	}
+
+	@Override
+	public Duration catchUpWait() {
+		return Duration.ZERO;
+	}
+
+	@Override
+	public void requirePauses(String job) {
+		throw new IllegalStateException(
+				"Job " + job + " cannot be paused or resumed, because the application has replaced the "
+						+ "LockManager of the starter. Remove your own LockManager bean to use pauses");
+	}
+
+	@Override
+	public void inOneBatch(Runnable requests) {
+		requests.run();
+	}
+
+	@Override
+	public CompletableFuture<Lease> controlLock(String key) {
+		return CompletableFuture.completedFuture(LeaseScope.unlocked());
+	}
+
+	@Override
+	public CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait) {
+		return CompletableFuture.completedFuture(Optional.empty());
+	}
+
+	@Override
+	public CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
+		return CompletableFuture.completedFuture(Optional.empty());
+	}
+
+	@Override
+	public CompletableFuture<Optional<OwnerReport>> owner(LockName lock) {
+		return CompletableFuture.completedFuture(Optional.empty());
+	}
+
+}

@@ -1,0 +1,101 @@
+package io.quorumlock.spring.schedule.repository;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import io.quorumlock.Checkpoint;
+import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.quorum.lease.QuorumCheckpoint;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.stored.RoundProgress;
+import io.quorumlock.spring.schedule.stored.RunHistory;
+import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.time.Futures;
+
+/**
+ * The runs of a job, as the holder of their locks reads and saves them. Those locks are
+ * the job's own lock or role or, for a job with items, its control locks. No method
+ * blocks.
+ */
+public final class RunRepository {
+
+	private final JobKeys keys;
+
+	/** Returns the lease with which the texts of a key are saved. */
+	private final Function<String, Lease> leases;
+
+	RunRepository(JobKeys keys, Function<String, Lease> leases) {
+		this.keys = keys;
+		this.leases = leases;
+	}
+
+	public FencingToken token() {
+		return this.leases.apply(this.keys.controlOfId()).fencingToken();
+	}
+
+	/** Returns the place of the {@link RoundProgress}. */
+	public Checkpoint progress() {
+		return this.leases.apply(this.keys.controlOfId()).checkpoint(RoundProgress.KEY);
+	}
+
+	public CompletableFuture<JobView> read() {
+		return LatestValues.read(this.keys.runs(), (key, text) -> this.leases.apply(key).checkpoint(text).readAsync());
+	}
+
+	public CompletableFuture<?> save(SavedRun run) {
+		return Futures.all(this.keys.runs(),
+				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), SavedRun.RETENTION));
+	}
+
+	/**
+	 * Saves the history, unless a newer version of the library has saved it in a format
+	 * that this version does not know.
+	 */
+	public CompletableFuture<?> save(RunHistory history) {
+		String text = history.text();
+		return Futures.all(history.isOfNewerVersion() ? List.<String>of() : this.keys.runs(),
+				(key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)).saveAsync(text, SavedRun.RETENTION));
+	}
+
+	/**
+	 * Copies the last run and the history to the keys and the nodes that lack them.
+	 * @return completes with {@code false} if that is not possible now
+	 */
+	public CompletableFuture<Boolean> copyToAllKeys(BooleanSupplier isUnchanged) {
+		List<String> runs = this.keys.runs();
+		return copy(runs, (key) -> this.leases.apply(key).checkpoint(key), LatestValues::latestRun, isUnchanged)
+			.thenCombine(copy(runs, (key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
+					LatestValues::latestHistory, isUnchanged), Boolean::logicalAnd);
+	}
+
+	/**
+	 * Copies the latest of some texts to the keys that lack it. It gives up if the job
+	 * has changed since the texts were read, because a leader may begin a run under the
+	 * same lease at any time.
+	 */
+	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
+			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
+			BooleanSupplier isUnchanged) {
+		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((savedValues) -> {
+			Optional<Checkpoint.Saved> latest = choice.apply(savedValues);
+			List<String> lacking = keys.stream()
+				.filter((key) -> !savedValues.get(keys.indexOf(key))
+					.map(Checkpoint.Saved::text)
+					.equals(latest.map(Checkpoint.Saved::text)))
+				.toList();
+			return Futures
+				.all(lacking,
+						(key) -> (checkpoints.apply(key) instanceof QuorumCheckpoint target
+								&& isUnchanged.getAsBoolean())
+										? target.copyAsync(latest.orElseThrow(), SavedRun.RETENTION)
+											.thenApply((done) -> true)
+										: CompletableFuture.completedFuture(false))
+				.thenApply((copied) -> !copied.contains(false));
+		});
+	}
+
+}

@@ -1,0 +1,25 @@
+package io.quorumlock.spring.schedule.scheduler;
+
+import java.lang.reflect.Method;
+
+/**
+ * The {@code @Scheduled} method of a bean for which Spring has created a task.
+ *
+ * @param bean the name of the bean, which for a scoped bean is the name of its proxy
+ */
+public record TaskOwner(String bean, Object target, Method method) {
+
+	/** Whether this is the given method, possibly as it is declared by an interface. */
+	public boolean is(String otherBean, Method other) {
+		return this.bean.equals(otherBean) && this.method.getName().equals(other.getName());
+	}
+
+	/**
+	 * Returns whether Spring has created a task for this method. It compares the task's
+	 * description, because Spring hides the method inside a private wrapper.
+	 */
+	boolean hasMade(Runnable task) {
+		return task.toString().endsWith("." + this.method.getName());
+	}
+
+}

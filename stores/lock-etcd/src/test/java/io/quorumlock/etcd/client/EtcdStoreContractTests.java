@@ -1,0 +1,25 @@
+package io.quorumlock.etcd.client;
+
+import java.net.URI;
+import java.util.List;
+
+import io.quorumlock.etcd.EtcdSettings;
+import io.quorumlock.records.node.RecordStore;
+import io.quorumlock.records.testing.RecordStoreContract;
+import io.quorumlock.testkit.EtcdServer;
+import io.quorumlock.testkit.TestTimeouts;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
+
+/** Runs {@link RecordStoreContract} on a real etcd. */
+@Installed("etcd")
+@Tag("gate")
+class EtcdStoreContractTests extends RecordStoreContract {
+
+	@Override
+	protected RecordStore connect() {
+		List<URI> members = List.of(EtcdServer.shared().uri());
+		return new EtcdRecords(new EtcdSettings(members, "store-contract/", null, null, null, TestTimeouts.LIMIT));
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.quorumlock.jdbc.node;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+
+import javax.sql.DataSource;
+
+/** Opens and tests the connections of a node, so that no call waits forever. */
+final class ConnectionOpener {
+
+	private ConnectionOpener() {
+	}
+
+	/** Opens a connection in auto-commit mode. */
+	static Connection open(DataSource dataSource, Duration readTimeout) throws SQLException {
+		return ConnectionAttempt.start("lock-connect", () -> prepare(dataSource.getConnection(), readTimeout))
+			.await(readTimeout);
+	}
+
+	/** Tests a connection, and waits as long as for any other answer. */
+	static boolean isValid(Connection connection, Duration readTimeout) throws SQLException {
+		return connection.isValid((int) Math.max(1, readTimeout.toSeconds()));
+	}
+
+	private static Connection prepare(Connection opened, Duration readTimeout) throws SQLException {
+		try {
+			opened.setNetworkTimeout(Runnable::run, (int) readTimeout.toMillis());
+			if (!opened.getAutoCommit()) {
+				opened.setAutoCommit(true);
+			}
+			return opened;
+		}
+		catch (SQLException | RuntimeException ex) {
+			opened.close();
+			throw ex;
+		}
+	}
+
+}

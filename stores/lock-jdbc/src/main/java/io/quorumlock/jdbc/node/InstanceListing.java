@@ -1,0 +1,62 @@
+package io.quorumlock.jdbc.node;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+import io.quorumlock.jdbc.store.InstanceRows;
+import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.time.Ticker;
+import org.slf4j.event.Level;
+
+/**
+ * Reads the table of instances for the console. The query shares the connection of the
+ * locks, so a table that is locked or forbidden must neither cost that connection nor
+ * stall it again and again. Not thread-safe.
+ */
+final class InstanceListing {
+
+	/** How long the table is left alone after the database has refused the query. */
+	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private final InstanceRows instances;
+
+	private final Ticker ticker;
+
+	private final FailureLog failures;
+
+	private long pausedUntil;
+
+	InstanceListing(InstanceRows instances, Ticker ticker, FailureLog failures) {
+		this.instances = instances;
+		this.ticker = ticker;
+		this.failures = failures;
+		this.pausedUntil = ticker.nanos();
+	}
+
+	/**
+	 * Returns the instances, or nothing if the database does not show them now.
+	 * @throws SQLException if the connection is lost
+	 */
+	Optional<Map<String, Duration>> read(String namespace) throws SQLException {
+		if (this.ticker.nanos() - this.pausedUntil < 0) {
+			return Optional.empty();
+		}
+		try {
+			return Optional.of(this.instances.residents(namespace));
+		}
+		catch (SQLException ex) {
+			if (DatabaseFailure.isOutage(ex) && !LockedRows.isTimeout(ex)) {
+				throw ex;
+			}
+			this.pausedUntil = this.ticker.nanos() + PAUSE_NANOS;
+			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN,
+					"listing the instances for the console", ex);
+			return Optional.empty();
+		}
+	}
+
+}

@@ -1,0 +1,15 @@
+/**
+ * The node that keeps its state in a database, and its connections. Begin with
+ * {@link JdbcLeaseNode}. Internal: may change in any version.
+ * <p>
+ * The node runs its statements on a single connection, as the package
+ * {@code io.quorumlock.node.worker} describes. On PostgreSQL,
+ * {@code PostgresNotifications} has a second connection with a thread of its own, once
+ * there is a subscription. Connections are numbered in ascending order, and the session
+ * stores that number, so that a late acquire from an earlier connection is granted
+ * nothing.
+ */
+@NullMarked
+package io.quorumlock.jdbc.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.quorumlock.jdbc.node;
+
+import java.sql.SQLException;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Operation;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.TestTimeouts;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A driver that reconnects by itself must not hide a restart in which the server may have
+ * lost its last commits.
+ */
+@Tag("slow")
+class ReconnectingDriverTests {
+
+	private static final String NOT_DURABLE = "--innodb-flush-log-at-trx-commit=2";
+
+	private static final Operation STATUS = new Operation.QueryStatus(TestTimeouts.LEASE_TIME.toMillis());
+
+	@Test
+	@Installed("mariadbd")
+	void failoverModeOfMariaDb() throws SQLException {
+		try (InstalledServer server = InstalledServer.mariaDb(NOT_DURABLE)) {
+			requireQuarantine(server, server.url("locks").replace("mariadb:", "mariadb:sequential:"));
+		}
+	}
+
+	@Test
+	@Installed("mysqld")
+	void autoReconnectAndFailoverOfMySql() throws SQLException {
+		try (InstalledServer server = InstalledServer.mySql(NOT_DURABLE)) {
+			requireQuarantine(server, server.url("one") + "&autoReconnect=true");
+			requireQuarantine(server, server.url("two").replaceFirst("//([^/]+)/", "//$1,$1/")
+					+ "&autoReconnect=true&failOverReadOnly=false");
+		}
+	}
+
+	private static void requireQuarantine(InstalledServer server, String url) throws SQLException {
+		try (DatabaseClient client = new DatabaseClient(Databases.dataSource(url)).connected()) {
+			assertThat(status(client).remainingMillis()).isZero();
+			server.restart();
+			Await.until("the node answers", () -> client.run(STATUS) instanceof BatchResult.Answered batch
+					&& batch.answers().get(0) instanceof Answer.VotingStatus);
+			assertThat(status(client).remainingMillis()).isPositive();
+		}
+	}
+
+	private static Answer.VotingStatus status(DatabaseClient client) {
+		return (Answer.VotingStatus) client.answers(STATUS).get(0);
+	}
+
+}

@@ -1,0 +1,4 @@
+/**
+ * The node on real databases.
+ */
+package io.quorumlock.jdbc.node;

@@ -1,4 +1,0 @@
-/**
- * The node on real databases.
- */
-package io.quorumlock.jdbc;

@@ -1,0 +1,19 @@
+package io.quorumlock.mongodb.store;
+
+import io.quorumlock.records.node.RecordStore;
+import io.quorumlock.records.testing.RecordStoreContract;
+import io.quorumlock.testkit.MongoReplicaSet;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
+
+/** Runs {@link RecordStoreContract} on a replica set. */
+@Installed("mongod")
+@Tag("gate")
+class MongoStoreContractTests extends RecordStoreContract {
+
+	@Override
+	protected RecordStore connect() {
+		return Stores.of(MongoReplicaSet.shared().uri(), "storeContract");
+	}
+
+}

@@ -1,0 +1,22 @@
+package io.quorumlock.records.node;
+
+import io.quorumlock.records.node.RecordStore.Clock;
+
+/**
+ * A valid mark, and a moment at which it was seen.
+ *
+ * @param version the version of the mark's record
+ * @param nowMicros the time on which the rules decide. It differs from the clock where
+ * another clock has begun the quarantine
+ */
+record ObservedMarker(StoredMarker marker, String version, Clock clock, long nowMicros) {
+
+	long nowMillis() {
+		return this.nowMicros / 1000;
+	}
+
+	boolean hasIncarnationOf(ObservedMarker other) {
+		return this.marker.incarnation().startedAt() == other.marker.incarnation().startedAt();
+	}
+
+}

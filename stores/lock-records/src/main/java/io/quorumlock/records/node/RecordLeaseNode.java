@@ -1,0 +1,151 @@
+package io.quorumlock.records.node;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import io.quorumlock.node.Incarnation;
+import io.quorumlock.node.NodeDecision.Message;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.NodeRules;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.worker.WorkerNode;
+import io.quorumlock.records.RecordNodeSettings;
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Ticker;
+import io.quorumlock.time.TimedWaits;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A voting node on a {@link RecordStore}. {@link WorkerNode} sends its requests and
+ * reconnects it; this class adds the messages and the regular look at all sessions.
+ */
+public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
+
+	/** The time between two looks at all sessions. */
+	private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
+
+	private final RecordStore store;
+
+	private final RecordVoter voter;
+
+	private final RecordInstances instances;
+
+	private final Timers thread;
+
+	private final MessageRefusals refusals;
+
+	private final MessageReceiver receiver;
+
+	private Timers.@Nullable Timer sweep;
+
+	/** The incarnation at the last check of the mark, or zero. Worker only. */
+	private long incarnation;
+
+	/**
+	 * Creates a node, which does not connect until {@link #start()} is called.
+	 * @param name the name of the node in logs and in node sets, such as {@code mongodb}
+	 * @param store the store, which is closed together with the node
+	 */
+	public RecordLeaseNode(String name, RecordStore store, RecordNodeSettings settings, NodeSetGuard guard,
+			Ticker ticker, Timers timers) {
+		super(name, name, "lock-store", guard, ticker, timers);
+		this.store = store;
+		this.voter = new RecordVoter(store, new NodeRules(settings.maxClockSkew(), settings.fenceRetention()), ticker,
+				Entropy.system(), RecordLeaseNode::pause);
+		this.instances = new RecordInstances(store, ticker);
+		this.thread = timers;
+		this.refusals = new MessageRefusals(name);
+		this.receiver = new MessageReceiver(store, timers, failures(), this.refusals, this::connected,
+				() -> onWorker("checking for lost data", this::checkMarker));
+		failures().leaveToStatus(RecordLeaseNode::isOutage);
+	}
+
+	private static boolean isOutage(Throwable failure) {
+		return failure instanceof RecordStoreException known && (known.problem().kind() == NodeProblem.Kind.UNREACHABLE
+				|| known.problem().kind() == NodeProblem.Kind.SILENT);
+	}
+
+	private static void pause(Duration time) {
+		TimedWaits.atMost(time, new CompletableFuture<>());
+	}
+
+	@Override
+	public CompletionStage<Void> start() {
+		this.thread.runOrQueue(this::scheduleSweep);
+		return super.start();
+	}
+
+	private void scheduleSweep() {
+		this.sweep = this.thread.schedule(SWEEP_INTERVAL.toNanos(), () -> {
+			onWorker("removing expired sessions", RecordConnection::sweep);
+			scheduleSweep();
+		});
+	}
+
+	@Override
+	protected RecordConnection open() {
+		// Messages are published after the answers have been handed over
+		return new RecordConnection(this.store, this.voter, this.instances, this.refusals,
+				() -> onWorker("publishing messages", RecordConnection::publish));
+	}
+
+	@Override
+	protected void ready(RecordConnection opened) {
+		this.receiver.start();
+	}
+
+	/** Tells the engine of a new incarnation whose announcement it may have missed. */
+	private void checkMarker(RecordConnection current) {
+		long present = current.checkMarker();
+		if (present != this.incarnation) {
+			this.incarnation = present;
+			this.receiver.deliver(new Message(Incarnation.CHANNEL, "born"));
+		}
+	}
+
+	private void onWorker(String activity, Consumer<RecordConnection> task) {
+		execute(() -> {
+			RecordConnection current = connection();
+			try {
+				if (current != null) {
+					task.accept(alive(current));
+				}
+			}
+			catch (Exception | LinkageError ex) {
+				lost(activity, ex);
+			}
+		});
+	}
+
+	@Override
+	public Duration longestElection() {
+		return this.store.longestElection();
+	}
+
+	@Override
+	public void subscribe(String channel, Consumer<String> messages) {
+		this.receiver.subscribe(channel, messages);
+	}
+
+	@Override
+	protected @Nullable NodeProblem problemOf(Throwable failure) {
+		return (failure instanceof RecordStoreException known) ? known.problem() : null;
+	}
+
+	/** Closes the store. A request that is under way fails. */
+	@Override
+	public void close() {
+		this.thread.runOrQueue(() -> {
+			this.receiver.stop();
+			if (this.sweep != null) {
+				this.sweep.cancel();
+			}
+		});
+		super.close();
+		this.store.close();
+	}
+
+}

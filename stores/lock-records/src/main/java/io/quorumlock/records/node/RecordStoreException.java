@@ -1,0 +1,31 @@
+package io.quorumlock.records.node;
+
+import java.io.Serial;
+
+import io.quorumlock.node.NodeProblem;
+import org.jspecify.annotations.Nullable;
+
+/** Thrown when a request to a {@link RecordStore} has failed. */
+public final class RecordStoreException extends RuntimeException {
+
+	@Serial
+	private static final long serialVersionUID = 1L;
+
+	private final NodeProblem.Kind kind;
+
+	/**
+	 * Creates an exception.
+	 * @param reason the problem and its remedy, as a phrase without secrets. It appears
+	 * in the log, in the health details and in the failure analysis
+	 * @param cause the failure of the driver. Only its type and stack trace are logged
+	 */
+	public RecordStoreException(NodeProblem.Kind kind, String reason, @Nullable Throwable cause) {
+		super(reason, cause);
+		this.kind = kind;
+	}
+
+	public NodeProblem problem() {
+		return new NodeProblem(this.kind, String.valueOf(getMessage()));
+	}
+
+}

@@ -1,0 +1,137 @@
+package io.quorumlock.redis.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.lettuce.core.RedisClient;
+import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.redis.RedisAddress;
+import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.redis.connection.LettuceLeaseNode;
+import io.quorumlock.redis.connection.ShardedNode;
+import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.TimedWaits;
+import io.quorumlock.time.Timers;
+
+/**
+ * The connections to all Redis servers of the store, and the one thread that serves them.
+ * {@link RedisLocks} builds a lock manager on top of them. This class is thread-safe.
+ */
+public final class RedisNodes implements AutoCloseable {
+
+	private static final long SHUTDOWN_MILLIS = 100;
+
+	private final LockEventLoop loop = new LockEventLoop();
+
+	private final List<RedisClient> clients = new ArrayList<>();
+
+	private final List<LettuceLeaseNode> connections = new ArrayList<>();
+
+	private final List<LeaseNode> nodes = new ArrayList<>();
+
+	private final AtomicBoolean closed = new AtomicBoolean();
+
+	private final NodeSetGuard guard;
+
+	private RedisNodes(NodeSetGuardSettings guard) {
+		this.guard = new NodeSetGuard(guard, timers());
+	}
+
+	/**
+	 * Connects to the servers, and returns after one attempt for each. A server that did
+	 * not answer is tried again in the background.
+	 */
+	public static RedisNodes connect(List<RedisAddress> addresses, RedisNodeSettings settings,
+			NodeSetGuardSettings guard) {
+		RedisNodes result = new RedisNodes(guard);
+		try {
+			RedisServers servers = new RedisServers(result.guard);
+			addresses.forEach((address) -> result.add(address, settings, servers));
+			result.start(settings.handshakeTimeout());
+			return result;
+		}
+		catch (RuntimeException ex) {
+			result.close();
+			throw ex;
+		}
+	}
+
+	private void add(RedisAddress address, RedisNodeSettings settings, RedisServers servers) {
+		if (mayChange(address) && !settings.failover()) {
+			throw new IllegalArgumentException("The address '" + address.name()
+					+ "' must be an independent Redis server, as a failover may silently lose grants; accept that with "
+					+ "RedisNodeSettings.withFailover");
+		}
+		RedisClient client = NodeOptions.client(address, settings, this.loop);
+		this.clients.add(client);
+		List<LettuceLeaseNode> parts = new ArrayList<>();
+		for (int i = 0; i < settings.parts(); i++) {
+			// All parts are on the same cluster, so only the first part registers with
+			// the guard
+			parts.add(new LettuceLeaseNode((i > 0) ? address.name() + "#" + i : address.name(), address.uris(),
+					LeaseScript.key(i), client, settings, (i > 0) ? new RedisServers() : servers, timers()));
+		}
+		this.connections.addAll(parts);
+		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), List.copyOf(parts)) : parts.get(0));
+	}
+
+	private void start(Duration handshakeTimeout) {
+		CompletableFuture<?>[] attempts = this.connections.stream()
+			.map((node) -> node.start().toCompletableFuture())
+			.toArray(CompletableFuture<?>[]::new);
+		// Waits a little longer than an attempt, whose own timeout reports the reason
+		Duration timeout = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
+		TimedWaits.atMost(timeout, CompletableFuture.allOf(attempts));
+	}
+
+	/** Returns the nodes, in the order of their addresses. */
+	public List<LeaseNode> all() {
+		return List.copyOf(this.nodes);
+	}
+
+	/**
+	 * Returns the guard of these nodes. Any other nodes in the same quorum must share it.
+	 */
+	public NodeSetGuard guard() {
+		return this.guard;
+	}
+
+	/**
+	 * Returns timers that run on the thread on which the nodes answer. A task that blocks
+	 * this thread delays every renewal.
+	 */
+	public Timers timers() {
+		return this.loop.timers();
+	}
+
+	/**
+	 * Closes all connections, and ends their thread. Close the lock manager that uses
+	 * them before calling this method.
+	 */
+	@Override
+	public void close() {
+		if (this.closed.compareAndSet(false, true)) {
+			this.connections.forEach(LettuceLeaseNode::close);
+			this.clients.forEach((client) -> client.shutdown(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS));
+			this.loop.close();
+		}
+	}
+
+	/**
+	 * Returns whether each connection may reach a different server. That is the case for
+	 * Sentinels, which are asked for the current master, and for several members of a
+	 * Redis Cluster.
+	 */
+	private static boolean mayChange(RedisAddress address) {
+		return address.uris().size() > 1 || !address.uris().get(0).getSentinels().isEmpty();
+	}
+
+}

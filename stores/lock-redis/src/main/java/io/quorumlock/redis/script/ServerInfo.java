@@ -1,0 +1,92 @@
+package io.quorumlock.redis.script;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.redis.server.RedisNodeSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The fields of a Redis server's reply to the {@code INFO} command.
+ */
+public record ServerInfo(Map<String, String> values) {
+
+	private static final Logger logger = LoggerFactory.getLogger(ServerInfo.class);
+
+	/**
+	 * The prefix of the eviction policies that also delete keys without an expiry, such
+	 * as the hash that holds the locks.
+	 */
+	private static final String UNSAFE_POLICIES = "allkeys-";
+
+	/** Parses the reply to {@code INFO}. */
+	public static ServerInfo parse(String info) {
+		Map<String, String> values = new HashMap<>();
+		info.lines().forEach((line) -> {
+			int colon = line.indexOf(':');
+			if (colon > 0) {
+				values.put(line.substring(0, colon), line.substring(colon + 1).trim());
+			}
+		});
+		return new ServerInfo(values);
+	}
+
+	/**
+	 * Checks that the server is safe to use for locks, and warns of risky settings.
+	 * @return the run id of the server
+	 * @throws UnfitServerException if the server must not be used
+	 */
+	public String requireFit(String node, RedisNodeSettings settings) {
+		String run = value("run_id");
+		if (!run.matches("[0-9a-f]{40}")) {
+			throw new UnfitServerException(NodeProblem.Kind.OTHER, "INFO does not show its run_id");
+		}
+		if (!"master".equals(value("role"))) {
+			throw new UnfitServerException(NodeProblem.Kind.REPLICA,
+					"it is a replica, which may not know of a grant yet; connect to a primary server, "
+							+ "or list independent servers in lock.nodes");
+		}
+		if (!settings.failover() && "1".equals(value("cluster_enabled"))) {
+			throw new UnfitServerException(NodeProblem.Kind.CLUSTER,
+					"it is part of a Redis Cluster, which may fail over to a replica that does not know of a grant; "
+							+ "list independent servers in lock.nodes, or accept that with lock.allow-failover");
+		}
+		String replicas = value("connected_slaves");
+		if (!replicas.isEmpty() && Integer.parseInt(replicas) < settings.replicas()) {
+			throw new UnfitServerException(NodeProblem.Kind.REFUSED, "it has " + replicas + " of the "
+					+ settings.replicas() + " replicas that lock.replicas demands; repair the missing replicas");
+		}
+		if (!settings.failover() && !replicas.isEmpty() && !replicas.equals("0")) {
+			logger.atWarn()
+				.addKeyValue("node", node)
+				.log("The Redis server '{}' has replicas. If a replica takes over, two instances may hold the same "
+						+ "lock for a while. Set lock.allow-failover=true to accept that, or list independent servers "
+						+ "in lock.nodes", node);
+		}
+		checkEviction(node);
+		return run;
+	}
+
+	private void checkEviction(String node) {
+		String policy = value("maxmemory_policy");
+		if (!policy.startsWith(UNSAFE_POLICIES)) {
+			return;
+		}
+		if (!"0".equals(value("maxmemory"))) {
+			throw new UnfitServerException(NodeProblem.Kind.EVICTION, "its maxmemory-policy " + policy
+					+ " deletes locks when memory runs short; set it to noeviction or a volatile one");
+		}
+		logger.atWarn()
+			.addKeyValue("node", node)
+			.log("The Redis server '{}' has maxmemory-policy {}. Set it to noeviction or a volatile policy before you "
+					+ "set maxmemory, or Redis deletes locks when memory runs short", node, policy);
+	}
+
+	private String value(String key) {
+		return this.values.getOrDefault(key, "");
+	}
+
+}
