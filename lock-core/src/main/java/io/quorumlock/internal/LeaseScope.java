@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
+import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +29,8 @@ public final class LeaseScope implements AutoCloseable {
 
 	private static final Set<String> OWN_CLASSES = Set.of(LeaseScope.class.getName(), Lease.class.getName());
 
-	/** The call sites that {@link #warn()} has already logged. */
-	private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+	/** Warns once for each call site. */
+	private static final WarnOnce WARN_ONCE = new WarnOnce(logger);
 
 	/**
 	 * Whether this process has ever opened a scope. A plain unit test has not, so it gets
@@ -169,6 +169,7 @@ public final class LeaseScope implements AutoCloseable {
 		return UnlockedLease.INSTANCE;
 	}
 
+	/** Implements {@link Lease#current()}. */
 	public static Lease current() {
 		LeaseScope scope = CURRENT.get();
 		if (scope == null && locksAreTaken) {
@@ -188,12 +189,10 @@ public final class LeaseScope implements AutoCloseable {
 				.findFirst()
 				.map(StackTraceElement::toString)
 				.orElse("?"));
-		if (WARNED.add(place)) {
-			logger.warn(
-					"{} calls Lease.current(), but runs without a lock on thread '{}'. Call the annotated method "
-							+ "through its bean, and Lease.current() on the thread or in the coroutine of that method",
-					place, Thread.currentThread().getName());
-		}
+		WARN_ONCE.about(place)
+			.log("{} calls Lease.current(), but runs without a lock on thread '{}'. Call the annotated method "
+					+ "through its bean, and Lease.current() on the thread or in the coroutine of that method", place,
+					Thread.currentThread().getName());
 	}
 
 	@Override

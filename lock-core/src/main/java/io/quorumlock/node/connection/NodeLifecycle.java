@@ -1,7 +1,6 @@
 package io.quorumlock.node.connection;
 
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
@@ -42,7 +42,7 @@ public final class NodeLifecycle {
 			NodeProblem.Kind.SILENT, NodeProblem.Kind.OTHER);
 
 	/** The most warnings between two connections, as a reason may keep changing. */
-	private static final int MAX_TOLD = 5;
+	private static final int MAX_WARNINGS = 5;
 
 	private final String node;
 
@@ -62,8 +62,8 @@ public final class NodeLifecycle {
 
 	private volatile @Nullable NodeProblem problem;
 
-	/** The reasons that have been logged since the last connection. */
-	private final Set<String> told = new HashSet<>();
+	/** Warns once for each reason between two connections. */
+	private final WarnOnce warnOnce;
 
 	/** Whether the next connection is news, unlike a first one that comes in time. */
 	private boolean isAwaited;
@@ -76,6 +76,7 @@ public final class NodeLifecycle {
 	public NodeLifecycle(String node, Logger logger, Timers thread, IntervalFunction pauses, Runnable attempt) {
 		this.node = node;
 		this.logger = logger;
+		this.warnOnce = new WarnOnce(logger, MAX_WARNINGS);
 		this.thread = thread;
 		this.reconnect = new ReconnectScheduler(thread, pauses, attempt);
 	}
@@ -145,7 +146,7 @@ public final class NodeLifecycle {
 		}
 		this.status = CONNECTED;
 		this.problem = null;
-		this.told.clear();
+		this.warnOnce.reset();
 		this.reconnect.succeeded();
 		this.logger.atLevel(this.isAwaited ? Level.INFO : Level.DEBUG)
 			.addKeyValue("node", this.node)
@@ -169,9 +170,8 @@ public final class NodeLifecycle {
 		this.status = reason.reason();
 		this.problem = reason;
 		this.isAwaited = true;
-		boolean isNews = this.told.isEmpty() || (!NO_REFUSALS.contains(reason.kind()) && this.told.size() < MAX_TOLD);
-		if (isNews && this.told.add(reason.reason())) {
-			this.logger.atWarn()
+		if (!this.warnOnce.hasWarned() || !NO_REFUSALS.contains(reason.kind())) {
+			this.warnOnce.about(reason.reason())
 				.addKeyValue("node", this.node)
 				.log("The lock store '{}' is unavailable: {}. {}This instance keeps trying to connect, and cannot "
 						+ "acquire or renew locks there until it succeeds", this.node, reason.reason(), advice(reason));

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.time.Timers;
@@ -59,8 +59,6 @@ public final class NodeSetGuard {
 
 	private static final int MIN_TICKS = 3;
 
-	private static final int MAX_WARNINGS = 100;
-
 	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
 	private final NodeSetGuardSettings settings;
@@ -82,8 +80,7 @@ public final class NodeSetGuard {
 	/** The node sets of other instances, by the node that reported them. */
 	private final Map<String, Report> reports = new HashMap<>();
 
-	/** The conflicts that have already been logged. */
-	private final Set<String> warned = new HashSet<>();
+	private final WarnOnce conflictWarnings = new WarnOnce(logger);
 
 	private Timers.@Nullable Timer timer;
 
@@ -209,9 +206,7 @@ public final class NodeSetGuard {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void blocked(String node, UsedNode used, String reason) {
-		if (used.blocked(this.ticks)) {
-			logger.atWarn().addKeyValue("node", node).log("This instance keeps its locks, but {}", reason);
-		}
+		used.blocked(this.ticks, node, reason);
 		if (hasLapsed(used) && used.registry != null) {
 			// Reading may still work, and so may the registration of other instances
 			used.registry.peers(used.identity).thenAccept((peers) -> registered(node, used, peers, node));
@@ -402,14 +397,17 @@ public final class NodeSetGuard {
 	}
 
 	private void warnOfConflict() {
-		if (this.warned.size() >= MAX_WARNINGS) {
-			this.warned.clear();
+		if (this.conflictWarnings.isFull()) {
+			// A new conflict must never go unreported
+			this.conflictWarnings.reset();
 		}
 		PeerNodeSet self = self();
 		String conflict = conflicts(self).findFirst().map(self::conflictWith).orElse(null);
 		this.conflict = conflict;
-		if (conflict != null && this.warned.add(conflict)) {
-			logger.atWarn().addKeyValue("instance", self.instance()).log("Locks may be held twice: {}", conflict);
+		if (conflict != null) {
+			this.conflictWarnings.about(conflict)
+				.addKeyValue("instance", self.instance())
+				.log("Locks may be held twice: {}", conflict);
 		}
 	}
 

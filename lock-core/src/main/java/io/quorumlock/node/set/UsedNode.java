@@ -1,9 +1,14 @@
 package io.quorumlock.node.set;
 
+import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node in the set of a {@link NodeSetGuard}. Times are ticks of that guard. */
 final class UsedNode {
+
+	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
 
 	final String identity;
 
@@ -19,7 +24,7 @@ final class UsedNode {
 
 	private boolean isBlocked;
 
-	private boolean hasWarned;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/** Creates a node on which this instance has just registered. */
 	UsedNode(String identity, NodeSetRegistry registry, long now) {
@@ -31,18 +36,18 @@ final class UsedNode {
 	void registered(long now) {
 		this.registeredAt = now;
 		this.isBlocked = false;
-		this.hasWarned = false;
+		this.warnOnce.reset();
 	}
 
 	/**
-	 * Notes that the registry is blocked.
-	 * @return whether to warn, which is once, after a whole tick without a registration
+	 * Notes that the registry is blocked, and warns after a whole tick without a
+	 * registration.
 	 */
-	boolean blocked(long now) {
+	void blocked(long now, String node, String reason) {
 		this.isBlocked = true;
-		boolean warns = !this.hasWarned && now - this.registeredAt > 1;
-		this.hasWarned |= warns;
-		return warns;
+		if (now - this.registeredAt > 1) {
+			this.warnOnce.atWarn().addKeyValue("node", node).log("This instance keeps its locks, but {}", reason);
+		}
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import io.quorumlock.LockName;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
@@ -52,8 +52,7 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private final FreeLockFinder finder;
 
-	/** The lock names for which {@link #warnOfTakenKeys} has logged its warning. */
-	private final Set<String> warned = new HashSet<>();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private final Set<Acquisition> underWay = new LinkedHashSet<>();
 
@@ -127,14 +126,12 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	/** Explains, once for each lock name, why a call does not get a lock that is free. */
 	void warnOfTakenKeys(LockName lock) {
-		if (this.warned.add(lock.name())) {
-			logger.atWarn()
-				.addKeyValue("lock", lock.name())
-				.log("A call cannot get lock '{}' for an array, because the additional keys that it locks for the "
-						+ "elements of the array are all taken, either by another instance or by calls for other "
-						+ "arrays. Set lock.former-array-keys to false, unless the description of that property says "
-						+ "that you still need it", lock.name());
-		}
+		this.warnOnce.about(lock.name())
+			.addKeyValue("lock", lock.name())
+			.log("A call cannot get lock '{}' for an array, because the additional keys that it locks for the "
+					+ "elements of the array are all taken, either by another instance or by calls for other "
+					+ "arrays. Set lock.former-array-keys to false, unless the description of that property says "
+					+ "that you still need it", lock.name());
 	}
 
 	Attempt attempt(QuorumRequest request, Acquisition acquisition) {

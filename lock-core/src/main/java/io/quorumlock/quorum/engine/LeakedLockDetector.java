@@ -19,6 +19,7 @@ public final class LeakedLockDetector {
 
 	private final AtomicBoolean watching = new AtomicBoolean();
 
+	/** Creates a detector that starts its checks when it is first needed. */
 	public LeakedLockDetector(LockEngine engine) {
 		this.engine = engine;
 		this.log = new LockLog(engine.settings().instanceId(), engine.ticker());

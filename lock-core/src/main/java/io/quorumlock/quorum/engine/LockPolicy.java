@@ -81,6 +81,10 @@ public record LockPolicy(@Nullable Duration maxLeaseTime, @Nullable Duration max
 		requireAtMost("wait-time", waitTime, this.maxWaitTime);
 	}
 
+	/**
+	 * Checks the name and the times of a request.
+	 * @throws LockPolicyException if the request is refused
+	 */
 	public void require(String name, Duration leaseTime, Duration waitTime) {
 		requireName(name);
 		requireDeclared(name);

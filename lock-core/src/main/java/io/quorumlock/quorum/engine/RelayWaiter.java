@@ -46,7 +46,7 @@ public final class RelayWaiter implements Waiter {
 		this(timers, 2 * Runtime.getRuntime().availableProcessors());
 	}
 
-	public RelayWaiter(Timers timers, int atOnce) {
+	RelayWaiter(Timers timers, int atOnce) {
 		this.timers = timers;
 		this.atOnce = atOnce;
 	}

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ public final class RenewalRisk {
 	/** The nodes whose latest renewal has failed, as a bit set. */
 	private int failing;
 
-	private boolean isLogged;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	RenewalRisk(LeaseGroup group) {
 		this.group = group;
@@ -66,16 +67,18 @@ public final class RenewalRisk {
 				}
 			}
 		}
-		if (!locks.isEmpty() && !this.isLogged) {
+		if (locks.isEmpty()) {
+			this.warnOnce.reset();
+		}
+		else {
 			CallerLease first = locks.get(0);
-			logger.atWarn()
+			this.warnOnce.atWarn()
 				.addKeyValue("lock", first.lock().name())
 				.log("The locks of this instance are at risk, because the store has not renewed them (held: {}, among "
 						+ "them '{}'). They are lost in {} ms unless a renewal succeeds. Unless another warning names "
 						+ "the cause, check the store and the connection to it", locks.size(), first.lock(),
 						Math.max(0, TimeUnit.NANOSECONDS.toMillis(first.lease().remainingNanos())));
 		}
-		this.isLogged = !locks.isEmpty();
 	}
 
 }

@@ -5,13 +5,13 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.CallerLease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public class LockOrder {
 
-	static final int MAX_WARNINGS = 1000;
-
 	/** Keeps one request with many keys from displacing all recent pairs. */
 	private static final int MAX_KEY_PAIRS_OF_REQUEST = 100;
 
@@ -46,10 +44,10 @@ public class LockOrder {
 	private final RecentKeyPairs keys = new RecentKeyPairs();
 
 	/**
-	 * The pairs of names that have had their warning. A name that is paired with itself
-	 * stands for all its keys, because each new pair of keys would repeat the warning.
+	 * Warns once for each pair of names. A name that is paired with itself stands for all
+	 * its keys, because each new pair of keys would repeat the warning.
 	 */
-	private final Set<LockPair> warned = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/**
 	 * Creates a check that knows no order yet.
@@ -91,10 +89,10 @@ public class LockOrder {
 				// A request for what the call already holds says nothing about an order
 				return;
 			}
-			if (hasSameName && !this.warned.contains(pair)) {
+			if (hasSameName && !this.warnOnce.hasWarned(pair)) {
 				addKeyPairs(each, wanted, keyPairs);
 			}
-			else if (!hasSameName && this.names.isNews(pair) && !this.warned.contains(pair)) {
+			else if (!hasSameName && this.names.isNews(pair) && !this.warnOnce.hasWarned(pair)) {
 				namePairs.add(pair);
 			}
 		}
@@ -141,10 +139,9 @@ public class LockOrder {
 		return found;
 	}
 
-	/** A warning that cannot be remembered is left out, or it would repeat for ever. */
 	private boolean isToReport(LockPair pair) {
-		return this.policy == LockOrderPolicy.REFUSE || (this.warned.size() < MAX_WARNINGS
-				&& this.warned.add(new LockPair(withKeys(pair.first(), List.of()), withKeys(pair.then(), List.of()))));
+		return this.policy == LockOrderPolicy.REFUSE || this.warnOnce
+			.claim(new LockPair(withKeys(pair.first(), List.of()), withKeys(pair.then(), List.of())));
 	}
 
 	private void report(OrderInversion inversion) {

@@ -14,6 +14,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.LockScope;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.testing.InlineEngine;
@@ -264,10 +265,10 @@ class LockOrderTests {
 
 	@Test
 	void warningsEndWhenTheyCannotBeRemembered() throws Exception {
-		for (int i = 0; i < LockOrder.MAX_WARNINGS + 5; i++) {
+		for (int i = 0; i < WarnOnce.DEFAULT_LIMIT + 5; i++) {
 			run("n/1 n/2; n/2 n/1; n/2 n/1".replace("n", "n" + i));
 		}
-		assertThat(this.log.lines()).hasSize(LockOrder.MAX_WARNINGS);
+		assertThat(this.log.lines()).hasSize(WarnOnce.DEFAULT_LIMIT);
 	}
 
 	@ParameterizedTest

@@ -33,6 +33,7 @@ public final class RunScope implements AutoCloseable {
 		CURRENT.remove();
 	}
 
+	/** Implements {@link ScheduledRun#current()}. */
 	public static ScheduledRun current() {
 		ScheduledRun bound = CURRENT.get();
 		return (bound != null) ? bound : ScheduledRun

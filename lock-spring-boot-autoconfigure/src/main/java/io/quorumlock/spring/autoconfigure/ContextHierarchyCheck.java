@@ -2,12 +2,11 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotatedMethods;
@@ -46,7 +45,7 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 
 	private static final Logger logger = LoggerFactory.getLogger(ContextHierarchyCheck.class);
 
-	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
@@ -111,9 +110,7 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 	}
 
 	private void warn(String warning) {
-		if (this.logged.add(warning)) {
-			logger.warn(warning);
-		}
+		this.warnOnce.about(warning).log(warning);
 	}
 
 	private static @Nullable String warning(ConfigurableListableBeanFactory beans, String bean, LeasedMethod method) {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockAccess;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +72,7 @@ public final class FencedRedis {
 
 	private final Ticker ticker;
 
-	private final AtomicBoolean hasWarned = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/**
 	 * Creates an instance that uses the system clock. This constructor is internal and
@@ -205,7 +205,7 @@ public final class FencedRedis {
 
 	/** An outage needs no warning here, because the application's own writes fail too. */
 	private void sweepFailed(DataAccessException failure) {
-		if (isOutage(failure) || this.hasWarned.getAndSet(true)) {
+		if (isOutage(failure) || !this.warnOnce.claim()) {
 			logger.debug("Could not remove old fencing tokens from Redis", failure);
 			return;
 		}

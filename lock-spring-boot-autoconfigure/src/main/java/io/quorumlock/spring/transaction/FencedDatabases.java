@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
@@ -18,6 +17,7 @@ import io.quorumlock.jdbc.store.FenceSetupCommits;
 import io.quorumlock.jdbc.store.FenceSetupCommits.Work;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +54,7 @@ final class FencedDatabases {
 
 	private final Map<DataSource, FenceTables> tables = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean warnedOfRouter = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/** The pools whose databases are known to have the table. */
 	private final Set<DataSource> prepared = Collections
@@ -91,9 +91,10 @@ final class FencedDatabases {
 	 */
 	private boolean isRouter(DataSource dataSource) {
 		boolean router = dataSource instanceof AbstractRoutingDataSource;
-		if (router && !this.warnedOfRouter.getAndSet(true)) {
-			logger.warn("Transactions under a lock are not fenced, because their DataSource routes to several "
-					+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
+		if (router) {
+			this.warnOnce.atWarn()
+				.log("Transactions under a lock are not fenced, because their DataSource routes to several "
+						+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
 		}
 		return router;
 	}

@@ -1,9 +1,7 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-
 import io.quorumlock.Lease;
+import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,18 +16,15 @@ final class LateReaders {
 
 	private static final Logger logger = LoggerFactory.getLogger(LateReaders.class);
 
-	/** Bounds the memory of an application that puts data into its names. */
-	private static final int MAX_NAMES = 1000;
-
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	void warn(Lease reader) {
-		if (SpringTransaction.isActive() && this.warned.size() < MAX_NAMES && this.warned.add(reader.lock().name())) {
+		if (SpringTransaction.isActive()) {
 			String method = TransactionSynchronizationManager.getCurrentTransactionName();
-			logger.warn(
-					"{} began before it took lock '{}' as SHARED, and is therefore not fenced against writers. "
-							+ "Take the lock first: put @DistributedLock on the method that begins the transaction",
-					(method != null) ? "The transaction of " + method : "A transaction", reader.lock().name());
+			this.warnOnce.about(reader.lock().name())
+				.log("{} began before it took lock '{}' as SHARED, and is therefore not fenced against writers. "
+						+ "Take the lock first: put @DistributedLock on the method that begins the transaction",
+						(method != null) ? "The transaction of " + method : "A transaction", reader.lock().name());
 		}
 	}
 

@@ -1,9 +1,8 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,31 +21,37 @@ public final class MissingFence implements TransactionExecutionListener {
 
 	private static final Logger logger = LoggerFactory.getLogger(MissingFence.class);
 
-	private final AtomicBoolean watching = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
+
+	private volatile boolean enabled;
 
 	/** Lets the next transaction under a lock cause the warning. */
-	public void watch() {
-		this.watching.set(true);
+	public void enable() {
+		this.enabled = true;
 	}
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
-		if (beginFailure == null && this.watching.get()) {
+		if (beginFailure == null && isPending()) {
 			LeaseScope.all().forEach(this::check);
 		}
 	}
 
 	/** Checks the running transaction of this thread. */
 	void check(Lease lease) {
-		if (this.watching.get() && lease != LeaseScope.unlocked() && lease.permits() == 1
-				&& SpringTransaction.isActive() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& this.watching.getAndSet(false)) {
+		if (isPending() && lease != LeaseScope.unlocked() && lease.permits() == 1 && SpringTransaction.isActive()
+				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			String method = TransactionSynchronizationManager.getCurrentTransactionName();
-			logger.warn("{} under lock '{}' is not fenced, so an instance that has lost its lock could still commit. "
-					+ "Set 'lock.fence-transactions' to true to fence all transactions under a lock, or to false to "
-					+ "accept that", (method != null) ? "The transaction of " + method : "A transaction",
-					lease.lock().name());
+			this.warnOnce.atWarn()
+				.log("{} under lock '{}' is not fenced, so an instance that has lost its lock could still commit. "
+						+ "Set 'lock.fence-transactions' to true to fence all transactions under a lock, or to false "
+						+ "to accept that", (method != null) ? "The transaction of " + method : "A transaction",
+						lease.lock().name());
 		}
+	}
+
+	private boolean isPending() {
+		return this.enabled && !this.warnOnce.hasWarned();
 	}
 
 }

@@ -1,10 +1,9 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.quorumlock.Lease;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,12 +25,12 @@ final class ReactiveTransactions {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReactiveTransactions.class);
 
-	private final Set<MethodClassKey> checked = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	void check(MethodCall call, Lease lease, Function<Class<?>, @Nullable Object> context) {
 		if (context.apply(TransactionContext.class) instanceof TransactionContext transaction && mayWrite(transaction)
 				&& !lease.lock().isRole() && lease.permits() == 1
-				&& this.checked.add(new MethodClassKey(call.method(), call.targetClass()))
+				&& this.warnOnce.claim(new MethodClassKey(call.method(), call.targetClass()))
 				&& !suspendsTransaction(call)) {
 			logger.warn(
 					"{}.{} takes lock '{}' within its caller's reactive transaction, and releases it before the "

@@ -7,6 +7,7 @@ import java.time.Duration;
 import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockers;
 import io.quorumlock.jdbc.store.FenceSweep;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +49,7 @@ final class TableCleanup {
 
 	private int failures;
 
-	private boolean isReported;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	TableCleanup(Fence fence, @Nullable String schema, long now) {
 		this.sweep = new FenceSweep(fence, schema);
@@ -85,8 +86,8 @@ final class TableCleanup {
 		if (step.state() != FenceSweep.State.ELSEWHERE) {
 			this.failures = 0;
 		}
-		if (step.state() == FenceSweep.State.COMPLETE && this.isReported) {
-			this.isReported = false;
+		if (step.state() == FenceSweep.State.COMPLETE && this.warnOnce.hasWarned()) {
+			this.warnOnce.reset();
 			logger.info("Old rows are removed from the fence table {} again", this.name);
 		}
 	}
@@ -109,10 +110,9 @@ final class TableCleanup {
 		this.dueAt = now + (needsTenant ? FenceSweep.INTERVAL : SELDOM).toNanos();
 		this.isPending = false;
 		// A database that the application only reads needs no cleanup
-		if (this.isReported || !(this.isUsed || this.sweep.hasClaimed())) {
+		if (!(this.isUsed || this.sweep.hasClaimed()) || !this.warnOnce.claim()) {
 			return;
 		}
-		this.isReported = true;
 		if (needsTenant) {
 			logger.info("The library does not remove old rows from the fence table {}, because a connection without "
 					+ "a tenant may not delete from it. To keep the table small, regularly delete the rows whose "

@@ -1,13 +1,12 @@
 package io.quorumlock.spring.transaction;
 
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.CombinedLease;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.spring.method.call.AmbientTransaction;
@@ -38,7 +37,7 @@ public final class TransactionalActions implements ActionContext {
 
 	private final @Nullable EarlierReads reads;
 
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	public TransactionalActions(SpringTransaction transaction, WithinTransaction policy, @Nullable EarlierReads reads) {
 		this.transaction = transaction;
@@ -73,13 +72,10 @@ public final class TransactionalActions implements ActionContext {
 	}
 
 	private void warn(String caller) {
-		if (this.warned.add(caller)) {
-			logger.warn(
-					"{} takes a lock in code within a transaction, and releases it before the commit, so updates "
-							+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock. "
-							+ "You can ignore this warning if the action writes nothing in the caller's transaction",
-					caller);
-		}
+		this.warnOnce.about(caller)
+			.log("{} takes a lock in code within a transaction, and releases it before the commit, so updates "
+					+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock. "
+					+ "You can ignore this warning if the action writes nothing in the caller's transaction", caller);
 	}
 
 	private static String caller() {

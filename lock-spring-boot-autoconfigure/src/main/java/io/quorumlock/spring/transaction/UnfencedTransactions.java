@@ -1,10 +1,8 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-
 import javax.sql.DataSource;
 
+import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +25,7 @@ final class UnfencedTransactions {
 			+ "and the JpaDialect of its EntityManagerFactory, or set 'lock.fence-transactions' to false to accept "
 			+ "that. That setting turns off fencing for all transactions";
 
-	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/**
 	 * Warns of a transaction on a {@code DataSource} that is not known to lead to the
@@ -90,9 +88,7 @@ final class UnfencedTransactions {
 	}
 
 	private void warn(String message) {
-		if (this.logged.add(message)) {
-			logger.warn(message);
-		}
+		this.warnOnce.about(message).log(message);
 	}
 
 }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.TracingSuppression;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +28,7 @@ final class DatabaseSwitchDetector {
 
 	private final Timers timers;
 
-	private volatile @Nullable String reported;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private volatile boolean closed;
 
@@ -63,14 +63,17 @@ final class DatabaseSwitchDetector {
 		if (target == null || locks == null) {
 			return;
 		}
-		if (!target.equals(locks) && !target.equals(this.reported)) {
-			logger.warn("The DataSource now connects to '{}', but the locks are still in '{}'. If these are "
-					+ "different databases, this instance does not exclude the instances whose locks have moved, "
-					+ "and updates can be lost. Restart this instance to move its locks, or keep the locks in "
-					+ "one database: set 'lock.jdbc.url', 'lock.jdbc.username' and 'lock.jdbc.password' on all "
-					+ "instances, and 'lock.fence-transactions' to true", target, locks);
+		if (target.equals(locks)) {
+			this.warnOnce.reset();
 		}
-		this.reported = target.equals(locks) ? null : target;
+		else {
+			this.warnOnce.about(target)
+				.log("The DataSource now connects to '{}', but the locks are still in '{}'. If these are "
+						+ "different databases, this instance does not exclude the instances whose locks have moved, "
+						+ "and updates can be lost. Restart this instance to move its locks, or keep the locks in "
+						+ "one database: set 'lock.jdbc.url', 'lock.jdbc.username' and 'lock.jdbc.password' on all "
+						+ "instances, and 'lock.fence-transactions' to true", target, locks);
+		}
 	}
 
 	private static String address(String url) {

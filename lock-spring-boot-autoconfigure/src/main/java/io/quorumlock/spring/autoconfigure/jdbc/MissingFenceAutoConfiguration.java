@@ -58,7 +58,7 @@ public final class MissingFenceAutoConfiguration {
 			}
 			else if (hasTransactions && (hasDataSource || BeanNames.has(beans, MONGODB))
 					&& !beans.containsBean("lockTransactionFence")) {
-				beans.getBeanProvider(MissingFence.class).ifUnique(MissingFence::watch);
+				beans.getBeanProvider(MissingFence.class).ifUnique(MissingFence::enable);
 			}
 		}
 		else if (wanted && !hasDataSource && !BeanNames.has(beans, MONGODB)) {

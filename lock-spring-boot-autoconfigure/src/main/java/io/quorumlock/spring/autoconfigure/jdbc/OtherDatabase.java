@@ -12,6 +12,7 @@ import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
@@ -52,7 +53,7 @@ final class OtherDatabase implements OtherStore {
 
 	private boolean hasRead;
 
-	private boolean hasWarned;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private String identity = InstanceRows.NO_IDENTITY;
 
@@ -123,14 +124,11 @@ final class OtherDatabase implements OtherStore {
 		if (this.anotherVotes || !instances.mayHaveResidents()) {
 			return List.of();
 		}
-		if (!this.hasWarned) {
-			this.hasWarned = true;
-			logger
-				.warn("Some instances keep their locks in the database behind the bean '{}', but its table {}instance "
-						+ "is locked, so this instance cannot tell whether they belong to the same application. Until "
-						+ "the table is free, it counts them as the instance '{}'. Look for an open transaction or a "
-						+ "maintenance command on that table", this.name, this.prefix, HIDDEN);
-		}
+		this.warnOnce.atWarn()
+			.log("Some instances keep their locks in the database behind the bean '{}', but its table {}instance "
+					+ "is locked, so this instance cannot tell whether they belong to the same application. Until "
+					+ "the table is free, it counts them as the instance '{}'. Look for an open transaction or a "
+					+ "maintenance command on that table", this.name, this.prefix, HIDDEN);
 		return List
 			.of(PeerNodeSet.of(HIDDEN, PeerNodeSet.TODAY, 1, Map.of(InstanceRows.NO_IDENTITY, InstanceRows.NODE)));
 	}

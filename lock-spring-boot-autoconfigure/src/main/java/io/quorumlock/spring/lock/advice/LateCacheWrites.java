@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.RedisCacheWriters;
 import io.quorumlock.spring.method.AnnotatedMethodPointcut;
 import io.quorumlock.spring.method.InvalidAnnotation;
@@ -74,7 +74,7 @@ public final class LateCacheWrites implements MethodInterceptor {
 	/** The first method that has changed each cache under a lock, by the cache's name. */
 	private final Map<String, String> writers = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private LateCacheWrites(BeanFactory beans) {
 		this.beans = beans;
@@ -95,7 +95,8 @@ public final class LateCacheWrites implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		int depth = LeaseScope.depth();
-		if (depth > 0 && !this.warned.get() && LeaseScope.all().stream().anyMatch(LateCacheWrites::isSoleHolder)) {
+		if (depth > 0 && !this.warnOnce.hasWarned()
+				&& LeaseScope.all().stream().anyMatch(LateCacheWrites::isSoleHolder)) {
 			MethodCall call = MethodCall.of(invocation);
 			if (this.seen.add(new Seen(call.method(), call.targetClass(), depth > 1))) {
 				inspect(call, depth > 1 || !LOCKED.matches(call.method(), call.targetClass()));
@@ -147,13 +148,14 @@ public final class LateCacheWrites implements MethodInterceptor {
 
 	private void note(String cache, Map<String, String> methods, MethodCall call) {
 		methods.putIfAbsent(cache, InvalidAnnotation.describe(call.targetClass(), call.method()));
-		if (this.readers.containsKey(cache) && this.writers.containsKey(cache) && !this.warned.getAndSet(true)) {
-			logger.warn("Updates under a lock can be lost, because the Redis cache '{}' is written asynchronously. {} "
-					+ "changes that cache under a lock, but the change can arrive after the release, so that {} gives "
-					+ "the next holder an outdated value. Give the RedisCacheManager a writer that waits: "
-					+ "builder.cacheWriter(RedisCacheWriter.create(connectionFactory, (writer) -> "
-					+ "writer.immediateWrites())), for example in a RedisCacheManagerBuilderCustomizer bean", cache,
-					this.writers.get(cache), this.readers.get(cache));
+		if (this.readers.containsKey(cache) && this.writers.containsKey(cache)) {
+			this.warnOnce.atWarn()
+				.log("Updates under a lock can be lost, because the Redis cache '{}' is written asynchronously. {} "
+						+ "changes that cache under a lock, but the change can arrive after the release, so that {} "
+						+ "gives the next holder an outdated value. Give the RedisCacheManager a writer that waits: "
+						+ "builder.cacheWriter(RedisCacheWriter.create(connectionFactory, (writer) -> "
+						+ "writer.immediateWrites())), for example in a RedisCacheManagerBuilderCustomizer bean", cache,
+						this.writers.get(cache), this.readers.get(cache));
 		}
 	}
 

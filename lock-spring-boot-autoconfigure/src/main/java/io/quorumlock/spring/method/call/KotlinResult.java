@@ -3,9 +3,8 @@ package io.quorumlock.spring.method.call;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import kotlin.reflect.KFunction;
@@ -35,14 +34,14 @@ final class KotlinResult {
 	private static final Map<Method, Boolean> NEEDS_VALUE = new ConcurrentReferenceHashMap<>();
 
 	/**
-	 * The functions that have been warned of. An annotation is read several times, but
-	 * its warning is logged only once.
+	 * Warns once for each function. An annotation is read several times, but its warning
+	 * is logged only once.
 	 */
-	private static final ClassValue<Set<String>> WARNED = new ClassValue<>() {
+	private static final ClassValue<WarnOnce> WARN_ONCE = new ClassValue<>() {
 
 		@Override
-		protected Set<String> computeValue(Class<?> type) {
-			return ConcurrentHashMap.newKeySet();
+		protected WarnOnce computeValue(Class<?> type) {
+			return new WarnOnce(logger);
 		}
 
 	};
@@ -97,10 +96,10 @@ final class KotlinResult {
 	 */
 	static void warn(Class<?> type, Method method, String setting, String remedy) {
 		String function = InvalidAnnotation.describe(type, method);
-		if (WARNED.get(type).add(function)) {
-			logger.warn("{} has a non-null return type in Kotlin, but {} can leave it without a result. Such a call "
+		WARN_ONCE.get(type)
+			.about(function)
+			.log("{} has a non-null return type in Kotlin, but {} can leave it without a result. Such a call "
 					+ "throws an IllegalStateException. {}", function, setting, remedy);
-		}
 	}
 
 	/** Returns the exception that a caller gets instead of null. */

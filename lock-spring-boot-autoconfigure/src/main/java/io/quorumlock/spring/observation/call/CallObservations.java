@@ -1,10 +1,10 @@
 package io.quorumlock.spring.observation.call;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.observation.DefaultLockObservationConvention;
 import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.spring.observation.LockObservationContext;
@@ -30,7 +30,7 @@ public final class CallObservations {
 
 	final Ticker ticker;
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/**
 	 * Creates the factory.
@@ -75,12 +75,10 @@ public final class CallObservations {
 	 * because it may recur on every call.
 	 */
 	void failed(RuntimeException failure) {
-		if (this.warned.compareAndSet(false, true)) {
-			logger.warn(
-					"An observation of an annotated method failed; the method itself is not affected. "
-							+ "Further failures are not logged. Check your observation handlers and conventions",
-					failure);
-		}
+		this.warnOnce.atWarn()
+			.setCause(failure)
+			.log("An observation of an annotated method failed; the method itself is not affected. "
+					+ "Further failures are not logged. Check your observation handlers and conventions");
 	}
 
 }

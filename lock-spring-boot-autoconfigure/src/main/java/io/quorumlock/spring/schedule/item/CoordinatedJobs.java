@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -19,6 +18,7 @@ import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.KeyText;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.run.JobCommand;
@@ -53,7 +53,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final Supplier<List<String>> pauseWarnings;
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	public CoordinatedJobs(JobCoordinator coordinator, ItemJobs items, ApplicationContext context,
 			Supplier<List<String>> pauseWarnings) {
@@ -102,10 +102,10 @@ public final class CoordinatedJobs implements Jobs {
 		if (TaskCall.current() == null && LeaseScope.all().isEmpty()
 				&& StackWalker.getInstance()
 					.walk((frames) -> frames
-						.anyMatch((frame) -> frame.getClassName().equals(ScheduledMethodRunnable.class.getName())))
-				&& this.warned.compareAndSet(false, true)) {
-			logger.warn("The items of '{}' run on every instance, because their method is not scheduled by the "
-					+ "application context that has the locks. Move the method's bean into that context", name);
+						.anyMatch((frame) -> frame.getClassName().equals(ScheduledMethodRunnable.class.getName())))) {
+			this.warnOnce.atWarn()
+				.log("The items of '{}' run on every instance, because their method is not scheduled by the "
+						+ "application context that has the locks. Move the method's bean into that context", name);
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 
 import io.quorumlock.LockException;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobStatus;
@@ -92,8 +93,8 @@ public final class JobPoller {
 	/** The delay before the look that follows a refused call. It doubles each time. */
 	private Duration retry = FIRST_RETRY;
 
-	/** Whether an error has been logged since the last look that succeeded. */
-	private volatile boolean hasLoggedError;
+	/** Logs one error until a poll succeeds again. */
+	private final WarnOnce errorLog = new WarnOnce(logger);
 
 	JobPoller(JobState job, JobHost host) {
 		this.job = job;
@@ -270,7 +271,7 @@ public final class JobPoller {
 					this.timer.pollIn(PollSchedule.WAITING);
 				}
 				else {
-					this.hasLoggedError = false;
+					this.errorLog.reset();
 				}
 			});
 	}
@@ -280,14 +281,13 @@ public final class JobPoller {
 			logger.debug("Job {} could not be read from the store", this.job.name(), failure);
 			return;
 		}
-		logger.atLevel(this.hasLoggedError ? Level.DEBUG : Level.ERROR)
+		logger.atLevel(this.errorLog.claim() ? Level.ERROR : Level.DEBUG)
 			.addKeyValue("job", this.job.name())
 			.setCause(failure)
 			.log("Unexpected error while checking whether job {} is due. The library keeps trying. While the error "
 					+ "lasts, this instance may not catch up missed runs or take over runs. Look at the stack trace, "
 					+ "which may lead to your TaskScheduler or its TaskDecorator. This error is logged again "
 					+ "only after a check has succeeded", this.job.name());
-		this.hasLoggedError = true;
 	}
 
 	private CompletableFuture<?> refresh() {

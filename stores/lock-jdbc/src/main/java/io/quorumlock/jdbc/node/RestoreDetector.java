@@ -11,6 +11,7 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableKeys;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ final class RestoreDetector {
 
 	private long seenSince;
 
-	private String loggedRepair = "";
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	RestoreDetector(String prefix, Ticker ticker) {
 		this.prefix = prefix;
@@ -195,13 +196,13 @@ final class RestoreDetector {
 			this.seenSince = now;
 		}
 		if (repair.isEmpty()) {
-			this.loggedRepair = "";
+			this.warnOnce.reset();
 		}
-		else if (!repair.equals(this.loggedRepair) && (isFirstPoll || now - this.seenSince >= SAME_KEYS.toNanos())) {
-			this.loggedRepair = repair;
-			logger.warn("Tables for locks lack their primary keys. If a dump is being restored, let the restore end. "
-					+ "Otherwise, run these statements as the owner of the tables. They remove the rows that exist "
-					+ "twice, and no restart is needed:\n{}", repair);
+		else if (isFirstPoll || now - this.seenSince >= SAME_KEYS.toNanos()) {
+			this.warnOnce.about(repair)
+				.log("Tables for locks lack their primary keys. If a dump is being restored, let the restore end. "
+						+ "Otherwise, run these statements as the owner of the tables. They remove the rows that exist "
+						+ "twice, and no restart is needed:\n{}", repair);
 		}
 	}
 

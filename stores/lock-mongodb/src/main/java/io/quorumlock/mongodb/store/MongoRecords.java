@@ -9,6 +9,7 @@ import java.util.function.Function;
 
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoNamespace;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.time.Ticker;
@@ -60,7 +61,7 @@ public final class MongoRecords implements RecordStore {
 
 	private long failingSince;
 
-	private boolean hasWarnedOfImitation;
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/**
 	 * Creates a store, which neither connects nor starts a thread before it is opened.
@@ -130,12 +131,12 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	private void warnOfImitation(DedicatedClient client) {
-		if (!this.hasWarnedOfImitation && client.lacksTopologyVersion()) {
-			this.hasWarnedOfImitation = true;
-			logger.warn("The server for locks lacks 'topologyVersion' in its answer to 'hello', so it probably only "
-					+ "imitates MongoDB. The library uses it, but cannot notice its restarts, and has not been tested "
-					+ "on it, so two instances may hold the same lock. Set 'lock.nodes' to MongoDB itself or to "
-					+ "another store");
+		if (client.lacksTopologyVersion()) {
+			this.warnOnce.atWarn()
+				.log("The server for locks lacks 'topologyVersion' in its answer to 'hello', so it probably only "
+						+ "imitates MongoDB. The library uses it, but cannot notice its restarts, and has not been "
+						+ "tested on it, so two instances may hold the same lock. Set 'lock.nodes' to MongoDB itself "
+						+ "or to another store");
 		}
 	}
 

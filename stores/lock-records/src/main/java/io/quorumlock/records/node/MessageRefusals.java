@@ -1,8 +1,8 @@
 package io.quorumlock.records.node;
 
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import org.slf4j.Logger;
@@ -20,7 +20,7 @@ final class MessageRefusals {
 
 	private static final int MAX_WARNINGS = 10;
 
-	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger, MAX_WARNINGS);
 
 	private final String node;
 
@@ -33,12 +33,10 @@ final class MessageRefusals {
 		if (!REFUSALS.contains(problem.kind())) {
 			return false;
 		}
-		if (this.logged.size() < MAX_WARNINGS && this.logged.add(problem.reason())) {
-			logger.atWarn()
-				.addKeyValue("node", this.node)
-				.log("The lock store '{}' carries no messages between the instances, so waiting calls get their "
-						+ "locks later: {}", this.node, problem.reason());
-		}
+		this.warnOnce.about(problem.reason())
+			.addKeyValue("node", this.node)
+			.log("The lock store '{}' carries no messages between the instances, so waiting calls get their "
+					+ "locks later: {}", this.node, problem.reason());
 		return true;
 	}
 

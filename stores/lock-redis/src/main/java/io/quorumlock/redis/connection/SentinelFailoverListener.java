@@ -13,6 +13,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.connection.ReconnectScheduler;
@@ -74,9 +75,9 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 	/** The address that the node has left for the current address. */
 	private String left = "";
 
-	private boolean warnedOfOutage;
+	private final WarnOnce outageWarning = new WarnOnce(logger);
 
-	private boolean warnedOfChannels;
+	private final WarnOnce channelWarning = new WarnOnce(logger);
 
 	private boolean closed;
 
@@ -160,18 +161,20 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 
 	@Override
 	public void answered(boolean isSubscribed) {
-		if (this.warnedOfOutage || (this.warnedOfChannels && isSubscribed)) {
+		if (this.outageWarning.hasWarned() || (this.channelWarning.hasWarned() && isSubscribed)) {
 			logger.info("Watching the Sentinel {} for a failover of '{}'", name(this.place), this.primary);
 		}
-		if (!isSubscribed && !this.warnedOfChannels) {
-			logger.warn(
-					"The Sentinel {} does not let this instance subscribe, so the instance asks it every second "
-							+ "whether '{}' has failed over, and learns of a failover later. Add '+subscribe &{} &{}' "
-							+ "to the ACL of the user on every Sentinel. The instance needs no restart",
-					name(this.place), this.primary, SentinelConnection.SWITCH, SentinelConnection.PROMOTION);
+		if (isSubscribed) {
+			this.channelWarning.reset();
 		}
-		this.warnedOfChannels = !isSubscribed;
-		this.warnedOfOutage = false;
+		else {
+			this.channelWarning.atWarn()
+				.log("The Sentinel {} does not let this instance subscribe, so the instance asks it every second "
+						+ "whether '{}' has failed over, and learns of a failover later. Add '+subscribe &{} &{}' "
+						+ "to the ACL of the user on every Sentinel. The instance needs no restart", name(this.place),
+						this.primary, SentinelConnection.SWITCH, SentinelConnection.PROMOTION);
+		}
+		this.outageWarning.reset();
 		this.problems.clear();
 		this.failedCycles = 0;
 		this.reconnect.succeeded();
@@ -199,21 +202,21 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 	private void warnOfOutage() {
 		boolean isRefused = this.problems.values().stream().anyMatch((each) -> REFUSED_LOGINS.contains(each.kind()));
 		// A node without a connection has logged its own warning
-		if (this.warnedOfOutage || !this.node.isConnected() || !(isRefused || this.failedCycles > QUIET_CYCLES)) {
+		if (!this.node.isConnected() || !(isRefused || this.failedCycles > QUIET_CYCLES)) {
 			return;
 		}
-		this.warnedOfOutage = true;
 		String reasons = this.problems.entrySet()
 			.stream()
 			.map((each) -> name(each.getKey()) + ": " + each.getValue().reason())
 			.collect(Collectors.joining(". "));
-		logger.warn("No Sentinel tells this instance the primary of '{}' ({}). Locks still work, but the instance can "
-				+ "neither follow a failover nor reconnect, and after a failover two instances may hold the same "
-				+ "lock. {}. The instance keeps trying", this.primary, reasons,
-				isRefused
-						? "Let the Sentinels accept the user and the password in 'spring.data.redis.sentinel', "
-								+ "or correct those and restart the instance"
-						: "Check that the Sentinels are running and reachable, and that they monitor this primary");
+		this.outageWarning.atWarn()
+			.log("No Sentinel tells this instance the primary of '{}' ({}). Locks still work, but the instance can "
+					+ "neither follow a failover nor reconnect, and after a failover two instances may hold the same "
+					+ "lock. {}. The instance keeps trying", this.primary, reasons,
+					isRefused
+							? "Let the Sentinels accept the user and the password in 'spring.data.redis.sentinel', "
+									+ "or correct those and restart the instance"
+							: "Check that the Sentinels are running and reachable, and that they monitor this primary");
 	}
 
 	private String name(int index) {

@@ -6,11 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.set.Member;
@@ -51,8 +50,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScriptNodeSetRegistry.class);
 
-	/** The keys of other applications about which this connection has warned. */
-	private final Set<String> foreignKeys = ConcurrentHashMap.newKeySet();
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private final ServerConnection connection;
 
@@ -114,11 +112,10 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	}
 
 	private void warnOfForeignKey(String key) {
-		if (this.foreignKeys.add(key)) {
-			logger.warn("The Redis key {} contains data of another application, so the library leaves it alone. "
+		this.warnOnce.about(key)
+			.log("The Redis key {} contains data of another application, so the library leaves it alone. "
 					+ "Locks work, but instances may not notice if one of them uses another store or version. "
 					+ "Rename the key, or stop all instances and choose another 'lock.namespace'", key);
-		}
 	}
 
 	@Override
