@@ -49,8 +49,8 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "VERSION_0_2, SEALED", "VERSION_0_2, LIFTED", "VERSION_0_3, SEALED", "VERSION_0_3, LIFTED",
-			"VERSION_0_4, SEALED", "VERSION_0_4, LIFTED" })
+	@CsvSource({ "VERSION_0_2, SET", "VERSION_0_2, ENDED_EARLY", "VERSION_0_3, SET", "VERSION_0_3, ENDED_EARLY",
+			"VERSION_0_4, SET", "VERSION_0_4, ENDED_EARLY" })
 	void releasedVersionTakesTheFlagForALoss(ReleasedStatements version, ProtocolFlag protocolFlag)
 			throws SQLException {
 		assertThat(version.beginsIncarnation(database.connection(), database.nowMicros(), GUARD)).isFalse();
@@ -86,7 +86,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 
 	/** Only the row of the node is copied, so no other mark gives the copy away. */
 	@ParameterizedTest
-	@EnumSource(names = { "SEALED", "LIFTED" })
+	@EnumSource(names = { "SET", "ENDED_EARLY" })
 	void copyIsNoticedUnderAFlag(ProtocolFlag protocolFlag) throws SQLException {
 		flag(protocolFlag);
 		run(this.tables, new Operation.Open(SESSION, GUARD, "ann", "replies"));
@@ -111,7 +111,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SEALED, true", "LIFTED, true", "LIFTED, false" })
+	@CsvSource({ "SET, true", "ENDED_EARLY, true", "ENDED_EARLY, false" })
 	void cleanupRaisesTheFloorAndKeepsTheFlag(ProtocolFlag protocolFlag, boolean takesPart) throws SQLException {
 		flag(protocolFlag);
 		long token = incarnation().votesFrom() + 1;
@@ -188,7 +188,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "FORMERLY_SEALED", "FORMERLY_LIFTED" })
+	@EnumSource(names = { "FORMERLY_SET", "FORMERLY_ENDED_EARLY" })
 	void flagOfVersion04StaysInPlaceForADay(ProtocolFlag protocolFlag) throws SQLException {
 		Incarnation before = incarnation();
 		ReleasedStatements.flagAsVersion04(database.connection(), protocolFlag.hasEndedEarly());
@@ -209,7 +209,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "here, WAIT", "left, ROLL" })
+	@CsvSource({ "here, WAIT", "left, VIEW" })
 	void entryOfVersion04DelaysTheFirstViewUntilItsListHasRunOut(String presence, Answer.Offer offer)
 			throws SQLException {
 		ReleasedStatements.flagAsVersion04(database.connection(), true);

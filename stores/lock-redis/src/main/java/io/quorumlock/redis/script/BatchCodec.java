@@ -273,12 +273,24 @@ public final class BatchCodec {
 	 * {@link Answer.RollCallStatus} in their order.
 	 */
 	private static @Nullable Answer readCalled(String[] fields) {
-		if (fields.length != 14 || !fields[6].matches("[a-z_]+") || number(fields[12]) > 1) {
+		if (fields.length != 14 || number(fields[12]) > 1) {
 			return null;
 		}
-		return new Answer.RollCallStatus(votingStatus(fields), Answer.Offer.valueOf(fields[6].toUpperCase(Locale.ROOT)),
+		return new Answer.RollCallStatus(votingStatus(fields), offer(fields[6]),
 				new MembershipView(number(fields[7]), count(fields[8])), count(fields[9]), number(fields[10]),
 				number(fields[11]), new Answer.FlagProgress(number(fields[12]) == 1, number(fields[13])));
+	}
+
+	/** Parses an offer. In the script's reply, "roll" stands for the membership view. */
+	private static Answer.Offer offer(String text) {
+		return switch (text) {
+			case "none" -> Answer.Offer.NONE;
+			case "wait" -> Answer.Offer.WAIT;
+			case "give_up" -> Answer.Offer.GIVE_UP;
+			case "roll" -> Answer.Offer.VIEW;
+			case "good_roll" -> Answer.Offer.GOOD_VIEW;
+			default -> throw new IllegalArgumentException("Not an offer");
+		};
 	}
 
 	private static int count(String text) {

@@ -63,8 +63,8 @@ class RandomRollCallSequencesTests {
 				new Sequence(first + i, script).play();
 			}
 		}
-		assertThat(this.seen).contains("NONE", "SEALED", "LIFTED", "guard fell", "complete", "strangers", "Granted",
-				"Stale", "Quarantined", "WAIT", "GIVE_UP", "ROLL", "GOOD_ROLL");
+		assertThat(this.seen).contains("NONE", "SET", "ENDED_EARLY", "guard fell", "complete", "strangers", "Granted",
+				"Stale", "Quarantined", "WAIT", "GIVE_UP", "VIEW", "GOOD_VIEW");
 	}
 
 	/**
